@@ -46,12 +46,13 @@ internal sealed class BftSmartAws() : Reproduction(
         return MeasuredTime.CreateResult(
             Id, source: "Delphi-BFT/tool",
             [
-                // Each entry: a label, a sentence that the measured time completes, that time, and the simulated times.
                 new MeasuredTime(
-                    "leader", "The leader, in us-west-2, decides after its proposal", MeasuredLeaderMs,
-                    (MeasuredTime.LinksOnly, SimulateLeaderMs(0))),
+                    Name: "leader", Description: "The leader, in us-west-2, decides after its proposal",
+                    MeasuredLeaderMs,
+                    (MeasuredTime.LinksOnly, SimulateLeaderMs(processingMicroseconds: 0))),
                 .. Clients.Select(client => new MeasuredTime(
-                    client.Region, $"A client in {client.Region} has its third reply after its request",
+                    Name: client.Region,
+                    Description: $"A client in {client.Region} has its third reply after its request",
                     client.Measured,
                     (MeasuredTime.LinksOnly, SimulateClientMs(processingMicroseconds: 0, client.Region)),
                     (MeasuredTime.Predicted, SimulateClientMs(fittedProcessing, client.Region)))),
@@ -60,8 +61,7 @@ internal sealed class BftSmartAws() : Reproduction(
             $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The "
                 + $"clients are predictions.",
             $"Predicted for clients in the other regions: {string.Join(", ", otherPredictions)}.",
-            // The simulator runs PBFT, and a link takes half the round-trip time between its two AWS regions. The
-            // scenario key backbone.regions uses the same table, so the named file repeats this experiment.
+            // Link delays are half the AWS round-trip times that the scenario key backbone.regions also uses.
             "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as "
                 + "a scenario.");
     }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 namespace TwoLayerChainSim.Papers.Deployments;
@@ -14,8 +15,8 @@ internal sealed class DagLatencies() : Reproduction(
     "real/dag", "Block latency of DAG protocols over ten regions of AWS",
     "iotaledger/starfish, README and benchmark results (2026)")
 {
-    // The names of the second and third reading in reports.
-    private const string Timed = "links and timers", Fitted = "with a fitted overhead";
+    private const string TimersReading = "links and timers";
+    private const string FittedReading = "with a fitted overhead";
 
     private static readonly (string Protocol, DagTestbed Testbed, double MeasuredMs)[] Rows =
     [
@@ -25,10 +26,8 @@ internal sealed class DagLatencies() : Reproduction(
         ("Starfish", new DagTestbed(
             Nodes: 40, settings => new Mysticeti(settings), NeedsAcknowledgements: true), 590.92),
 
-        // An echo acknowledges a block. The fast path of Sailfish++ certifies a block after ⌈(n+2f-2)/2⌉ echoes besides
-        // the author's own; the integer division below computes this ceiling.
-        ("Sailfish++", new DagTestbed(Nodes: 10, settings =>
-            new Sailfish(settings, 1 + ((settings.Replicas + (2 * settings.Faults) - 1) / 2))), 557.1),
+        ("Sailfish++", new DagTestbed(
+            Nodes: 10, settings => new Sailfish(settings, CountFastPathEchoes(settings))), 557.1),
     ];
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -43,13 +42,13 @@ internal sealed class DagLatencies() : Reproduction(
             List<(string, double)> simulated =
             [
                 (MeasuredTime.LinksOnly, row.Testbed.MedianLatencyMs(settings.Streams(0))),
-                (Timed, SimulateWithTimers(row.Testbed, extraMs: 0)),
+                (TimersReading, SimulateWithTimers(row.Testbed, extraMs: 0)),
             ];
 
             // The first row was used for the fit, so it predicts nothing.
             if (index > 0)
             {
-                simulated.Add((Fitted, SimulateWithTimers(row.Testbed, fitMs)));
+                simulated.Add((FittedReading, SimulateWithTimers(row.Testbed, fitMs)));
             }
 
             var nodes = row.Testbed.Nodes;
@@ -61,10 +60,10 @@ internal sealed class DagLatencies() : Reproduction(
             Id, source: "iotaledger/starfish",
             [.. Rows.Select(Compare)],
             // Notes shown with the results. The first defines the latency: the time from a block's creation until a
-            // node adds it to the total order. The second names the built-in protocols that stand in for the measured
-            // ones. 69cd889 is the commit of iotaledger/starfish from which the timers were read.
+            // node adds it to the total order.
             "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in "
                 + "one run. A link takes half its round trip, ±3 %.",
+            // Starfish and Sailfish++ are approximated by the built-in protocols mysticeti and sailfish.
             "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` "
                 + "with the echo threshold of its fast path. Erasure coding and the slow path are left out.",
             "The timers come from the measured code (69cd889) and are not fitted: it sends echoes every 5 ms and looks "
@@ -72,4 +71,11 @@ internal sealed class DagLatencies() : Reproduction(
                 + "all nodes shared one host.",
             $"The last reading adds {Judge.Text(fitMs, 2)} ms to every message, fitted to the Mysticeti row alone.");
     }
+
+    /// <summary>
+    /// Returns the number of echoes (acknowledgements) that certify a block on the fast path of Sailfish++: the
+    /// author's own and ⌈(n + 2f - 2) / 2⌉ others.
+    /// </summary>
+    private static int CountFastPathEchoes(ReplicaSettings settings) =>
+        1 + (int)Math.Ceiling((settings.Replicas + (2 * settings.Faults) - 2) / 2.0);
 }

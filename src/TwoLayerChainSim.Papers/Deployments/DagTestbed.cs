@@ -50,8 +50,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
     ];
 
     /// <summary>
-    /// Whether the timers of the measured code are simulated: echoes are sent in batches, and protocols without
-    /// certified blocks poll for commits.
+    /// Whether the timers of the benchmarked implementation are simulated. Echoes are then sent in batches, and in
+    /// protocols that use no echoes a node notices a commit only when it next polls.
     /// </summary>
     public bool HasTimers { get; init; }
 
@@ -98,7 +98,7 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                 new CommitteeWiring(members, new DelayTransport(this), new KeyRing(seed: 1))
                 {
                     // Replace the usual replica, which stops at one decision, by a node that runs all rounds. The
-                    // protocol's message count is not needed here.
+                    // formula for the expected number of messages is not used here, so it returns 0.
                     Protocol = DagReplica.CreateProtocol(testbed.Rules, messages: _ => 0) with { Create = CreateNode },
                 });
             _simulator.Run();
@@ -129,8 +129,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                 : NowMs;
             for (var i = 0; i < receivers.Length; i++)
             {
-                var oneWayMs =
-                    RoundTripsMs[from % 10][receivers[i] % 10] / 2.0 * (1 + (Jitter * ((2 * draws.NextDouble()) - 1)));
+                var jitterFactor = 1 + (Jitter * ((2 * draws.NextDouble()) - 1));
+                var oneWayMs = RoundTripsMs[from % 10][receivers[i] % 10] / 2.0 * jitterFactor;
                 delays[i] = SimDuration.FromMilliseconds(leavesMs - NowMs + oneWayMs + testbed.ExtraMs);
             }
         }
@@ -143,9 +143,12 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
         /// Returns the time of a node's next check for commits. It checks whenever it creates a block, and periodically
         /// after that.
         /// </summary>
-        private double NextPoll(int node, double atMs) => Math.Min(
-            NextTick(atMs, _createdMs[node].FindLast(created => created <= atMs), CommitPollMs),
-            _createdMs[node].FirstOrDefault(created => created >= atMs, double.PositiveInfinity));
+        private double NextPoll(int node, double atMs)
+        {
+            var previousBlockMs = _createdMs[node].FindLast(created => created <= atMs);
+            var nextBlockMs = _createdMs[node].FirstOrDefault(created => created >= atMs, double.PositiveInfinity);
+            return Math.Min(NextTick(atMs, previousBlockMs, CommitPollMs), nextBlockMs);
+        }
 
         private DagNode CreateNode(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
         {
@@ -153,26 +156,26 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
             var seen = new HashSet<Vertex>();
             var acknowledgements = new Dictionary<Vertex, int>();
 
-            // RequiredEchoes counts the author's own echo, so 1 means that the protocol does not certify blocks. In the
-            // measured code, only such protocols poll for commits.
+            // RequiredEchoes counts the author's own echo, so 1 means that the protocol sends no echoes.
             var isPolled = testbed.HasTimers && rules.RequiredEchoes == 1;
             return new DagNode(
                 rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
 
             void RecordCommit(Vertex leader)
             {
-                // Committing a leader's block orders it and all its ancestors that no earlier commit reached. With
-                // acknowledgements, each of these blocks instead counts as one reference to each of its parents.
-                var past = leader.CollectAncestry(seen);
+                // The leader's block and all its ancestors that no earlier commit reached.
+                var committed = leader.CollectAncestry(seen);
+                // In Starfish a committed block acknowledges its parents, and a block is ordered once a quorum has
+                // acknowledged it. In the other protocols a committed block is ordered at once.
                 var ordered = testbed.NeedsAcknowledgements
-                    ? past.SelectMany(vertex => vertex.Parents).Where(AcknowledgeAndCheckQuorum)
-                    : past;
+                    ? committed.SelectMany(vertex => vertex.Parents).Where(AcknowledgeAndCheckQuorum)
+                    : committed;
                 _ordered.AddRange(ordered
                     .Where(vertex => vertex.Round is >= MarginRounds and < MarginRounds + CountedRounds)
                     .Select(vertex => (settings.Index, NowMs, vertex.Block, isPolled)));
             }
 
-            // True exactly once per block: when this reference completes its quorum.
+            // Returns true exactly once per block: when this acknowledgement completes its quorum.
             bool AcknowledgeAndCheckQuorum(Vertex block)
             {
                 acknowledgements[block] = acknowledgements.GetValueOrDefault(block) + 1;

@@ -25,7 +25,7 @@ internal sealed class FabricBlockCutter() : Reproduction(
     /// <summary>The scenario keys of the fitted constants: the time per block and the time per transaction.</summary>
     private static readonly string[] FittedKeys = ["consensus.store", "consensus.entry-processing"];
 
-    /// <summary>The start of the search, in seconds for each key. The scenario's fitted values are not used.</summary>
+    /// <summary>The value, in seconds, at which the search for each constant starts.</summary>
     private const double InitialGuessSeconds = 0.001;
 
     public override ReproductionResult Run(ReproductionSettings settings)

@@ -17,6 +17,8 @@ internal sealed class HotStuffPaper() : Reproduction(
 {
     private const int TransactionsPerBlock = 400;
     private const int DigestBits = 256;
+    private const double DelayedLinkMs = 10;
+    private const double LanLinkMs = 0.5;
 
     /// <summary>
     /// Measurements with the added delay: latency in ms and rate in thousands of transactions per second. The first and
@@ -31,34 +33,37 @@ internal sealed class HotStuffPaper() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Returns the client's latency, for a link delay of "hop" ms and a processing time in µs per message: the time
-        // until the last replica decides, plus one hop for the reply. The paper does not delay the request.
-        double SimulateMs(int replicas, double hop, double processing)
+        // Returns the client's latency: the time until the last replica decides, plus one link delay for the reply.
+        // In the paper's experiment the request has no added delay.
+        double SimulateMs(int replicas, double linkMs, double processingMicroseconds)
         {
-            var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, hop))
+            var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, linkMs))
             {
-                ProcessingMicroseconds = processing,
+                ProcessingMicroseconds = processingMicroseconds,
                 BlockBits = TransactionsPerBlock * DigestBits,
                 Port = PortSharing.Shared,
             };
-            return (deployment.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + hop;
+            return (deployment.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + linkMs;
         }
 
         // Fit the processing time so that the latency grows from 4 to 128 replicas as measured. Then choose the
         // constant overhead so that the latency of 4 replicas matches.
         var (first, last) = (DelayedRows[0], DelayedRows[^1]);
-        var fit = Deployment.Fit(
-            processing =>
-                SimulateMs(last.Replicas, hop: 10, processing) - SimulateMs(first.Replicas, hop: 10, processing),
-            last.Latency - first.Latency, most: 1e3);
-        var constant = first.Latency - SimulateMs(first.Replicas, hop: 10, fit);
+        double SimulateGrowthMs(double processingMicroseconds) =>
+            SimulateMs(last.Replicas, DelayedLinkMs, processingMicroseconds)
+            - SimulateMs(first.Replicas, DelayedLinkMs, processingMicroseconds);
+        var fittedMicroseconds = Deployment.Fit(SimulateGrowthMs, last.Latency - first.Latency, most: 1e3);
+        var overheadMs = first.Latency - SimulateMs(first.Replicas, DelayedLinkMs, fittedMicroseconds);
+        double PredictMs(int replicas, double linkMs) => SimulateMs(replicas, linkMs, fittedMicroseconds) + overheadMs;
 
-        MeasuredTime Compare(string network, double hop, (int Replicas, double Latency, double Rate) row)
+        MeasuredTime Compare(string network, double linkMs, (int Replicas, double Latency, double Rate) row)
         {
-            List<(string, double)> simulated = [(MeasuredTime.LinksOnly, SimulateMs(row.Replicas, hop, processing: 0))];
-            if (row != first && row != last)
+            List<(string, double)> simulated =
+                [(MeasuredTime.LinksOnly, SimulateMs(row.Replicas, linkMs, processingMicroseconds: 0))];
+            var isUsedForFit = row == first || row == last;
+            if (!isUsedForFit)
             {
-                simulated.Add((MeasuredTime.Predicted, SimulateMs(row.Replicas, hop, fit) + constant));
+                simulated.Add((MeasuredTime.Predicted, PredictMs(row.Replicas, linkMs)));
             }
 
             return new MeasuredTime(
@@ -66,19 +71,17 @@ internal sealed class HotStuffPaper() : Reproduction(
         }
 
         int[] otherSizes = [8, 32, 64];
-        var others = otherSizes.Select(
-            replicas => $"{replicas} {Judge.Text(SimulateMs(replicas, hop: 10, fit) + constant)} ms");
+        var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(PredictMs(replicas, DelayedLinkMs))} ms");
         return MeasuredTime.CreateResult(
             Id, source: "PODC 2019",
             [
-                .. DelayedRows.Select(row => Compare("10 ms", hop: 10, row)),
-                .. LanRows.Select(row => Compare("LAN", hop: 0.5, row)),
+                .. DelayedRows.Select(row => Compare("10 ms", DelayedLinkMs, row)),
+                .. LanRows.Select(row => Compare("LAN", LanLinkMs, row)),
             ],
             // Notes on the modelling choices, shown with the results.
             "Every link has 10 ms, or 0.5 in the LAN.",
-            // The fit uses only the two rows with 4 and 128 replicas and 10 ms links.
-            $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fit)} µs to process a message, and "
-                + $"{Judge.Text(constant)} ms in every row (client, batching).",
+            $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fittedMicroseconds)} µs to process a "
+                + $"message, and {Judge.Text(overheadMs)} ms in every row (client, batching).",
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
             // Why blocks are assumed to hold digests only: full transactions would exceed the leader's 1.2 GB/s link.
             "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have "
@@ -95,11 +98,11 @@ internal sealed class HotStuffPaper() : Reproduction(
         $"{Judge.Text(rows.Min(row => row.Latency * row.Rate))} to "
             + $"{Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
 
-    private static BackboneGraph CreateNetwork(int replicas, double hop) =>
-        BackboneGraph.FullMesh(replicas, new BackboneOptions
-        {
-            RateBitsPerSecond = 9.6e9,
-            // A constant delay of "hop" ms: the second argument is the unit of the distribution.
-            Delay = new DelayDistribution(new NormalDistribution(hop, sigma: 0), SimDuration.FromMilliseconds(1)),
-        });
+    private static BackboneGraph CreateNetwork(int replicas, double linkMs)
+    {
+        var millisecond = SimDuration.FromMilliseconds(1);
+        var constantDelay = new DelayDistribution(new NormalDistribution(linkMs, sigma: 0), millisecond);
+        return BackboneGraph.FullMesh(
+            replicas, new BackboneOptions { RateBitsPerSecond = 9.6e9, Delay = constantDelay });
+    }
 }

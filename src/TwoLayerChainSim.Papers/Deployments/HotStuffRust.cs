@@ -9,13 +9,13 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// </summary>
 /// <remarks>
 /// Each row is simulated with link delays alone, with transaction load, and with a processing time per message that is
-/// fitted to the first row. Times are means over random placements ("orders") of the replicas.
+/// fitted to the first row. Times are means over random assignments of the replicas to the regions.
 /// </remarks>
 internal sealed class HotStuffRust() : Reproduction(
     "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS",
     "asonnino/hotstuff, benchmark/data (dc01ac86)")
 {
-    private const int MaxOrders = 20;
+    private const int MaxPlacements = 20;
     private const string ThreeChain = ConsensusCatalog.ChainedHotStuff, TwoChain = ConsensusCatalog.TwoChainHotStuff;
     private static readonly ImmutableArray<string> Regions =
         ["us-east-1", "eu-north-1", "ap-southeast-2", "us-west-1", "ap-northeast-1"];
@@ -32,36 +32,36 @@ internal sealed class HotStuffRust() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var orders = Math.Min(MaxOrders, settings.Replications);
-        // Returns the mean time until the first replica commits, for a processing time in µs per message and a
-        // background load in transactions per second.
+        var placements = Math.Min(MaxPlacements, settings.Replications);
+        // Returns the mean time until the first replica commits, under a background load in transactions per second.
         double SimulateMs(
-            (string Protocol, int Replicas, int Rate, double Latency) row, double processing, int rate = 0)
+            (string Protocol, int Replicas, int Rate, double Latency) row, double processingMicroseconds, int rate = 0)
         {
             var deployment = new Deployment(
                 row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, rateBitsPerSecond: 10e9))
             {
-                ProcessingMicroseconds = processing,
+                ProcessingMicroseconds = processingMicroseconds,
                 Order = SiteRule.Random,
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
             };
-            return Enumerable.Range(0, orders)
-                .Average(order => deployment.Decide(settings.Streams(order)).First.TotalSeconds * 1e3);
+            return Enumerable.Range(0, placements)
+                .Average(placement => deployment.Decide(settings.Streams(placement)).First.TotalSeconds * 1e3);
         }
 
         // Search 0 to 20 ms per message for the processing time that gives the first row its measured latency.
-        var fit = Deployment.Fit(processing => SimulateMs(Rows[0], processing), Rows[0].Latency, most: 2e4);
+        var fittedMicroseconds =
+            Deployment.Fit(microseconds => SimulateMs(Rows[0], microseconds), Rows[0].Latency, most: 20_000);
         MeasuredTime Compare((string Protocol, int Replicas, int Rate, double Latency) row)
         {
             List<(string, double)> simulated =
             [
-                (MeasuredTime.LinksOnly, SimulateMs(row, processing: 0)),
-                ("links and transactions", SimulateMs(row, processing: 0, row.Rate)),
+                (MeasuredTime.LinksOnly, SimulateMs(row, processingMicroseconds: 0)),
+                ("links and transactions", SimulateMs(row, processingMicroseconds: 0, row.Rate)),
             ];
             if (row != Rows[0])
             {
-                simulated.Add((MeasuredTime.Predicted, SimulateMs(row, fit)));
+                simulated.Add((MeasuredTime.Predicted, SimulateMs(row, fittedMicroseconds)));
             }
 
             var chain = row.Protocol == ThreeChain ? "3-chain" : "2-chain";
@@ -74,11 +74,12 @@ internal sealed class HotStuffRust() : Reproduction(
             Id, source: "asonnino/hotstuff",
             [.. Rows.Select(Compare)],
             // Notes on the modelling choices, shown with the results.
-            $"From the making of a block to the first commit anywhere, mean over {orders} random orders of "
-                + $"the replicas.",
+            $"From the making of a block to the first commit anywhere, mean over {placements} random orders of "
+                + "the replicas.",
             // The fitted time is implausibly long, so the simulated times are only a lower bound.
-            $"Fitted to the first row alone: {Judge.Text(fit / 1e3)} ms to process a message. That is far more than a "
-                + "signature takes, so the fit explains nothing: a lower bound is all that the simulator has here.",
+            $"Fitted to the first row alone: {Judge.Text(fittedMicroseconds / 1e3)} ms to process a message. That is "
+                + "far more than a signature takes, so the fit explains nothing: a lower bound is all that the "
+                + "simulator has here.",
             // The load does not change the latency. A batch of transactions travels straight to each replica, whereas
             // the block that refers to it takes a detour through the leader, so the batch is there first.
             "Spreading the transactions (512 B, batches of 500 kB or 100 ms) over ports of 10 Gbit/s before the vote "
