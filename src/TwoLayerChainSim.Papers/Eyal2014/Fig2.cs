@@ -53,11 +53,9 @@ internal sealed class Fig2() : Reproduction(
                     ]),
             ],
             [
-                // A claim's arguments: its place in the paper, its statement, a description of the statistic, and the
-                // checks. This one requires the formula to be within three standard errors of the simulated mean.
                 new Claim(
-                    "Eq. (8)", "The formula gives the revenue of the selfish miner",
-                    $"{Judge.AgreementInWords} at 40 % of the hash power",
+                    Source: "Eq. (8)", Says: "The formula gives the revenue of the selfish miner",
+                    Statistic: $"{Judge.AgreementInWords} at 40 % of the hash power",
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
                         $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue,
                         SelfishMining.Revenue(pools[^1], gamma)))]),
@@ -68,14 +66,14 @@ internal sealed class Fig2() : Reproduction(
                     "revenue minus hash power, 5 % above this, with 95 % interval",
                     [
                         .. Gammas.Where(gamma => gamma < 1)
-                            .Select(gamma => CheckThreshold(gamma, offset: 0.05, sign: 1, settings)),
+                            .Select(gamma => CheckThreshold(gamma, isAbove: true, settings)),
                     ]),
                 new Claim(
                     "Eq. (9)", "It does not pay below that",
                     "hash power minus revenue, 5 % below this, with 95 % interval",
                     [
                         .. Gammas.Where(gamma => gamma < 1)
-                            .Select(gamma => CheckThreshold(gamma, offset: -0.05, sign: -1, settings)),
+                            .Select(gamma => CheckThreshold(gamma, isAbove: false, settings)),
                     ]),
                 // With 60 % of the hash power, the selfish miner must get at least 95 % of the blocks.
                 new Claim(
@@ -88,12 +86,14 @@ internal sealed class Fig2() : Reproduction(
             "With γ = 1 it pays for every miner, but for small ones too little to be told from noise.");
     }
 
-    /// <summary>Checks whether selfish mining pays near the profitability threshold of Eq. (9).</summary>
-    /// <param name="offset">The pool size minus the threshold.</param>
-    /// <param name="sign">1 to expect a gain, -1 to expect a loss.</param>
-    private static Finding CheckThreshold(double gamma, double offset, int sign, ReproductionSettings settings)
+    /// <summary>
+    /// Checks that selfish mining gains just above the profitability threshold of Eq. (9), or loses just below it.
+    /// </summary>
+    private static Finding CheckThreshold(double gamma, bool isAbove, ReproductionSettings settings)
     {
-        var pool = ((1 - gamma) / (3 - (2 * gamma))) + offset;
+        var threshold = (1 - gamma) / (3 - (2 * gamma));
+        var sign = isAbove ? 1 : -1;
+        var pool = threshold + (sign * 0.05);
         return Judge.Positive(
             $"γ = {Judge.Text(gamma)}",
             Estimate.OfMean([.. SimulateRevenues(pool, gamma, settings).Select(revenue => sign * (revenue - pool))]),
