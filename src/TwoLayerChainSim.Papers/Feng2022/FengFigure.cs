@@ -63,7 +63,9 @@ internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows 
 {
     /// <summary>Estimates the value of one scheme minus that of another, paired by replication.</summary>
     /// <param name="x">The position on the figure's x axis.</param>
-    /// <param name="comparisons">Number of simultaneous comparisons, for which the interval is widened.</param>
+    /// <param name="comparisons">
+    /// Number of comparisons made together; the interval is widened so that all hold with 95 % confidence.
+    /// </param>
     public Estimate Difference(string scheme, string other, double x, int comparisons) =>
         PairedComparison.Compute(GetValues(scheme, x), GetValues(other, x), comparisons).Difference;
 

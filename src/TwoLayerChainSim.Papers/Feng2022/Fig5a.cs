@@ -26,6 +26,8 @@ internal sealed class Fig5a() : FengFigure(
     /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
     private const string SameCheck = ", every scheme checks updates";
 
+    private const string FinalAccuracy = "accuracy of the two-layer scheme after the last episode";
+
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var scenario =
@@ -39,17 +41,15 @@ internal sealed class Fig5a() : FengFigure(
         return new ReproductionResult(
             figures,
             [
-                // Each claim is about the two-layer scheme's final accuracy minus another scheme's. The second string
-                // is inserted into the description of that statistic; see CreateClaim below. Mined is BlockFL with
-                // mining.
                 CreateClaim(
-                    "The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate",
-                    "minus that of the ideal case", Schemes.Ideal, CheckNotHigher),
+                    says: "The ideal case, vanilla FL without cheating and malfunctions, is at least as accurate",
+                    statistic: $"{FinalAccuracy} minus that of the ideal case", Schemes.Ideal, CheckNotHigher),
                 CreateClaim(
-                    "The two-layer scheme comes very close to the ideal case",
-                    $"minus that of the ideal case: within {Margin} of 0", Schemes.Ideal, CheckClose),
+                    says: "The two-layer scheme comes very close to the ideal case",
+                    statistic: $"{FinalAccuracy} minus that of the ideal case: within {Margin} of 0",
+                    Schemes.Ideal, CheckClose),
                 ClaimMoreAccurateThan(Schemes.FlChain),
-                ClaimMoreAccurateThan(Schemes.Mined),
+                ClaimMoreAccurateThan(Schemes.Mined), // BlockFL with proof of work.
             ],
             // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
@@ -60,13 +60,13 @@ internal sealed class Fig5a() : FengFigure(
             "Accuracy does not depend on which delays are counted.");
 
         Claim ClaimMoreAccurateThan(string other) => CreateClaim(
-            $"The two-layer scheme is more accurate than {Schemes.Label(other)}",
-            $"minus that of {Schemes.Label(other)}",
+            says: $"The two-layer scheme is more accurate than {Schemes.Label(other)}",
+            statistic: $"{FinalAccuracy} minus that of {Schemes.Label(other)}",
             other, (reading, difference) => Judge.Positive(reading, difference, "difference"));
 
-        Claim CreateClaim(string says, string what, string other, Func<string, Estimate, Finding> check) => new(
-            "Fig. 5a", says,
-            $"accuracy of the two-layer scheme after the last episode {what}, paired, with 95 % interval",
+        // Applies a check, under each reading, to the two-layer scheme's final accuracy minus the other scheme's.
+        Claim CreateClaim(string says, string statistic, string other, Func<string, Estimate, Finding> check) => new(
+            "Fig. 5a", says, $"{statistic}, paired, with 95 % interval",
             [
                 // The confidence intervals are widened for three comparisons, one with each of the other schemes.
                 .. results.Select(reading =>
@@ -75,8 +75,11 @@ internal sealed class Fig5a() : FengFigure(
     }
 
     /// <summary>Checks that the difference is not significantly above 0.</summary>
-    private static Finding CheckNotHigher(string reading, Estimate difference) =>
-        Judge.That(reading, difference.Low is not > 0, $"difference {Judge.Text(difference)}");
+    private static Finding CheckNotHigher(string reading, Estimate difference)
+    {
+        var isHigher = difference.Low > 0;
+        return Judge.That(reading, !isHigher, $"difference {Judge.Text(difference)}");
+    }
 
     /// <summary>Checks that the whole confidence interval of the difference is within the margin around 0.</summary>
     private static Finding CheckClose(string reading, Estimate difference)

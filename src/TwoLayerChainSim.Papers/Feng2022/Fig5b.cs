@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// The reproduction of Fig. 5b of Feng et al. 2022: episode delay by the number of devices per MEC node.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under several readings (variants of the experiment). Every measurement yields up to two: with
-/// only the delays that the paper states, and with all delays.
+/// Each claim is checked under several readings (variants of the experiment). They differ in whether all delays count
+/// or only those that the paper states, and in the overrides given to <see cref="Measure"/>. The scheme
+/// <see cref="Schemes.OneChain"/> is BlockFL, in which all devices share one chain.
 /// </remarks>
 internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices per MEC node", "Fig. 5b")
 {
@@ -23,9 +24,9 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        const string Compared = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
-        var (numbers, figures) = Measure(settings, "", [.. PaperOverrides, Compared]);
-        var devices = figures[0].Positions;
+        const string AllSchemes = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
+        var (asInPaper, figures) = Measure(settings, suffix: "", [.. PaperOverrides, AllSchemes]);
+        var devices = figures[0].Positions; // The x axis: the numbers of devices per MEC node.
         var (few, many) = (devices[0], devices[^1]);
 
         // With almost no radio noise, transfers take almost no time; only propagation and storage remain.
@@ -34,14 +35,16 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
             [
                 .. PaperOverrides, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
                 $"compare.delay-devices=[{few}, {many}]",
-                "compare.stated-delays=false", "delays=stated", "radio.noise-density=-250 dBm/Hz",
+                // Run only with the paper's delays, instead of once with those and once with all delays.
+                "compare.stated-delays=false", "delays=stated",
+                "radio.noise-density=-250 dBm/Hz",
             ]);
-        var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, Compared]);
-        SchemeResults[] readings = [.. numbers, .. instant, .. withoutRedundancy];
+        var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, AllSchemes]);
+        SchemeResults[] readings = [.. asInPaper, .. instant, .. withoutRedundancy];
         var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
             settings, $", {nodes} MEC nodes",
             [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"])
-            .Numbers);
+            .Readings);
         return new ReproductionResult(
             [.. figures.Select(figure => figure with { Id = $"feng2022-{figure.Id}" })],
             [
@@ -63,8 +66,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                     "delay of FLchain minus that of the two-layer scheme for each number of devices, paired, with "
                         + "simultaneous 95 % intervals",
                     [
-                        .. numbers.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
-                        .. numbers.Select(reading => CheckFasterThanFlChain(
+                        .. asInPaper.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
+                        .. asInPaper.Select(reading => CheckFasterThanFlChain(
                             reading with { Name = $"{reading.Name}, at most 10 devices of a cell decide" },
                             Schemes.Capped, devices)),
                         .. byMecNodes.Select(reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
@@ -73,9 +76,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                     ]),
             ],
             // Notes on the modelling choices, shown with the results.
-            $"{CountTimingRuns(settings)} replications. A task uses 3 of 12 MEC nodes unless stated "
-                + $"otherwise; the paper "
-                + $"gives no number.",
+            $"{CountTimingRuns(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the "
+                + "paper gives no number.",
             "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of "
                 + "each vote to every device. Where nothing is sent twice, MEC nodes compute the model from its block, "
                 + "and a vote crosses each link once.",
@@ -87,7 +89,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     /// Runs the delay comparison with scenario overrides; returns the values and figure of each reading.
     /// </summary>
     /// <param name="suffix">Text appended to the names of the readings.</param>
-    private static (SchemeResults[] Numbers, Figure[] Figures) Measure(
+    private static (SchemeResults[] Readings, Figure[] Figures) Measure(
         ReproductionSettings settings, string suffix, params string[] changes)
     {
         var scenario = ReadScenario(
@@ -113,6 +115,9 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 return Judge.Positive(reading.Name, difference, $"against {Schemes.Label(rival)}");
             })]);
 
+    /// <summary>
+    /// Checks that the two-layer scheme's delay barely grows. If it only grows less than BlockFL's, the trend holds.
+    /// </summary>
     private static Finding CheckFlatness(SchemeResults reading, double few, double many)
     {
         double Growth(string scheme) => reading.Mean(scheme, many) / reading.Mean(scheme, few);

@@ -41,7 +41,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         Study CreateStudy(int nodes) => new(
             scenario,
             [
-                // The two readings; Word is a reading's value of the key "delays".
+                // The two readings: only the delays that the paper states, and all delays.
                 new Axis("delays", [.. ComparisonFigures.DelayModels.Select(reading => reading.Value)]),
 
                 // A key "a+b" with values "x+y" varies two settings together.
@@ -97,29 +97,31 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             // Notes shown with the results. Only the second of the two episodes is measured. There is one task per four
             // MEC nodes, and blocks contain the model updates themselves.
             $"{CountTimingRuns(settings)} replications of an episode of each task after the first. Tasks share the "
-                + $"MEC nodes: "
-                + $"there is one for {Members} of them, with devices in 3 cells. A block repeats the updates, as the "
-                + "paper says.",
+                + $"MEC nodes: there is one for {Members} of them, with devices in 3 cells. A block repeats the "
+                + "updates, as the paper says.",
             "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth "
                 + "of the delay.");
 
-        (FigureRows Rows, Curve Curve) FindDelayCurve(DelayModel reading, int nodes, string chains) => panels
-            .Where(
-                panel => panel.Rows.Panel == $"delays = {reading.Value}, {NodesKey} = {nodes}, {ChainsKey} = {chains}")
-            .Select(panel => (panel.Rows, panel.Curves.Single())).Single();
+        (FigureRows Rows, Curve Curve) FindDelayCurve(DelayModel reading, int nodes, string chains)
+        {
+            var panelName = $"delays = {reading.Value}, {NodesKey} = {nodes}, {ChainsKey} = {chains}";
+            var found = panels.Single(panel => panel.Rows.Panel == panelName);
+            return (found.Rows, found.Curves.Single());
+        }
 
         // Compares one chain of all MEC nodes (the first point of the area curve) with one chain per task.
         Finding CheckSpeedup(DelayModel reading, int nodes)
         {
             var (areas, tasks) = (FindDelayCurve(reading, nodes, "area"), FindDelayCurve(reading, nodes, "task"));
             var points = areas.Curve.Points;
-            var gain = PairedComparison.Compute(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
-            // Prints "<delay of one chain> minus <delay with a chain per task>: <difference>; knee at <k> shards".
-            var found = Judge.Positive(
-                $"{reading.Name}, {nodes} MEC nodes", gain,
-                $"{Judge.Text(points[0].Y, 3)} minus {Judge.Text(tasks.Curve.Points[0].Y, 3)}:");
+            var saving =
+                PairedComparison.Compute(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
+            var oneChainDelay = Judge.Text(points[0].Y, digits: 3);
+            var taskChainsDelay = Judge.Text(tasks.Curve.Points[0].Y, digits: 3);
+            var finding = Judge.Positive(
+                $"{reading.Name}, {nodes} MEC nodes", saving, $"{oneChainDelay} minus {taskChainsDelay}:");
             var knee = points.First(point => point.Y <= KneeFactor * points.Min(other => other.Y));
-            return found with { Found = $"{found.Found}; knee at {knee.X} shards" };
+            return finding with { Found = $"{finding.Found}; knee at {knee.X} shards" };
         }
 
         Dictionary<(ulong Seed, int Replication), double> GetValuesAtFirstPoint((FigureRows Rows, Curve Curve) panel) =>
