@@ -10,7 +10,7 @@ internal class ClientGroup
 {
     public const int MaxClients = 10_000;
 
-    // Setting's arguments: meaning, source, minimum, maximum. A number in parentheses is the paper's value.
+    // Setting's arguments: meaning, source, minimum, maximum. A source may end with the paper's value in parentheses.
     [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
@@ -35,14 +35,14 @@ internal class ClientGroup
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
-                // Reports an error at the named key; the first argument describes the values that are allowed.
                 item.Reject(
-                    FormattableString.Invariant($"0, or at least training-ghz-min = {low}"), "training-to-ghz-min");
+                    allowed: FormattableString.Invariant($"0, or at least training-ghz-min = {low}"),
+                    "training-to-ghz-min");
             }
 
             var draws = new RandomStreams(file.Game.Seed, replication: 0).Stream("client-work", index);
-            clients.AddRange(Enumerable.Range(0, group.Count)
-                .Select(_ => (item, high == 0 ? low : low + ((high - low) * draws.NextDouble()))));
+            double DrawTraining() => high == 0 ? low : low + ((high - low) * draws.NextDouble());
+            clients.AddRange(Enumerable.Range(0, group.Count).Select(_ => (item, DrawTraining())));
         }
 
         if (clients.Count > MaxClients)

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>
 /// The game kind <c>contract</c>: computes the optimal menu of CPU frequencies and rewards that a task publisher offers
-/// to workers whose data quality (their type) it cannot see.
+/// to workers whose data quality (their type) it cannot see. The menu has one item, a frequency and a reward, per type.
 /// </summary>
 /// <remarks>
 /// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
@@ -33,9 +33,7 @@ internal sealed class ContractMenu() : Game(
         "Whether frequencies are kept in order, so that nobody gains by choosing another type's item", "[P] ironing")]
     public bool InOrder { get; init; } = true;
 
-    /// <summary>
-    /// The remaining parameters: costs, budget and time limit. Their keys are keys of the game file too.
-    /// </summary>
+    /// <summary>Costs, budget and time limit. The game file lists their keys beside those above.</summary>
     [Section]
     public ContractOptions Problem { get; init; } = new();
 
@@ -48,7 +46,7 @@ internal sealed class ContractMenu() : Game(
         }
 
         var options = Problem with { Types = ContractOptions.EvenTypes(Types, AccuracyLow, AccuracyHigh) };
-        // Objection is null unless a setting makes every contract infeasible.
+        // If a setting makes every contract infeasible, Objection gives its key and its allowed values.
         if (options.Objection is var (key, allowed))
         {
             file.Reject(allowed, key);
@@ -66,7 +64,6 @@ internal sealed class ContractMenu() : Game(
                     + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of "
                     + $"{Judge.Text(contract.TotalReward)}{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
                 violations.Count == 0
-                    // An "item" is the menu's entry for one type: a frequency and a reward.
                     ? "Every worker gets the most from the item of its own type, and none loses."
                     : $"{violations.Count} conditions are violated, first {violations[0]}.",
             ],

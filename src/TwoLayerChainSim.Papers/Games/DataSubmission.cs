@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>data-submission</c>: a device sells a sensing datum to its edge server (Hu et al. 2021).
 /// </summary>
 /// <remarks>
-/// The server offers a "profit" s, the device asks a "value" v by its rule v*(s), and the server pays both. The result
-/// compares the exact optimum with the paper's pair (s, v), which ignores the bounds on s and v. In messages,
-/// "eta xi" is the device's privacy loss per unit of value (LossPerValue).
+/// The payment has two parts: the server offers a "profit" s, and the device then asks for a "value" v = v*(s). The
+/// result compares the exact optimum with the paper's solution (s, v), which ignores the bounds on s and v.
 /// </remarks>
 internal sealed class DataSubmission() : Game(
     "data-submission", "A device sells a sensing datum to its edge server by a rule that it commits to", Hu)
@@ -28,19 +27,20 @@ internal sealed class DataSubmission() : Game(
     public override GameResult? Play(GameFile file)
     {
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
-        // The rule v*(s) is defined only if the loss exceeds 1 and the value has some weight in the probability that
-        // the datum is submitted. Reject takes a description of the allowed values and the key at fault.
+        // The device's rule v*(s) is defined only if its privacy loss per unit of value (eta × xi in the paper) exceeds
+        // 1.
         if (options.LossPerValue <= 1)
         {
             file.Reject(
-                "greater than 1: at eta xi <= 1 the device asks for the greatest value, not for v*(s)",
+                allowed: "greater than 1: at eta xi <= 1 the device asks for the greatest value, not for v*(s)",
                 "loss-per-value");
             return null;
         }
 
+        // The rule also requires that the value affects the probability that the datum is submitted.
         if (options.ValueWeight == 0)
         {
-            file.Reject("greater than 0: else no value is asked for", "value-weight");
+            file.Reject(allowed: "greater than 0: else no value is asked for", "value-weight");
             return null;
         }
 

@@ -13,13 +13,11 @@ namespace TwoLayerChainSim.Papers.Games;
 /// <param name="source">The paper and section that the game comes from.</param>
 internal abstract class Game(string kind, string description, string source)
 {
-    /// <summary>
-    /// The name of the game. Its attribute is a setting whose choices are the games of the catalogue.
-    /// </summary>
+    /// <summary>The value of the key <c>kind</c>, which selects the game.</summary>
     [GameSetting]
     public string Kind { get; init; } = kind;
 
-    // Setting's arguments: meaning, source, minimum, maximum. The reader replaces this default with the file's name.
+    // Setting's arguments: meaning, source and, for numbers, minimum and maximum.
     [Setting("Name of the result folder; default: the name of the file", "[P]")]
     public string Name { get; init; } = "game";
 

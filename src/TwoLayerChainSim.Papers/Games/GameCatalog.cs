@@ -22,7 +22,7 @@ internal static class GameCatalog
 
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [
-        // Setting.Of finds the properties that are marked [Setting], by reflection.
+        // Setting.Discover finds the properties that are marked [Setting], by reflection.
         .. from setting in Setting.Discover(game)
            let isDeclaredInBase = setting.Property.DeclaringType == typeof(Game)
            where isDeclaredInBase == isCommon

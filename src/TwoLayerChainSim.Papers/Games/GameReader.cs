@@ -53,8 +53,9 @@ internal sealed class GameReader(DiagnosticList diagnostics)
     /// <summary>Creates the game that the key <c>kind</c> selects, with default settings.</summary>
     private Game? CreateGame(SectionNode root)
     {
-        var key = GameCatalog.Common[0];
-        if (root.Entries.FirstOrDefault(entry => entry.Key.Value == key.Path).Value is { } value)
+        var key = GameCatalog.Common[0]; // The key "kind".
+        var value = root.Entries.FirstOrDefault(entry => entry.Key.Value == key.Path).Value;
+        if (value is not null)
         {
             return new ValueParser(diagnostics).Parse(key, value, folder: null) is { } kind
                 ? GameCatalog.All.First(game => game.Kind == kind.Text)
@@ -99,14 +100,16 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         (TextNode Key, ScenarioNode Value)[] lists, Game game, ValueOrigin root)
     {
         const string allowed = "a list of one or more clients such as {count: 10, training-ghz-min: 5}";
-        if (lists is not [var (_, node)])
+        if (lists.Length != 1)
         {
             var (origin, problem) = lists.Length == 0 ? (root, "is missing") : (lists[1].Key.Origin, "duplicate key");
             diagnostics.Error(origin, ClientList, problem, allowed);
             return [];
         }
 
-        if (node is not ListNode { Items: { Length: > 0 and <= ClientGroup.MaxClients } items })
+        var node = lists[0].Value;
+        var items = node is ListNode list ? list.Items : [];
+        if (items.Length == 0 || items.Length > ClientGroup.MaxClients)
         {
             var found = node is ListNode ? "an empty or too long list" : node.Quoted;
             diagnostics.Error(node.Origin, ClientList, $"found {found}", allowed);

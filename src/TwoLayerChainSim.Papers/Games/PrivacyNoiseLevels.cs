@@ -53,21 +53,22 @@ internal sealed class PrivacyNoiseLevels() : Game(
                     accountant, noise, new SampledGaussian(noise, Rate).Epsilon(Releases, Delta, Accountant.Exact));
             }),
         ];
-        // The rows are in the order of the accountants: exact, Rényi, central limit.
-        var exact = rows[0].Noise;
+        Row GetRow(Accountant accountant) => rows.Single(row => row.Accountant == accountant);
+        var exactNoise = GetRow(Accountant.Exact).Noise;
+        var renyi = GetRow(Accountant.Renyi);
+        var centralLimit = GetRow(Accountant.CentralLimit);
         return new GameResult
         {
             Findings =
             [
-                // "Keeps" means guarantees. The second sentence compares the noise of the other two accountants with
-                // the exact noise, as in "3.0% more", and gives the true epsilon of the central limit's noise.
+                // To "keep" epsilon and delta means to guarantee them.
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"Noise of {exact:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} "
-                        + $"over {Releases} releases."),
-                $"Counted by Rényi divergences it is {FormatDifference(rows[1].Noise, exact)}; the central limit "
-                    + $"theorem gives {FormatDifference(rows[2].Noise, exact)}, "
-                    + FormattableString.Invariant($"and epsilon is then really {rows[2].RealEpsilon:G4}."),
+                    $"Noise of {exactNoise:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} "
+                    + $"over {Releases} releases."),
+                $"Counted by Rényi divergences it is {FormatDifference(renyi.Noise, exactNoise)}; the central limit "
+                + $"theorem gives {FormatDifference(centralLimit.Noise, exactNoise)}, "
+                + FormattableString.Invariant($"and epsilon is then really {centralLimit.RealEpsilon:G4}."),
             ],
             Table = ResultTable.Of<Row>(
                 "noise", "Noise by way of counting",
@@ -86,7 +87,8 @@ internal sealed class PrivacyNoiseLevels() : Game(
                     "What is spent after each number of releases with the exact noise.",
                     new FigureAxis("releases", "Releases", Unit: "1"), new FigureAxis("epsilon", "Epsilon", Unit: "1"),
                     Enum.GetValues<Accountant>().Select((accountant, i) => CurveChart.Curve(
-                        KeyChoice.Word($"{accountant}"), i, CurveLine.Solid, ComputeSpentEpsilon(exact, accountant)))),
+                        KeyChoice.Word($"{accountant}"), i, CurveLine.Solid,
+                        ComputeSpentEpsilon(exactNoise, accountant)))),
             ],
         };
     }
@@ -98,6 +100,7 @@ internal sealed class PrivacyNoiseLevels() : Game(
             .Distinct()
             .Select(count => ((double)count, new SampledGaussian(noise, Rate).Epsilon(count, Delta, accountant)));
 
+    /// <summary>Formats a noise level relative to the exact one, e.g. "3.0% more".</summary>
     private static string FormatDifference(double noise, double exact) =>
         FormattableString.Invariant($"{Math.Abs((noise / exact) - 1):0.0%} {(noise < exact ? "less" : "more")}");
 

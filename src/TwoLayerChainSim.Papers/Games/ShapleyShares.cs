@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>
-/// The game kind <c>shapley</c>: divides a budget among clients by their Shapley values. A set of clients is worth
-/// more, the closer its training work is to a target.
+/// The game kind <c>shapley</c>: divides a budget among clients in proportion to their Shapley values, that is, their
+/// mean marginal contributions. A set of clients is worth more, the closer its training work is to a target.
 /// </summary>
 /// <remarks>
 /// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
@@ -69,8 +69,7 @@ internal sealed class ShapleyShares() : Game(
             negative == 0
                 ? "No value is negative."
                 : $"{negative} of the values {(negative == 1 ? "is" : "are")} negative, which gives a share of 0: such "
-                    + $"a client moves the "
-                    + "others away from the target.",
+                    + "a client moves the others away from the target.",
         ];
     }
 

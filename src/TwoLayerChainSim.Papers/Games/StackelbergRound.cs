@@ -55,8 +55,9 @@ internal sealed class StackelbergRound() : Game(
             return null;
         }
 
-        var outcome =
-            new StackelbergGame(Options, works).Play(new RandomStreams(Seed, replication: 0).Stream("shapley"));
+        // The budget is divided among the clients by their Shapley values, which may have to be sampled.
+        var shapleyDraws = new RandomStreams(Seed, replication: 0).Stream("shapley");
+        var outcome = new StackelbergGame(Options, works).Play(shapleyDraws);
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
             // Nobody takes part. Report the deadline as invalid, with the shortest one that would admit a client.
@@ -82,10 +83,10 @@ internal sealed class StackelbergRound() : Game(
     /// <summary>Returns the shortest deadline in minutes at which the client can be paid; infinite if none.</summary>
     private static double FindShortestDeadline(ClientOutcome client)
     {
+        // LeaderOptimum is null if no payment within the client's bounds covers the energy to meet the deadline.
         bool IsTooShort(double minutes) =>
             LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null;
         // The search doubles its upper end as needed. First is the smallest deadline that is not too short.
-        // LeaderOptimum is null if no payment within the client's bounds covers the energy to meet the deadline.
         return Bisection.Of(client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes, IsTooShort).First;
     }
 
@@ -108,12 +109,11 @@ internal sealed class StackelbergRound() : Game(
         "clients", "Clients",
         [
             "client", "training_ghz_min", "decision", "training_price", "mining_price", "training_ghz", "mining_ghz",
-            "training_min",
-            "mining_min", "paid", "utility", "reason",
+            "training_min", "mining_min", "paid", "utility", "reason",
         ],
         [
             .. outcome.Clients.Select((client, i) => ImmutableArray.Create<ResultCell>(
-                // The decision is printed in lower-case words, such as "as quoted".
+                // The decision's name is printed as lower-case words.
                 i + 1, client.Work.TrainingGhzMinutes, KeyChoice.Word(client.Decision.ToString()).Replace('-', ' '),
                 client.Prices?.TrainingPerMinute, client.Prices?.MiningPerMinute,
                 IfTakingPart(client, client.Reply.TrainingGhz), IfTakingPart(client, client.Reply.MiningGhz),

@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Papers.Games;
 /// <summary>The game kind <c>zero-determinant</c>: the repeated payment game of Hu et al. 2021.</summary>
 /// <remarks>
 /// In each round the blockchain leader publishes the model (c, cooperate) or withholds it (d, defect), and the task's
-/// requestor then pays in full (c) or does not (d). The requestor's "mix" (q1, q2) holds its probabilities of paying. A
-/// zero-determinant strategy forces the long-run payoffs of the leader (E_b) and the requestor (E_r) onto a line with
-/// slope chi; phi scales its probabilities. The source "[P]" marks a choice made by this project.
+/// requestor then pays in full (c) or does not (d). A zero-determinant strategy of the leader forces the long-run
+/// payoffs of both onto a line. The source "[P]" marks a choice made by this project.
 /// </remarks>
 internal sealed class ZeroDeterminantPayment() : Game(
     "zero-determinant", "A leader publishes models and a requestor pays for them, round by round", Hu)
@@ -54,7 +53,8 @@ internal sealed class ZeroDeterminantPayment() : Game(
                 order, [.. Setting.DiscoverKeys(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
-        // Chi and phi must give probabilities within [0, 1]. They constrain each other, so either may be at fault.
+        // The line's slope chi and the scale phi must give the leader probabilities within [0, 1]. They constrain each
+        // other, so either may be at fault.
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
             && ZeroDeterminant.Objection(Payoffs) is var (key, allowed))
         {
@@ -68,6 +68,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
         // The leader's probability of publishing after each outcome of the previous round.
         var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
+        // A "mix" is the requestor's pair of probabilities of paying.
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Simulate(
             streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation,
@@ -95,8 +96,8 @@ internal sealed class ZeroDeterminantPayment() : Game(
         };
         if (Leader == LeaderPolicy.ZeroDeterminant && longRun is { } payoffs)
         {
-            // The distance from the line E_b - x = chi (E_r - y), where x and y are the payoffs of mutual cooperation.
-            // It should be 0 apart from rounding.
+            // The distance from the line E_b - x = chi (E_r - y), which should be 0 apart from rounding. E_b and E_r
+            // are the long-run payoffs of leader and requestor; x and y are their payoffs under mutual cooperation.
             var deviation =
                 payoffs.Leader - Payoffs.Leader.Cc
                     - (ZeroDeterminant.Slope * (payoffs.Requestor - Payoffs.Requestor.Cc));
@@ -121,8 +122,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
         static ImmutableArray<ResultCell> CreateRow(string when, PlayMeans means) =>
         [
             when, means.Cooperation.Mean, means.Cooperation.HalfWidth, means.Leader.Mean, means.Leader.HalfWidth,
-            means.Requestor.Mean,
-            means.Requestor.HalfWidth,
+            means.Requestor.Mean, means.Requestor.HalfWidth,
         ];
         return new ResultTable(
             "payoffs", "Payoffs per round",
@@ -130,8 +130,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
             [
                 [
                     "long run of the first mix, closed form", start.AfterCooperation, ResultCell.Missing,
-                    longRun?.Leader,
-                    ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
+                    longRun?.Leader, ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
                 ],
                 // The rounds are divided into 40 windows of equal length.
                 CreateRow("first window", plays.Windows[0].Means),
