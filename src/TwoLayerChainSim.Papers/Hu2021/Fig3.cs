@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// server that buys it, by the device's privacy loss ηξ per unit of value.
 /// </summary>
 /// <remarks>
-/// The server offers a profit s and the device asks a value v*(s), at most v̄; the datum is worth K to the server.
-/// Claims are checked under two readings (interpretations): the paper's formulas, which ignore the bounds on s and v,
-/// and the exact optimum.
+/// The server offers a profit s, and the device answers by asking for a value v*(s); the server pays both. Claims are
+/// checked under two readings (interpretations): the paper's formulas, which ignore the bounds on s and v, and the
+/// exact optimum.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "hu2021/fig3", "Maximized utilities by the cost parameters η and ξ", $"{HuSetting.Paper}, Fig. 3")
@@ -18,7 +18,9 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>The game's parameters. Default: those of the paper.</summary>
     public DataSubmissionOptions Setting { get; init; } = new();
 
-    /// <summary>Greatest ηξ; the paper sweeps both factors to 15. Default 225.</summary>
+    /// <summary>
+    /// The largest loss ηξ of the sweep. Default 225, because the paper sweeps both factors up to 15.
+    /// </summary>
     public double LastLoss { get; init; } = 225;
 
     public override ReproductionResult Run(ReproductionSettings settings)
@@ -44,7 +46,7 @@ internal sealed class Fig3() : Reproduction(
                 SubmissionClaims.CheckLeakage(Setting),
                 SubmissionClaims.CheckCommitment(Setting),
             ],
-            // A note shown with the results. U / T is the paper's total utility U divided by its number of periods T.
+            // A note shown with the results. U is the paper's total utility over T periods.
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
@@ -94,6 +96,7 @@ internal sealed class Fig3() : Reproduction(
             // The findings count the points at which the paper's Eq. (4) is defined, and those with a sale.
             $"of {lowLosses.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
             Judge.That(Finding.AsPublished, defined == lowLosses.Length, $"defined at {defined}"),
+            // v̄ is the upper bound on the value, and K is what the datum is worth to the server.
             Judge.That(
                 Finding.Exact, accepted == lowLosses.Length,
                 $"the server accepts at {accepted}: the device asks for v̄, more than K"));

@@ -60,14 +60,14 @@ internal sealed class Fig4() : Reproduction(
                 + "0.04 its s is a minimum.");
 
         // For each loss there are four findings: as published and exact, then both with the two curves swapped.
-        Claim ClaimShape(string says, Course course, Func<Utilities, double> utility) => new(
+        Claim ClaimShape(string says, Course claimed, Func<Utilities, double> utility) => new(
             "Fig. 4", says, "shape of the curve; at its end at most 5 % of its greatest size",
             [
-                .. readings.Chunk(2).SelectMany(pair => (Finding[])
+                .. readings.Chunk(2).SelectMany(publishedAndExact => (Finding[])
                 [
-                    .. pair.Select(reading => CheckCurve(reading.Name, course, reading, utility)),
-                    .. pair.Select(reading => CheckCurve(
-                        $"{reading.Name}, {HuSetting.Exchanged}", course, reading, at => utility(at.Exchanged))),
+                    .. publishedAndExact.Select(reading => CheckCurve(reading.Name, claimed, reading, utility)),
+                    .. publishedAndExact.Select(reading => CheckCurve(
+                        $"{reading.Name}, {HuSetting.Exchanged}", claimed, reading, at => utility(at.Exchanged))),
                 ]),
             ]);
     }
@@ -93,16 +93,16 @@ internal sealed class Fig4() : Reproduction(
     /// but ends elsewhere, or ends near zero with only roughly that shape.
     /// </summary>
     private static Finding CheckCurve(
-        string name, Course course, Reading<Utilities> reading, Func<Utilities, double> utility)
+        string name, Course claimed, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
         var shape = reading.Shape(at => utility(at));
         var largest = reading.Points.Max(point => Math.Abs(utility(point.At)));
         var endsAtZero = Math.Abs(utility(reading.Points[^1].At)) <= AlmostZero * largest;
-        var verdict = (HasShape: shape.Has(course), endsAtZero) switch
+        var verdict = (HasShape: shape.Has(claimed), endsAtZero) switch
         {
             (true, true) => ClaimVerdict.Reproduced,
             (true, false) => ClaimVerdict.TrendOnly,
-            (false, true) when shape.HasTrend(course) => ClaimVerdict.TrendOnly,
+            (false, true) when shape.HasTrend(claimed) => ClaimVerdict.TrendOnly,
             _ => ClaimVerdict.Contradicted,
         };
         return new Finding(name, verdict, shape.Words);
@@ -111,8 +111,8 @@ internal sealed class Fig4() : Reproduction(
     /// <summary>Checks the paper's remark on Eq. (4): the larger ε, the lower v*.</summary>
     private Claim CheckValueFalls()
     {
-        // The paper's v* is the unclipped linear rule, evaluated at one fixed offer. The exact reading instead solves
-        // the game anew for each ε.
+        // The paper's v* is linear in the offer s and has no bounds; it is evaluated at one fixed offer. The exact
+        // reading instead solves the game anew for each ε.
         var offer = new SubmissionGame(Setting with { LossPerValue = Losses[0] }).Solve().Profit;
         Reading<double>[] readings =
         [

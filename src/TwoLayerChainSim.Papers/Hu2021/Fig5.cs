@@ -67,16 +67,17 @@ internal sealed class Fig5() : Reproduction(
                     servers.Zip(byServers)),
             ],
             [
-                // Each claim compares every configuration with the previous one. The third string describes the
-                // statistic.
+                // Each claim compares every configuration with the previous one.
                 new Claim(
-                    "Fig. 5, left", "The more data, the higher the accuracy",
-                    "accuracy after the last round minus that with the next smaller amount, paired, with 95 % interval",
+                    Source: "Fig. 5, left", Says: "The more data, the higher the accuracy",
+                    Statistic: "accuracy after the last round minus that with the next smaller amount, paired, with "
+                        + "95 % interval",
                     CheckIncreases(shares, finalAccuracies)),
                 new Claim(
-                    "Fig. 5, right", "The more edge servers share the same data, the slower they converge",
-                    "rounds to the accuracy that all three reach, minus those of the next smaller number, paired, with "
-                        + "95 % interval",
+                    Source: "Fig. 5, right",
+                    Says: "The more edge servers share the same data, the slower they converge",
+                    Statistic: "rounds to the accuracy that all three reach, minus those of the next smaller number, "
+                        + "paired, with 95 % interval",
                     CheckIncreases(servers, rounds)),
             ],
             // Notes shown with the results. The images in use have 10 classes, whereas FEMNIST has 62; a server gets
@@ -96,8 +97,8 @@ internal sealed class Fig5() : Reproduction(
         ];
 
     /// <summary>
-    /// Returns, per configuration and replication, the rounds needed to reach the lowest final accuracy of that
-    /// replication's configurations.
+    /// Returns, per configuration and replication, the rounds needed to reach a common target. A replication's target
+    /// is its lowest final accuracy over all configurations, so every configuration reaches it.
     /// </summary>
     private static double[][] RoundsToCommonAccuracy(EpisodeReport[][][] runs)
     {

@@ -36,8 +36,7 @@ internal sealed class Fig6() : Reproduction(
         var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, edgeServers: 10, timing));
         return new ReproductionResult(
             [
-                // "shown" selects readings by index. The third reading, with votes that carry the block, gets a
-                // separate figure by edge servers.
+                // The range "shown" selects the readings to plot. The third reading gets a figure of its own.
                 PlotTimes("edge-servers", ServersAxis, byServers, isLogarithmic: false, shown: ..2),
                 PlotTimes("edge-servers-full-votes", ServersAxis, byServers, isLogarithmic: false, shown: 2..),
                 PlotTimes(
@@ -125,7 +124,8 @@ internal sealed class Fig6() : Reproduction(
         return new Claim(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
-            // The statistic is 2q - n - f at the number of nodes where it is smallest. It must be at least 1.
+            // Two quorums share at least 2q - n nodes, of which f may lie. The statistic is the rest, 2q - n - f, at
+            // the number of nodes where it is smallest.
             "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of "
                 + "nodes: at least 1",
             CheckSize("f + 1 replies, as published", faults => faults + 1),

@@ -22,7 +22,7 @@ internal sealed class Fig7() : PaymentFigure(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         // Each result has one entry per adaptation rule of the requestor, with one simulation per initial probability
-        // of paying ("start"). Game holds the payoffs, and ZeroDeterminant holds χ and φ.
+        // of paying ("start").
         var zd = Play(ZeroDeterminant.Strategy(Game), settings);
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
@@ -35,7 +35,7 @@ internal sealed class Fig7() : PaymentFigure(
                     "Fig. 7", "ZD drives the requestor to full cooperation from every start",
                     "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: "
                         + "at least 0.99", zd,
-                    (rule, plays) => CheckCooperation(rule, plays, isClaimed: true)),
+                    (rule, plays) => CheckCooperation(rule, plays, expectsFull: true)),
                 ClaimFailure("Fig. 7", "TFT", tft),
                 ClaimFailure("Fig. 7", "WSLS", wsls),
                 CheckConditions(),
@@ -69,13 +69,13 @@ internal sealed class Fig7() : PaymentFigure(
     /// </summary>
     private static Claim ClaimFailure(string source, string leader, Reading<Adaptation>[] plays) => Claim(
         source, $"{leader} fails to do so", "the same for this strategy: below 0.99 from some start", plays,
-        (rule, plays) => CheckCooperation(rule, plays, isClaimed: false));
+        (rule, plays) => CheckCooperation(rule, plays, expectsFull: false));
 
     /// <summary>Checks whether the requestor ends in full cooperation from every start.</summary>
-    /// <param name="isClaimed">
-    /// True if the paper claims that it does; false if the paper claims that it does not.
+    /// <param name="expectsFull">
+    /// True if the paper claims full cooperation; false if it claims that cooperation stays lower.
     /// </param>
-    private static Finding CheckCooperation(string rule, IEnumerable<Adaptation> plays, bool isClaimed)
+    private static Finding CheckCooperation(string rule, IEnumerable<Adaptation> plays, bool expectsFull)
     {
         var lowest = plays.Select(play => play.Final.Cooperation).MinBy(cooperation => cooperation.Mean!.Value);
         var isFull = lowest.Low >= Full;
@@ -85,7 +85,7 @@ internal sealed class Fig7() : PaymentFigure(
             return new Finding(rule, ClaimVerdict.NotReproducible, Judge.Text(lowest));
         }
 
-        return Judge.That(rule, isClaimed ? isFull : isBelowFull, Judge.Text(lowest));
+        return Judge.That(rule, expectsFull ? isFull : isBelowFull, Judge.Text(lowest));
     }
 
     /// <summary>

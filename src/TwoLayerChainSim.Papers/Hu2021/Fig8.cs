@@ -30,23 +30,22 @@ internal sealed class Fig8() : PaymentFigure(
         return new ReproductionResult(
             [.. plays.Select(PlotUtilities)],
             [
-                // A claim's arguments: its place in the paper, its statement, a description of the statistic, the
-                // simulations, and the check that is applied to each rule's simulations.
                 Claim(
-                    "Fig. 8, left",
-                    "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
-                    "utilities in the last quarter of the rounds, farthest from it over the starts, with 95 % "
-                        + "interval: within 0.05", plays,
-                    CheckStableState),
+                    source: "Fig. 8, left",
+                    says: "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
+                    statistic: "utilities in the last quarter of the rounds, farthest from it over the starts, with "
+                        + "95 % interval: within 0.05",
+                    plays, CheckStableState),
                 Claim(
-                    "Sec. V-C", "The scheme is fair: both end with similar utilities",
-                    "utility of the leader minus that of the requestor in the last quarter, greatest over the starts: "
-                        + "within 0.05", plays,
-                    CheckFairness),
+                    source: "Sec. V-C", says: "The scheme is fair: both end with similar utilities",
+                    statistic: "utility of the leader minus that of the requestor in the last quarter, greatest over "
+                        + "the starts: within 0.05",
+                    plays, CheckFairness),
                 Claim(
-                    "Fig. 8, right",
-                    "The higher the initial cooperation, the faster the greatest utilities are reached",
-                    "rounds until the cooperation probability is 0.95, mean over replications, against the start",
+                    source: "Fig. 8, right",
+                    says: "The higher the initial cooperation, the faster the greatest utilities are reached",
+                    statistic: "rounds until the cooperation probability is 0.95, mean over replications, against the "
+                        + "start",
                     plays, CheckSpeed),
                 CheckEnforcedLine(leader),
             ],
@@ -96,11 +95,17 @@ internal sealed class Fig8() : PaymentFigure(
     /// <summary>
     /// Checks that full cooperation is reached from every start, and in fewer rounds from higher starts.
     /// </summary>
-    private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays) =>
-        plays.All(play => play.RoundsToCooperate.High < Rounds)
-            ? new Shape(plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value)))
-                .Judge(rule, Course.Falls)
-            : new Finding(rule, ClaimVerdict.Contradicted, $"not reached in {Rounds} rounds from some start");
+    private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays)
+    {
+        var isAlwaysReached = plays.All(play => play.RoundsToCooperate.High < Rounds);
+        if (!isAlwaysReached)
+        {
+            return new Finding(rule, ClaimVerdict.Contradicted, $"not reached in {Rounds} rounds from some start");
+        }
+
+        var roundsByStart = plays.Select(play => (play.Start, play.RoundsToCooperate.Mean!.Value));
+        return new Shape(roundsByStart).Judge(rule, claimed: Course.Falls);
+    }
 
     /// <summary>
     /// Checks the linear relation that Theorem IV.2 promises against any requestor, on a grid of mixes.

@@ -57,10 +57,10 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     }
 
     /// <summary>Creates a claim with one finding per rule.</summary>
-    /// <remarks>
-    /// The strings are the claim's place in the paper, its statement and a description of its statistic. The last
-    /// argument checks one rule, given its name and its simulation from each initial probability.
-    /// </remarks>
+    /// <param name="source">The place of the claim in the paper.</param>
+    /// <param name="says">The claim, in one sentence.</param>
+    /// <param name="statistic">A description of the statistic by which the claim is checked.</param>
+    /// <param name="judge">Checks one rule, given its name and its simulation from each initial probability.</param>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>

@@ -5,16 +5,18 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 
 /// <summary>Checks of the general claims of Hu et al. 2021 about their data submission game.</summary>
 /// <remarks>
-/// An edge server buys a datum that is worth K to it. It offers a profit s ≤ s̄, the device asks a value v*(s) ≤ v̄,
-/// and the server pays both. θ is the degree to which the server leaks data, and ηξ is the device's privacy loss per
-/// unit of value. "As published" means the paper's formulas, and "exact" the optimum within the bounds.
+/// An edge server buys a datum from a device. The server offers a profit s, the device answers by asking for a value
+/// v*(s), and the server pays both; s̄ and v̄ are their upper bounds. "As published" means the paper's formulas, and
+/// "exact" the optimum within the bounds.
 /// </remarks>
 internal static class SubmissionClaims
 {
     /// <summary>Number of random parameter sets per replication.</summary>
     private const int DrawsPerReplication = 20;
 
-    /// <summary>Number of steps in which θ is varied from 0 to 1.</summary>
+    /// <summary>
+    /// Number of steps in which θ, the degree to which the server leaks private data, is varied from 0 to 1.
+    /// </summary>
     private const int GridSteps = 10;
 
     /// <summary>
@@ -24,7 +26,7 @@ internal static class SubmissionClaims
     {
         var share = EstimateShare(settings, options =>
         {
-            // The claim is about the offer of the server, whether or not a device would take it.
+            // Only the server's utility is compared, even if the device would decline the offer.
             var game = new SubmissionGame(options);
             var best = game.Solve();
             return game.Published() is { IsWithinBounds: true } pair
@@ -34,7 +36,7 @@ internal static class SubmissionClaims
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
             // The claim holds if the published pair is within the bounds and optimal for over 99 % of the parameter
-            // sets. "(exact)" refers to the kind of confidence interval for that share.
+            // sets. ηξ is the device's privacy loss per unit of value; "(exact)" is the kind of confidence interval.
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
                 + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
@@ -87,8 +89,9 @@ internal static class SubmissionClaims
         var game = new SubmissionGame(options);
         var outcome = game.Solve();
 
-        // The alternative is an ultimatum: "I ask v if you offer at least K - v, otherwise v̄". The server accepts,
-        // because paying K in total loses it nothing. Search a grid for the v that is best for the device.
+        // The alternative is an ultimatum. With K the datum's worth to the server, the device says: "I ask v if you
+        // offer at least K - v, otherwise v̄". The server accepts, because paying K in total loses it nothing. Search a
+        // grid for the v that is best for the device.
         const int steps = 20_000;
         var maxValue = Math.Min(options.MaxValue, options.Worth);
         var best = Enumerable.Range(0, steps + 1)
