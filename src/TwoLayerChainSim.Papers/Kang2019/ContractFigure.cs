@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Papers.Kang2019;
 /// frequency and reward) for each type of worker, where higher types have better data.
 /// </summary>
 /// <remarks>
-/// Claims are checked for the paper's menu and for one whose frequencies are forced to be in order, each with three
-/// bases of the logarithm that gives a type's local iterations. IR is individual rationality (no worker loses), IC is
-/// incentive compatibility (each type prefers its own item), and θ is the paper's symbol for a type.
+/// Claims are checked for the paper's menu and for one in which frequencies may not fall with the type. A worker's
+/// number of local iterations is a logarithm whose base the paper does not give, so each menu is made for three bases.
 /// </remarks>
 internal sealed class ContractFigure() : Reproduction(
     "kang2019/contract", "Utility of workers by the item they choose", $"{Paper}, Figs. 5 and 7")
@@ -33,8 +32,8 @@ internal sealed class ContractFigure() : Reproduction(
         return new ReproductionResult(
             [PlotChoices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
-                // A claim's arguments: its place in the paper, its statement, a description of the statistic, and the
-                // checks. This one counts violations of IR, IC, increasing order, the time limit and the budget.
+                // The conditions are individual rationality (IR: no worker loses), incentive compatibility (IC: each
+                // type prefers its own item), increasing order, the time limit and the budget.
                 new Claim(
                     "Eqs. (18), (19), Fig. 5",
                     "No worker loses, and every worker gets the most from the item of its own type",
@@ -52,6 +51,7 @@ internal sealed class ContractFigure() : Reproduction(
                         .. ordered.Select(
                             menu => CheckRises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item))),
                     ]),
+                // θ is the paper's symbol for a type.
                 new Claim(
                     "Eq. (19)",
                     "The contract satisfies Eq. (19) as it is printed, with θ of the item in the cost of another item",
@@ -133,11 +133,10 @@ internal sealed class ContractFigure() : Reproduction(
         new(
             "Fig. 7", says, "the number, within a thousandth of the printed one",
             [
-                // The last argument makes a miss undecided instead of contradicted, because the paper omits these
-                // inputs.
+                // A miss counts as undecided, because the paper omits inputs.
                 .. menus.Select(menu => Judge.Level(
-                    menu.Name, quantity(menu.Contract), printed * 0.999, printed * 1.001,
-                    "accuracies and logarithm are not stated")),
+                    menu.Name, quantity(menu.Contract), low: printed * 0.999, high: printed * 1.001,
+                    unstated: "accuracies and logarithm are not stated")),
             ]);
 
     private sealed record Menu(string Name, Contract Contract);

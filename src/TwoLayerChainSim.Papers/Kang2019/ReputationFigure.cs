@@ -94,21 +94,21 @@ internal sealed class ReputationFigure() : Reproduction(
         var lastWeek = TemporaryAttack.Weeks;
         return
         [
-            // The third string describes the difference in reputation that must be positive. "After it" in the second
-            // claim means after the misbehaviour has ended. Compromised publishers report the opposite of what they
-            // saw.
             Compare(
-                "Fig. 3",
-                "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
-                $"flippers in week {lastAttackWeek}, traditional minus multi-weight", lastAttackWeek,
+                source: "Fig. 3",
+                says: "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
+                subject: $"flippers in week {lastAttackWeek}, traditional minus multi-weight", lastAttackWeek,
                 week => week.LabelFlipper.Reputation, sign: 1),
+            // "After it" means after the misbehaviour has ended.
             Compare(
-                "Fig. 3", "After it the reputation comes back more slowly under the multi-weight logic",
-                $"flippers in week {lastWeek}, traditional minus multi-weight", lastWeek,
+                source: "Fig. 3", says: "After it the reputation comes back more slowly under the multi-weight logic",
+                subject: $"flippers in week {lastWeek}, traditional minus multi-weight", lastWeek,
                 week => week.LabelFlipper.Reputation, sign: 1),
+            // Compromised publishers report the opposite of what they saw.
             Compare(
-                "Sec. VII", "Compromised publishers harm honest workers less under the multi-weight logic",
-                $"honest workers in week {lastWeek}, multi-weight minus traditional", lastWeek,
+                source: "Sec. VII",
+                says: "Compromised publishers harm honest workers less under the multi-weight logic",
+                subject: $"honest workers in week {lastWeek}, multi-weight minus traditional", lastWeek,
                 week => week.Honest.Reputation, sign: -1),
         ];
 
@@ -142,8 +142,8 @@ internal sealed class ReputationFigure() : Reproduction(
 
         // Checks that honest workers lead another group in the last week. The finding's label gives the reputation
         // below which a worker is not selected.
-        Claim ClaimGap(string says, string what, string others, Func<ReputationWeek, double> gap) => new(
-            "Sec. VII", says, $"{what} in week {PermanentAttack.Weeks}, honest minus {others}, with 95 % interval",
+        Claim ClaimGap(string says, string quantity, string group, Func<ReputationWeek, double> gap) => new(
+            "Sec. VII", says, $"{quantity} in week {PermanentAttack.Weeks}, honest minus {group}, with 95 % interval",
             Judge.Positive(
                 "threshold 0.5",
                 Estimate.OfMean([.. permanentTrials.Select(trial => gap(trial[PermanentAttack.Weeks - 1]))]),
