@@ -14,7 +14,7 @@ internal sealed class Fig3() : Reproduction(
     "kim2018/fig3", "Time of an epoch by the block generation rate",
     "Kim et al. 2018 (arXiv:1808.03949), Fig. 3a and Proposition 1")
 {
-    private const string LiteralReading = "Eq. (4) with every transfer";
+    private const string PropagationReading = "Eq. (4) with every transfer";
 
     /// <summary>The model's parameters. Default: those of the paper.</summary>
     public BlockFlDelayModel Setting { get; init; } = new();
@@ -25,7 +25,7 @@ internal sealed class Fig3() : Reproduction(
         double[] snrsDb = [10, 9, 8];
         var channels = snrsDb.Select(snr => Setting with { SnrDb = snr }).ToArray();
         var published = new Reading<double>("as published, Eq. (9)", rates, Setting.AsPublished.EpochSeconds);
-        var exact = new Reading<double>(LiteralReading, rates, Setting.EpochSeconds);
+        var exact = new Reading<double>(PropagationReading, rates, Setting.EpochSeconds);
         double[] simulatedRates = [0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1];
         var simulated =
             simulatedRates.Select(rate => (rate, SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
@@ -61,7 +61,7 @@ internal sealed class Fig3() : Reproduction(
         "Fig. 3a", "The worse the channel, the longer the learning and the lower the best rate",
         "best rate and its time at 10, 9 and 8 dB",
         Judge.That(
-            LiteralReading,
+            PropagationReading,
             channels.Zip(channels.Skip(1), IsFasterAndMinesMoreOften).All(holds => holds),
             string.Join(", ", channels.Select(
                 model => $"{Judge.Text(model.OptimalRateHz)} Hz {Judge.Text(GetBestSeconds(model))} s"))));
@@ -81,7 +81,7 @@ internal sealed class Fig3() : Reproduction(
         return new Claim(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
-            Judge.Agrees(LiteralReading, simulated, Setting.EpochSeconds(rate)));
+            Judge.Agrees(PropagationReading, simulated, Setting.EpochSeconds(rate)));
     }
 
     /// <summary>Checks whether the rate of Proposition 1 gives an epoch time within 1 % of the true minimum.</summary>
@@ -108,15 +108,14 @@ internal sealed class Fig3() : Reproduction(
     }
 
     /// <summary>
-    /// Checks the best rate that the paper's figure shows. Because no printed formula yields it, a miss gets the note
-    /// in the last argument and counts as undecided.
+    /// Checks the best rate that the paper's figure shows. No printed formula yields it, so a miss counts as undecided.
     /// </summary>
     private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(
-            LiteralReading, Setting.OptimalRateHz, low: 0.1, high: 0.12,
-            "none of the printed formulas gives it with the printed parameters"),
+            PropagationReading, Setting.OptimalRateHz, low: 0.1, high: 0.12,
+            unstated: "none of the printed formulas gives it with the printed parameters"),
         Judge.Level(
             "as published, Eq. (9)", Setting.AsPublished.MinimiserOfEpochHz, low: 0.1, high: 0.12,
-            "none of the printed formulas gives it"));
+            unstated: "none of the printed formulas gives it"));
 }
