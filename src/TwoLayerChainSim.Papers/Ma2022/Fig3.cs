@@ -125,14 +125,14 @@ internal sealed class Fig3() : Reproduction(
     /// block time β. This project derived it from the convergence bound of Wang et al. 2019.
     /// </summary>
     /// <remarks>
-    /// Its free parameter x, the gain per epoch, is found by solving the formula at the measured optimum of the smaller
-    /// θ. The prediction for the larger θ must lie between the swept numbers next to its measured optimum.
+    /// The free parameter x is chosen so that the formula gives the simulated best K at θ = 0.4. The formula's K at
+    /// θ = 2 must then lie between the two neighbours, in the sweep, of the simulated best K.
     /// </remarks>
     private static Claim CheckClosedForm(Reading<double[]>[] readings)
     {
         var fittedEpochTime = Ratios[0] * BlockTime;
         var predictedEpochTime = Ratios[1] * BlockTime;
-        var gain =
+        var fittedX =
             (Math.Pow(TotalTime / FindBest(readings[0]).X, 2) - (BlockTime * BlockTime))
                 / (fittedEpochTime * BlockTime);
         var sweptRounds = readings[1].Points.Select(point => point.X).ToList();
@@ -141,10 +141,10 @@ internal sealed class Fig3() : Reproduction(
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
                 + "number in runs",
-            // The last argument makes a miss undecided, because the formula is not the paper's own.
+            // A miss counts as undecided, because the formula is not the paper's own.
             Judge.Level(
-                "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, gain),
+                "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, fittedX),
                 low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],
-                "the authors' closed form is not at hand"));
+                unstated: "the authors' closed form is not at hand"));
     }
 }

@@ -30,28 +30,27 @@ internal sealed class Fig4() : Reproduction(
                     names.Zip(runs)),
             ],
             [
-                // The second string completes the description of the statistic: accuracy without lazy clients minus
-                // accuracy with them, and below, accuracy with watermarks minus accuracy without them.
                 ClaimPositive(
-                    "Lazy clients lower the accuracy", "without minus that with lazy clients",
+                    says: "Lazy clients lower the accuracy",
+                    statistic: "accuracy after 15 rounds without minus that with lazy clients",
                     honest.PairedDifference(lazy)),
                 ClaimPositive(
-                    "Watermarks win accuracy back", "with minus that without watermarks",
+                    says: "Watermarks win accuracy back",
+                    statistic: "accuracy after 15 rounds with minus that without watermarks",
                     watermarked.PairedDifference(lazy)),
                 new Claim(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
                     "the share that is lost, within 0.15 to 0.25",
-                    // The last argument says that the data and models differ from the paper's. It makes a result
-                    // outside the range undecided instead of contradicted.
+                    // A result outside the range counts as undecided, because data and models differ from the paper's.
                     Judge.Level(
                         FindingLabel, 1 - (lazy.Average() / honest.Average()), low: 0.15, high: 0.25,
-                        "data and models are others")),
+                        unstated: "data and models are others")),
             ],
             // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings));
     }
 
     private static Claim ClaimPositive(string says, string statistic, Estimate difference) => new(
-        "Fig. 4", says, $"accuracy after 15 rounds {statistic}, paired, with 95 % interval",
+        "Fig. 4", says, $"{statistic}, paired, with 95 % interval",
         Judge.Positive(FindingLabel, difference, "difference"));
 }

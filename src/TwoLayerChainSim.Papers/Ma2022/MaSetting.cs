@@ -33,7 +33,7 @@ internal static class MaSetting
             + $"replications.";
 
     /// <summary>Runs variants of the scenario; returns the reports by variant, replication and episode.</summary>
-    /// <param name="points">The overrides of each variant, each as <c>key=value</c>.</param>
-    public static EpisodeReport[][][] Run(ReproductionSettings settings, params IReadOnlyList<string[]> points) =>
-        settings.Run(Scenario, points);
+    /// <param name="variants">The overrides of each variant, each as <c>key=value</c>.</param>
+    public static EpisodeReport[][][] Run(ReproductionSettings settings, params IReadOnlyList<string[]> variants) =>
+        settings.Run(Scenario, variants);
 }
