@@ -51,8 +51,9 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
                 var block = await queue.Take();
                 await race.Run([.. Enumerable.Repeat(simulator.Now, Miners)]);
                 queue.Leave(block);
-                foreach (var (_, arrived) in block.Where(
-                    update => update.Number is >= WarmUpUpdates and < WarmUpUpdates + MeasuredUpdates))
+                var measured =
+                    block.Where(update => update.Number is >= WarmUpUpdates and < WarmUpUpdates + MeasuredUpdates);
+                foreach (var (_, arrived) in measured)
                 {
                     served++;
                     totalSeconds += (simulator.Now - arrived).TotalSeconds;
