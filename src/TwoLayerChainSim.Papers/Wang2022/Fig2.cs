@@ -11,9 +11,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem 3.2 for the owner), a random one, or its
-/// exact optimum. Theorem 4.1 gives the owner's prices under incomplete information. Symbols: ψ is the mining work, f
-/// the worth of the model, R_m the bound on the payment for mining, and v(N) the value of all clients in the Shapley
-/// game, where a set is worth W minus the distance of its work from the target g.
+/// exact optimum.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
@@ -37,7 +35,7 @@ internal sealed class Fig2() : Reproduction(
                 CheckMiningBound(),
                 CheckIdenticalClients(),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. ψ is the mining work, and f(x) the worth of a model trained with work x.
             "ψ = 5 GHz min and f(x) = x: the paper states neither.",
             // A payment above the client's share of the budget is reduced to that share.
             "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget "
@@ -120,6 +118,7 @@ internal sealed class Fig2() : Reproduction(
             Judge.Level(
                 "exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, low: 1000,
                 high: 1200));
+        // f is the function that gives the worth of the model.
         const string unstated = "f is not stated, f(x) = x here";
         yield return new Claim(
             "Fig. 2, right",
@@ -133,7 +132,8 @@ internal sealed class Fig2() : Reproduction(
     private Claim CheckTheorem32(StrategyPairs last)
     {
         var bounds = Setting.EqualBounds(Setting.Clients);
-        // The owner's utility with the prices of Theorem 4.1, as an exact estimate without an interval.
+        // Theorem 4.1 gives the prices of an owner who does not know the clients' work (incomplete information). Its
+        // utility is not random, so the estimate has no interval.
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
         var incompleteUtility = new Estimate(
@@ -152,7 +152,8 @@ internal sealed class Fig2() : Reproduction(
     }
 
     /// <summary>
-    /// Checks that mining is paid exactly R_m, with Theorem 3.2 as printed and with its misprinted exponent corrected.
+    /// Checks that the payment for mining equals its bound R_m, with Theorem 3.2 as printed and with its misprinted
+    /// exponent corrected.
     /// </summary>
     private Claim CheckMiningBound()
     {
@@ -177,8 +178,9 @@ internal sealed class Fig2() : Reproduction(
     /// Checks whether the budget can be divided among identical clients whose work equals the target.
     /// </summary>
     /// <remarks>
-    /// W is the largest distance of any set from the target. Over non-empty sets it is 0 here, so v(N) = 0 and every
-    /// share is 0/0. Including the empty set, as the simulator does, makes W positive.
+    /// The budget is divided by Shapley values. A set of clients is worth W minus the distance of its work from the
+    /// target g, where W is the largest such distance. Over non-empty sets W is 0 here, so the value v(N) of all
+    /// clients is 0 and every share is 0/0. Including the empty set, as the simulator does, makes W positive.
     /// </remarks>
     private Claim CheckIdenticalClients()
     {

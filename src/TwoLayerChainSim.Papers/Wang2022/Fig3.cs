@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// <remarks>
 /// There are three readings (interpretations), in this order: the paper's prices when the owner knows the work (Theorem
 /// 3.2), its prices when clients report it (Theorem 4.1), and the exact optimum of both sides. Theorem 3.1 is the
-/// paper's client strategy, f the worth of the model, and R_t the bound on the payment for training.
+/// paper's client strategy, and f(x) is the worth of a model trained with work x.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "wang2022/fig3", "Utilities by the work of training and of mining", $"{WangSetting.Paper}, Fig. 3")
@@ -82,7 +82,7 @@ internal sealed class Fig3() : Reproduction(
             new[] { byTraining[0], byTraining[2] }.Claim(
                 "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner",
                 Course.Rises,
-                at => at.Owner - at.Value) with
+                at => at.Owner - at.ModelWorth) with
             {
                 Statistic = "shape of the utility of the model owner without f: what time and money leave",
             },
@@ -117,7 +117,7 @@ internal sealed class Fig3() : Reproduction(
     private static Claim CheckTruthfulness()
     {
         var client = new WangSetting { Training = 5 }.Client;
-        var bounds = new PaymentBounds(Training: 25, Mining: 5);
+        var bounds = new PaymentBounds(Training: 25, Mining: 5); // The paper calls the bound for training R_t.
         return new Claim(
             "Theorem 4.1, Eq. (18)",
             "No client gains by reporting another work than its own",
@@ -155,7 +155,7 @@ internal sealed class Fig3() : Reproduction(
     }
 
     /// <summary>The total utility of the clients, the utility of the model owner, and the worth of the model.</summary>
-    private readonly record struct Utilities(double Clients, double Owner, double Value)
+    private readonly record struct Utilities(double Clients, double Owner, double ModelWorth)
     {
         public static Utilities Compute(WangSetting setting, ClientRule client, LeaderRule owner)
         {

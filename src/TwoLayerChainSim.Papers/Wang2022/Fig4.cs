@@ -54,8 +54,7 @@ internal sealed class Fig4() : Reproduction(
 
     private Claim[] CheckClaims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
     [
-        // Each claim is checked under both readings; Claim(..., Course.Rises, ...) checks that a quantity's curve
-        // rises.
+        // Each claim is checked under both readings. Course.Rises claims that a quantity's curve rises.
         byTraining.Claim(
             "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises,
             GetOwnerUtility),
@@ -94,6 +93,7 @@ internal sealed class Fig4() : Reproduction(
              where pair.Best.TakesPart
              select 1 - ((GetClientUtility(pair.Published) ?? 0) / pair.Best.Utility)).ToArray();
         var optimal = losses.Count(loss => loss <= 1e-9);
+        var optimalShare = (double)optimal / losses.Length;
         return new Claim(
             "Theorem 3.1",
             "The frequencies of Theorem 3.1 maximise the utility of a client",
@@ -102,9 +102,8 @@ internal sealed class Fig4() : Reproduction(
             Judge.That(
                 Finding.AsPublished,
                 optimal == losses.Length,
-                // Prints the share of pairs at which the theorem is optimal, then the mean and the largest loss.
-                $"at {Judge.Text((double)optimal / losses.Length)} of them; loss {Judge.Text(losses.Average())} of the "
-                    + $"best on average, {Judge.Text(losses.Max())} at most"));
+                $"at {Judge.Text(optimalShare)} of them; loss {Judge.Text(losses.Average())} of the best on average, "
+                    + $"{Judge.Text(losses.Max())} at most"));
     }
 
     private static double? GetClientUtility(ClientReply reply) => reply.TakesPart ? reply.Utility : null;

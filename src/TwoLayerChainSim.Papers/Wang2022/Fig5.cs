@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// The paper leaves open how the budget is shared, so there are four readings (interpretations): its formulas with
-/// equal shares, with shares by work and with Shapley shares, and the exact optimum. In its Shapley game, SV is a
-/// client's Shapley value, v(N) the value of all clients and G the mean work of a set; ψ is the mining work.
+/// equal shares, with shares by work and with shares by Shapley value (a client's mean marginal contribution), and the
+/// exact optimum.
 /// </remarks>
 internal sealed class Fig5() : Reproduction(
     "wang2022/fig5", "Unit prices and CPU frequencies by the work of training", $"{WangSetting.Paper}, Fig. 5")
@@ -47,7 +47,7 @@ internal sealed class Fig5() : Reproduction(
                     trade => trade.Reply.TrainingGhz),
             ],
             [.. CheckClaims(readings), CheckShares(works), CheckContributions()],
-            // Notes on the modelling choices, shown with the results.
+            // Notes shown with the results. ψ is the mining work; Eq. (5) defines the value of a set of clients.
             "50 clients with works of training 0.1, 0.2, ..., 5 GHz min and ψ = 5 GHz min. How shares depend on the "
                 + "work is open in the paper, so each reading of Eq. (5) is judged.",
             "Clients whose Shapley value is not positive get nothing and have no price; Fig. 5 shows the others.");
@@ -81,7 +81,8 @@ internal sealed class Fig5() : Reproduction(
         ShapleyValues.Of(new ContributionGame(works, new ContributionOptions()), orders: 2, new RandomStream(0));
 
     /// <summary>
-    /// Checks that no share of the budget is negative: as printed, and with negative values replaced by 0.
+    /// Checks that no share of the budget is negative: as printed, and with negative values replaced by 0. The printed
+    /// share is a client's Shapley value SV divided by the value v(N) of all clients.
     /// </summary>
     private static Claim CheckShares(double[] works)
     {
@@ -103,8 +104,9 @@ internal sealed class Fig5() : Reproduction(
     }
 
     /// <summary>
-    /// Checks whether clients with different work get different Shapley values. As printed, G in Eq. (5) is the mean
-    /// over all clients, so every set has the same value and every Shapley value is 0.
+    /// Checks whether clients with different work get different Shapley values. In Eq. (5) a set's value depends on a
+    /// mean work G. As printed, G is the mean over all clients instead of the set's members, so every set has the same
+    /// value and every Shapley value is 0.
     /// </summary>
     private static Claim CheckContributions()
     {

@@ -31,7 +31,7 @@ internal static class RandomPlay
             {
                 var forTraining = prices.TrainingPerMinute * training;
                 var forMining = prices.MiningPerMinute * mining;
-                // Interior only marks the client as taking part; the reply is not an optimum.
+                // A reply needs a kind. Interior, normally an optimum, here only marks the client as taking part.
                 return ClientReply.Paid(
                     ReplyKind.Interior,
                     work,

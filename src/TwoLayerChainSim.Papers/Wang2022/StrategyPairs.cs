@@ -28,8 +28,7 @@ public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 /// <param name="BothRandom">Random clients against random prices.</param>
 internal sealed record StrategyPairs(
     PairUtility Published, PairUtility ExactClient, PairUtility Exact, PairUtility RandomClient,
-    PairUtility RandomClientUncapped,
-    PairUtility RandomOwner, PairUtility ExactAgainstRandom, PairUtility BothRandom)
+    PairUtility RandomClientUncapped, PairUtility RandomOwner, PairUtility ExactAgainstRandom, PairUtility BothRandom)
 {
     /// <summary>Computes the utilities of all pairs.</summary>
     public static StrategyPairs Compute(WangSetting setting, int clients, ReproductionSettings settings)
