@@ -30,12 +30,18 @@ public static class Judge
     /// <param name="what">The label printed before the difference.</param>
     public static Finding Positive(string reading, Estimate difference, string what)
     {
-        var verdict = difference switch
+        // An exact number has no interval, so its mean serves as both ends.
+        var isExact = difference.Low is null;
+        var verdict = ClaimVerdict.NotReproducible;
+        if ((difference.Low ?? difference.Mean) > 0)
         {
-            { Low: > 0 } or { Low: null, Mean: > 0 } => ClaimVerdict.Reproduced,
-            { High: < 0 } or { Low: null } => ClaimVerdict.Contradicted,
-            _ => ClaimVerdict.NotReproducible,
-        };
+            verdict = ClaimVerdict.Reproduced;
+        }
+        else if (isExact || difference.High < 0)
+        {
+            verdict = ClaimVerdict.Contradicted;
+        }
+
         return new Finding(reading, verdict, $"{what} {Text(difference)}");
     }
 
@@ -52,11 +58,12 @@ public static class Judge
     internal const string AgreementInWords = "formula minus simulated mean, at most three standard errors,";
 
     /// <summary>Checks that a formula is within three standard errors of a simulated mean.</summary>
-    public static Finding Agrees(string reading, Estimate simulated, double formula) => That(
-        reading,
-        Math.Abs(formula - simulated.Mean!.Value) <= 3 * simulated.StandardDeviation!.Value / Math.Sqrt(
-            simulated.Count),
-        $"{Text(formula)} against {Text(simulated)}");
+    public static Finding Agrees(string reading, Estimate simulated, double formula)
+    {
+        var threeStandardErrors = 3 * simulated.StandardDeviation!.Value / Math.Sqrt(simulated.Count);
+        var isClose = Math.Abs(formula - simulated.Mean!.Value) <= threeStandardErrors;
+        return That(reading, isClose, $"{Text(formula)} against {Text(simulated)}");
+    }
 
     /// <summary>
     /// Checks that no alternative is higher than a value: the value's 95 % interval must not reach below the upper end
@@ -118,7 +125,8 @@ public static class Judge
     /// <param name="digits">Significant digits, 1 to 12.</param>
     public static string Text(double value, int digits = 4)
     {
-        if (Math.Abs(value) is >= 1e7 or (< 1e-6 and > 0))
+        var magnitude = Math.Abs(value);
+        if (magnitude >= 1e7 || (magnitude > 0 && magnitude < 1e-6))
         {
             return value.ToString("0.###e0", CultureInfo.InvariantCulture).Replace('-', '−');
         }

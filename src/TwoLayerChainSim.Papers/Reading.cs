@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers;
 /// </summary>
 /// <typeparam name="T">The result at one x position.</typeparam>
 /// <param name="Name">The name of the reading, e.g. <c>as published</c>.</param>
-/// <param name="Points">The x positions in increasing order, each with the result at (<c>At</c>) that position.</param>
+/// <param name="Points">Pairs of an x position and the result there, by increasing x.</param>
 internal sealed record Reading<T>(string Name, IReadOnlyList<(double X, T At)> Points)
 {
     public Reading(string name, IEnumerable<double> positions, Func<double, T> evaluate)
@@ -36,10 +36,10 @@ internal static class Readings
     /// <summary>Checks under each reading that a quantity's curve has the shape that the paper claims.</summary>
     /// <param name="source">The place of the claim in the paper.</param>
     /// <param name="says">The claim, in one sentence.</param>
-    /// <param name="course">The claimed shape.</param>
+    /// <param name="claimed">The claimed shape, such as "rises, then falls".</param>
     public static Claim Claim<T>(
-        this IEnumerable<Reading<T>> readings, string source, string says, Course course, Func<T, double?> quantity) =>
+        this IEnumerable<Reading<T>> readings, string source, string says, Course claimed, Func<T, double?> quantity) =>
         new Claim(
             source, says, "shape of the curve",
-            [.. readings.Select(reading => reading.Shape(quantity).Judge(reading.Name, course))]);
+            [.. readings.Select(reading => reading.Shape(quantity).Judge(reading.Name, claimed))]);
 }

@@ -16,7 +16,7 @@ public sealed class RecordedVerdicts(string page)
     public static RecordedVerdicts OfThisVersion { get; } = new(BuiltInFile.Read(ReproductionPage.FileName));
 
     /// <summary>Returns one sentence for each verdict of a run that differs from the record.</summary>
-    /// <remarks>A run is one reproduced figure with its results. A check without a record differs too.</remarks>
+    /// <remarks>A verdict that is missing from the record also counts as a difference.</remarks>
     public IEnumerable<string> Changes(ReproductionRun run) =>
         from row in run.Findings
         let recorded = Find(run, row.Claim, row.Finding)
@@ -45,5 +45,6 @@ public sealed class RecordedVerdicts(string page)
     }
 
     /// <summary>Returns the text inside " (...)", or an empty string.</summary>
-    private static string ParseNumbers(string suffix) => suffix is [' ', '(', .. var numbers, ')'] ? numbers : "";
+    private static string ParseNumbers(string suffix) =>
+        suffix.StartsWith(" (", StringComparison.Ordinal) && suffix.EndsWith(')') ? suffix[2..^1] : "";
 }

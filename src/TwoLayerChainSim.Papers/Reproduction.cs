@@ -62,9 +62,12 @@ public sealed record ReproductionSettings
     /// <summary>Simulates each replication.</summary>
     /// <param name="simulate">Computes the result of a replication from its streams; may run on any thread.</param>
     /// <param name="most">Maximum number of replications. Default: no limit.</param>
-    /// <remarks>Runs in parallel as soon as there is more than one replication (<c>small: 1</c>).</remarks>
-    internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue) => ParallelLoop.Array(
-        Math.Min(Replications, most), replication => simulate(Streams(replication)), small: 1, Threads);
+    internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue)
+    {
+        const int maxSequentialCount = 1;
+        return ParallelLoop.Array(
+            Math.Min(Replications, most), replication => simulate(Streams(replication)), maxSequentialCount, Threads);
+    }
 }
 
 /// <summary>The output of a reproduction.</summary>

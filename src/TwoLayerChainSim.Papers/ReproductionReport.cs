@@ -55,6 +55,7 @@ internal static class ReproductionReport
         var first = runs.SelectMany(run => run.Result.Figures).FirstOrDefault();
         AnswerSection.Add(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
         html.Add($"<h2>Overview</h2>");
+        // The short answer shows only the first caveats; the rest are listed here.
         AddList(html, [.. answer.Caveats.Skip(ShortAnswer.MaxCaveats).Select(caveat => caveat.Text)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
         AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);

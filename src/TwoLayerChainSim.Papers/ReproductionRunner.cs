@@ -27,6 +27,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         }
 
         var name = reproductions.Count == 1 ? reproductions[0].Id.Replace('/', '-') : "reproduce";
+        // The folder's plan holds only a name and the configuration; it lists no simulation runs.
         var plan = new ResultPlan(name, FormatConfiguration(reproductions, settings), [], []);
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
@@ -42,19 +43,19 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var leftOut = failures.LeftOut;
         var isInterrupted = runs.Length + leftOut.Count < reproductions.Count;
         Publish(folder, runs, settings, verdicts, points, leftOut, isInterrupted);
+        IEnumerable<string> Describe(ReproductionRun run) =>
+            isBrief ? [run.Summary] : [run.Summary, .. run.Result.Choices];
+        var headline = VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion);
+        var referenceToReport = $"{ReportPage.FileName} shows each claim.";
         var outcome = new ExperimentOutcome
         {
             Folder = folder.Path,
-            Findings =
-            [
-                .. changedVerdicts, .. runs.SelectMany(run => (isBrief ? [] : run.Result.Choices).Prepend(run.Summary)),
-                $"{VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion)} {ReportPage.FileName} shows "
-                    + $"each claim.",
-            ],
+            Findings = [.. changedVerdicts, .. runs.SelectMany(Describe), $"{headline} {referenceToReport}"],
             Conclusion =
                 VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)),
             BriefSetup = $"Simulated: {ReproductionReport.Describe(settings)}.",
             Tables = [verdicts, points],
+            // The condensed tables that the console shows.
             Digest = isBrief ? [] : [.. runs.Select(VerdictTables.CreateDisplayTable)],
             Failure = FailedRuns.Summarise(leftOut, reproductions.Count),
             IsAsExpected = changedVerdicts.Length == 0,
@@ -64,8 +65,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
 
     private static ReproductionRun[] Execute(
         IReadOnlyList<Reproduction> reproductions, ReproductionSettings settings, int threads,
-        OptionalSections failures,
-        IProgress<ExperimentProgress> progress, CancellationToken cancellation)
+        OptionalSections failures, IProgress<ExperimentProgress> progress, CancellationToken cancellation)
     {
         var runs = new ReproductionRun?[reproductions.Count];
         var done = 0;
@@ -86,8 +86,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
 
     private static void Publish(
         ResultFolder folder, ReproductionRun[] runs, ReproductionSettings settings, ResultTable verdicts,
-        ResultTable points,
-        IReadOnlyList<string> leftOut, bool isInterrupted)
+        ResultTable points, IReadOnlyList<string> leftOut, bool isInterrupted)
     {
         var tables = new List<TableDescription> { verdicts.WriteTo(folder, "verdicts.csv") };
         folder.Write("verdicts.md", ReproductionPage.Section(runs, settings));

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>A shape that a paper can claim for a curve, read from left to right.</summary>
+/// <summary>
+/// The overall direction that a paper can claim for a curve, read from left to right. <see cref="Shape"/> checks such a
+/// claim against a computed curve.
+/// </summary>
 public enum Course
 {
     /// <summary>The curve never falls, and rises somewhere.</summary>
@@ -127,13 +130,23 @@ public sealed class Shape
 
     private string FormatX(int point) => Papers.Judge.Text(_points[point].X);
 
-    /// <summary>Formats a y value with enough digits (4 to 9) to distinguish the two ends of the curve.</summary>
-    private string FormatY(int point)
+    private string FormatY(int point) => Papers.Judge.Text(_points[point].Y, ChooseDigits());
+
+    /// <summary>
+    /// Returns the fewest significant digits, from 4 to 9, that distinguish the first y from the last; 4 if none do.
+    /// </summary>
+    private int ChooseDigits()
     {
-        // Try 4 to 9 significant digits; use 4 if the first and last y look the same with all of them.
-        var digits = Enumerable.Range(4, 6).FirstOrDefault(
-            digits => Papers.Judge.Text(_points[0].Y, digits) != Papers.Judge.Text(_points[^1].Y, digits), 4);
-        return Papers.Judge.Text(_points[point].Y, digits);
+        const int minDigits = 4, maxDigits = 9;
+        for (var digits = minDigits; digits <= maxDigits; digits++)
+        {
+            if (Papers.Judge.Text(_points[0].Y, digits) != Papers.Judge.Text(_points[^1].Y, digits))
+            {
+                return digits;
+            }
+        }
+
+        return minDigits;
     }
 
     /// <summary>

@@ -49,24 +49,24 @@ internal static class TrainingRuns
     /// Runs variants of a scenario and returns the reports by variant, replication and episode. Replications with the
     /// same index use the same random streams in all variants, so they can be paired.
     /// </summary>
-    /// <param name="points">The overrides of each variant, each as <c>key=value</c>.</param>
+    /// <param name="variants">The overrides of each variant, each as <c>key=value</c>.</param>
     public static EpisodeReport[][][] Run(
-        this ReproductionSettings settings, string scenario, params IReadOnlyList<string[]> points)
+        this ReproductionSettings settings, string scenario, params IReadOnlyList<string[]> variants)
     {
         ResolvedScenario[] scenarios =
-            [.. points.Select(changes => settings.ReadScenario(scenario, "reproduce.yaml", changes))];
+            [.. variants.Select(changes => settings.ReadScenario(scenario, "reproduce.yaml", changes))];
         // All variants use the same images, so they are loaded once.
         var images = DataSource.Load(scenarios[0]).Images;
         var replications = Math.Min(settings.Replications, MaxReplications);
-        var runs = points.Select(_ => new EpisodeReport[replications][]).ToArray();
-        ParallelLoop.For(points.Count * replications, i =>
+        var runs = variants.Select(_ => new EpisodeReport[replications][]).ToArray();
+        ParallelLoop.For(variants.Count * replications, i =>
         {
-            var (point, replication) = Math.DivRem(i, replications);
-            var run = new RunFactory(scenarios[point], images).Create(replication);
+            var (variant, replication) = Math.DivRem(i, replications);
+            var run = new RunFactory(scenarios[variant], images).Create(replication);
             var reports = new List<EpisodeReport>();
             run.EpisodeCompleted += reports.Add;
             run.Execute(CancellationToken.None);
-            runs[point][replication] = [.. reports];
+            runs[variant][replication] = [.. reports];
         }, settings.Threads);
         return runs;
     }

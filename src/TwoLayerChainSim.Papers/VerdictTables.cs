@@ -32,11 +32,13 @@ internal static class VerdictTables
             from row in run.Findings
             select (run.Reproduction.Id, row.Claim, row.Finding)) with
         {
+            // The first five columns together identify a row.
             KeyColumns = 5,
         };
 
     /// <summary>
-    /// Returns a headline that counts the confirmed checks and the differences from the recorded verdicts.
+    /// Returns a headline that counts the reproduced checks and the verdicts that differ from those recorded in
+    /// docs/reproduce.md. A check is one claim under one reading.
     /// </summary>
     public static string Headline(IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record)
     {
