@@ -13,6 +13,8 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="calendar">The event calendar; the built-in one by default.</param>
 public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits = null)
 {
+    private const int EventsPerCancellationCheck = 1024;
+
     private readonly IEventCalendar _calendar = calendar ?? new LadderCalendar();
     private readonly RunLimits _limits = limits ?? new RunLimits();
     private long _sequence;
@@ -26,7 +28,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     public SimTime Now => _calendar.Now;
 
     /// <summary>
-    /// The recorder of which event caused which, for explaining delays; null unless the calendar is one.
+    /// The recorder of which event caused which, for explaining delays. It is null unless a <see cref="CauseRecorder"/>
+    /// was passed as the calendar.
     /// </summary>
     public CauseRecorder? Causes { get; } = calendar as CauseRecorder;
 
@@ -43,7 +46,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         Enqueue(delay, priority, handler, token);
 
     /// <summary>
-    /// Calls <paramref name="handler"/> after a delay that the cause recorder, if any, labels and may scale.
+    /// Calls <paramref name="handler"/> after a delay. If <see cref="Causes"/> is set, the delay is attributed to
+    /// <paramref name="cause"/>, and what-if changes may lengthen or shorten it.
     /// </summary>
     /// <param name="cause">The activity that takes the time.</param>
     public void After(SimDuration delay, Cause cause, IEventHandler handler, long token)
@@ -111,7 +115,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
             while (_calendar.TryPeek(out var next) && next <= horizon)
             {
                 Step(next);
-                if ((ExecutedEvents & 1023) == 0)
+                if (ExecutedEvents % EventsPerCancellationCheck == 0)
                 {
                     cancellation.ThrowIfCancellationRequested();
                 }

@@ -5,16 +5,17 @@ namespace TwoLayerChainSim.Engine;
 /// <c>device {0} trained</c>, with up to two numbers.
 /// </summary>
 /// <param name="What">The template; null for unlabelled time.</param>
-/// <param name="Who">The number at <c>{0}</c>.</param>
-/// <param name="Whom">The number at <c>{1}</c>.</param>
+/// <param name="Who">The number that fills <c>{0}</c> in the template, such as a device.</param>
+/// <param name="Whom">The number that fills <c>{1}</c>, such as the receiver of a transfer.</param>
 /// <param name="With">
-/// A template for the resource used, if several activities share it: <c>the processor of device {0}</c>.
+/// The template that names the resource used, such as <c>the processor of device {0}</c>. It is needed only if
+/// activities with different labels share that resource.
 /// </param>
 public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom = Cause.Any, string? With = null)
 {
     /// <summary>
-    /// The value of Who or Whom if the template does not use it. When a label selects resources, as in a what-if
-    /// change, one without numbers selects all resources with that template.
+    /// The value of <see cref="Who"/> or <see cref="Whom"/> if no number is given. In a <see cref="ResourceChange"/>, a
+    /// label without numbers is a wildcard for all resources with its template.
     /// </summary>
     public const int Any = -1;
 
@@ -24,8 +25,8 @@ public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom 
     public Cause Resource => With is null ? this : new(With, Who, Whom);
 
     /// <summary>
-    /// Returns a cheap hash of the numbers and the template's length, since a run labels millions of steps with few
-    /// templates.
+    /// Hashes the numbers and only the length of the template. This is fast, and sufficient because a run has few
+    /// different templates.
     /// </summary>
     public override int GetHashCode() =>
         unchecked((int)StableHash.Mix(((ulong)Who << 32) + ((ulong)(What?.Length ?? 0) << 20) + (uint)Whom));
@@ -83,8 +84,8 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     /// </summary>
     internal (Cause Cause, SimDuration Earlier)? RunnerUp
     {
-        get => _annotation?.Next;
-        set => (_annotation ??= new()).Next = value;
+        get => _annotation?.RunnerUp;
+        set => (_annotation ??= new()).RunnerUp = value;
     }
 
     /// <summary>The event's callback, held here while the event is pending.</summary>
@@ -97,8 +98,15 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     {
         Cause = cause;
         Shared = shared;
+
         // The first step of a chain only marks its start and is never merged.
-        if (cause.What is not null && Before is { Before: not null } previous && previous.Cause == cause)
+        var previous = Before;
+        if (previous is null || previous.Before is null)
+        {
+            return;
+        }
+
+        if (cause.What is not null && previous.Cause == cause)
         {
             Before = previous.Before;
             Times = previous.Times + 1;
@@ -111,6 +119,6 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     {
         public Cause Note { get; set; }
 
-        public (Cause Cause, SimDuration Earlier)? Next { get; set; }
+        public (Cause Cause, SimDuration Earlier)? RunnerUp { get; set; }
     }
 }

@@ -3,7 +3,10 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>A what-if change that makes a resource slower or faster than its settings say.</summary>
-/// <param name="Resource">The resource; without numbers, all resources of its kind.</param>
+/// <param name="Resource">
+/// The resource's label, such as "the processor of device {0}" with a device's number. Without a number, it stands for
+/// all resources with that text.
+/// </param>
 /// <param name="Factor">Factor on the resource's durations; 0 makes it instantaneous.</param>
 /// <param name="From">The time from which the change applies.</param>
 public sealed record ResourceChange(Cause Resource, double Factor, SimTime From = default)
@@ -11,9 +14,10 @@ public sealed record ResourceChange(Cause Resource, double Factor, SimTime From 
     /// <summary>Returns true if the change applies to a resource at a given time.</summary>
     internal bool AppliesTo(Cause resource, SimTime now)
     {
-        var numbersMatch =
-            Resource.Who == Cause.Any || (Resource.Who == resource.Who && Resource.Whom == resource.Whom);
-        return now >= From && resource.What == Resource.What && numbersMatch;
+        var isSameKind = resource.What == Resource.What;
+        var appliesToAllOfKind = Resource.Who == Cause.Any;
+        var hasSameNumbers = Resource.Who == resource.Who && Resource.Whom == resource.Whom;
+        return now >= From && isSameKind && (appliesToAllOfKind || hasSameNumbers);
     }
 }
 
@@ -29,15 +33,17 @@ public sealed record ResourceChange(Cause Resource, double Factor, SimTime From 
 /// <param name="changes">The what-if changes of this run.</param>
 public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<ResourceChange> changes) : IEventCalendar
 {
-    private readonly Dictionary<Cause, (long Nanoseconds, int Times)> _durationTotals = [];
+    private readonly Dictionary<Cause, (long Nanoseconds, int Count)> _durationTotals = [];
 
     /// <summary>The cause of the next scheduled event, if <see cref="Expect"/> set one.</summary>
-    private CausalStep? _expected;
+    private CausalStep? _causeOfNextEvent;
 
     /// <summary>Raised for every labelled step, before consecutive steps with the same label are merged.</summary>
     public event Action<CausalStep, Cause>? Named;
 
-    /// <summary>True to record causes. If false, only the what-if changes apply, which takes half the time.</summary>
+    /// <summary>
+    /// True to record causes. False only applies the what-if changes, and a run is about twice as fast.
+    /// </summary>
     public bool Remembers { get; init; } = true;
 
     /// <summary>The step of the running event.</summary>
@@ -45,7 +51,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
 
     /// <summary>The mean duration in seconds of each labelled activity.</summary>
     public IReadOnlyDictionary<Cause, double> MeanSeconds =>
-        _durationTotals.ToDictionary(sum => sum.Key, sum => sum.Value.Nanoseconds * 1e-9 / sum.Value.Times);
+        _durationTotals.ToDictionary(sum => sum.Key, sum => sum.Value.Nanoseconds * 1e-9 / sum.Value.Count);
 
     /// <inheritdoc/>
     public SimTime Now => inner.Now;
@@ -63,9 +69,9 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         }
 
         // The inner calendar holds the step in place of the callback; Pop swaps them back.
-        var step = new CausalStep(_expected ?? Current, scheduled.At) { Target = scheduled.Target };
+        var step = new CausalStep(_causeOfNextEvent ?? Current, scheduled.At) { Target = scheduled.Target };
         inner.Schedule(scheduled with { Target = step });
-        _expected = null;
+        _causeOfNextEvent = null;
     }
 
     /// <inheritdoc/>
@@ -93,8 +99,8 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     public void Ended(Cause cause) => Label(Current, cause);
 
     /// <summary>
-    /// Records an activity that began at an earlier step and ends now, and makes it the current step. Use it when the
-    /// event that scheduled the running one is not what caused the wait.
+    /// Records an activity that began at an earlier step and ends now, and makes it the current step. The step
+    /// <paramref name="since"/> becomes its cause, instead of the event that scheduled the running one.
     /// </summary>
     /// <param name="since">The step at which the activity began.</param>
     /// <param name="shared">The part of its duration caused by sharing the resource.</param>
@@ -110,7 +116,11 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     public CausalStep Expect(CausalStep since, SimTime end, Cause cause)
     {
         var step = Label(new CausalStep(since, end), cause);
-        _expected = _expected?.At > end ? _expected : step;
+        if (_causeOfNextEvent is null || end >= _causeOfNextEvent.At)
+        {
+            _causeOfNextEvent = step;
+        }
+
         return step;
     }
 
@@ -159,8 +169,11 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
 
     /// <summary>Returns an activity's duration after the what-if changes.</summary>
     /// <param name="duration">The duration according to the settings.</param>
-    public SimDuration Changed(Cause cause, SimDuration duration) =>
-        Slowness(cause) is var factor && factor == 1 ? duration : duration.Scale(factor);
+    public SimDuration Changed(Cause cause, SimDuration duration)
+    {
+        var factor = Slowness(cause);
+        return factor == 1 ? duration : duration.Scale(factor);
+    }
 
     /// <summary>Labels a step, and adds its duration to the totals of that label.</summary>
     private CausalStep Label(CausalStep step, Cause cause, SimDuration shared = default)
@@ -173,7 +186,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         if (cause.What is not null && step.Before is { } before)
         {
             ref var sum = ref CollectionsMarshal.GetValueRefOrAddDefault(_durationTotals, cause, out _);
-            sum = (sum.Nanoseconds + (step.At - before.At).Nanoseconds, sum.Times + 1);
+            sum = (sum.Nanoseconds + (step.At - before.At).Nanoseconds, sum.Count + 1);
             Named?.Invoke(step, cause);
         }
 

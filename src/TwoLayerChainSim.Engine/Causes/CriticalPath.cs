@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="Shared">The part of the time caused by sharing the resource with others.</param>
 /// <param name="Note">A remark on the last of the merged activities.</param>
 /// <param name="Next">
-/// If the segment was the last of several awaited activities: the second to last, and how much earlier it ended.
+/// The runner-up, if the segment was the last of several awaited activities: the activity that ended second to last,
+/// and how much earlier it ended.
 /// </param>
 public sealed record PathSegment(
     Cause Cause, SimDuration Time, int Times, SimDuration Shared, Cause Note, (Cause Cause, SimDuration Earlier)? Next);
@@ -34,17 +35,19 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
                 return null;
             }
 
-            // The walk goes backwards in time. A step without duration gets no segment, so its remark and its runner-up
-            // (see PathSegment.Next) are carried to the next earlier step that has a duration.
+            // A step without duration gets no segment. Its note and runner-up are kept for the segment before it.
             runnerUp ??= step.RunnerUp;
-            note = note.What is null ? step.Note : note;
+            var hasNote = note.What is not null;
+            note = hasNote ? note : step.Note;
             var time = step.At - SimTime.Max(start, step.Before.At);
             if (time == SimDuration.Zero)
             {
                 continue;
             }
 
-            if (segments.Count > 0 && segments[^1] is var later && later.Cause == step.Cause)
+            // The segments are collected backwards in time, so the last one in the list follows this step.
+            var later = segments.Count > 0 ? segments[^1] : null;
+            if (later is not null && later.Cause == step.Cause)
             {
                 segments[^1] = later with
                 {

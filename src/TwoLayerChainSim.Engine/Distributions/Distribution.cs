@@ -25,8 +25,8 @@ public abstract class Distribution
 }
 
 /// <summary>
-/// A random delay: a distribution in multiples of a time unit. For example, N(2, 1.1) with the unit 0.1 s has a mean of
-/// about 0.2 s.
+/// A random delay: a distribution in multiples of a time unit. For example, a distribution with the mean 2 and the unit
+/// 0.1 s gives a mean delay of 0.2 s.
 /// </summary>
 public sealed record DelayDistribution(Distribution Distribution, SimDuration Unit)
 {

@@ -22,23 +22,28 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     private readonly EventHeap _near = new();
     private readonly long[] _sample = new long[SampleSize];
 
-    // All events; a "slot" is an index into this array. Buckets, the far list and the list of free slots are linked
-    // through Entry.Next. _used counts the slots ever handed out, and _free is the head of the free list.
+    /// <summary>All events. A slot is an index into this array. Lists of slots are linked through Entry.Next.</summary>
     private Entry[] _entries = new Entry[256];
-    private int _used;
-    private int _free = None;
+    private int _slotsEverUsed;
+    private int _freeListHead = None;
 
-    // The head slot of each bucket, and the buckets' time range in nanoseconds.
+    /// <summary>The first slot of each bucket's list.</summary>
     private int[] _buckets = [];
     private int _bucketCount;
+
+    /// <summary>The earliest bucket that has not yet been moved to the heap.</summary>
     private int _nextBucket;
+
+    // The start time of bucket 0 and the width of each bucket, in nanoseconds.
     private long _bucketsFrom;
     private long _bucketWidth = 1;
 
-    // Exclusive upper time bounds of the heap and of the buckets, and the head slot of the far list.
+    // An event before _nearUntil goes to the heap, a later one before _bucketsUntil to a bucket, and any other to the
+    // far list. Both are long.MaxValue while only the heap is used.
     private long _nearUntil = long.MaxValue;
     private long _bucketsUntil = long.MaxValue;
-    private int _far = None;
+
+    private int _farListHead = None;
     private int _farCount;
 
     /// <inheritdoc/>
@@ -64,8 +69,8 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
 
         _near.Push(new EventKey(scheduled.At.Nanoseconds, _entries[slot].Order, slot));
-        // An unbounded heap means heap-only mode. Leave that mode once the heap is large.
-        if (_near.Count > HeapOnlyUpTo && _nearUntil == long.MaxValue)
+        var usesOnlyHeap = _nearUntil == long.MaxValue;
+        if (usesOnlyHeap && _near.Count > HeapOnlyUpTo)
         {
             MoveHeapToFarList();
         }
@@ -95,8 +100,8 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         var next = new ScheduledEvent(
             new SimTime(key.Time), UnpackPriority(key.Order), UnpackSequence(key.Order), entry.Target!, entry.Token);
         entry.Target = null;
-        entry.Next = _free;
-        _free = key.Slot;
+        entry.Next = _freeListHead;
+        _freeListHead = key.Slot;
         if (--Count == 0)
         {
             // Return to using only the heap.
@@ -126,10 +131,10 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     /// <summary>Stores an event in a free slot and returns the slot.</summary>
     private int Store(in ScheduledEvent scheduled)
     {
-        var slot = _free;
+        var slot = _freeListHead;
         if (slot == None)
         {
-            slot = _used++;
+            slot = _slotsEverUsed++;
             if (slot == _entries.Length)
             {
                 Array.Resize(ref _entries, 2 * slot);
@@ -137,7 +142,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
         else
         {
-            _free = _entries[slot].Next;
+            _freeListHead = _entries[slot].Next;
         }
 
         _entries[slot] = new Entry
@@ -160,8 +165,8 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
         else
         {
-            _entries[slot].Next = _far;
-            _far = slot;
+            _entries[slot].Next = _farListHead;
+            _farListHead = slot;
             _farCount++;
         }
     }
@@ -214,7 +219,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         var sampled = 0;
         var stride = Math.Max(1, _farCount / SampleSize);
         var position = 0;
-        for (var slot = _far; slot != None; slot = _entries[slot].Next)
+        for (var slot = _farListHead; slot != None; slot = _entries[slot].Next)
         {
             var time = _entries[slot].Time;
             earliest = Math.Min(earliest, time);
@@ -227,7 +232,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         // Choose the number and width of the buckets.
         var sample = _sample.AsSpan(0, sampled);
         sample.Sort();
-        var span = Math.Max(0, sample[sampled * 9 / 10] - earliest);
+        var timeRange = Math.Max(0, sample[sampled * 9 / 10] - earliest);
         _bucketCount = Math.Clamp(_farCount / EventsPerBucket, MinimumBuckets, MaximumBuckets);
         if (_buckets.Length < _bucketCount)
         {
@@ -236,15 +241,17 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
 
         Array.Fill(_buckets, None, 0, _bucketCount);
         _bucketsFrom = earliest;
-        _bucketWidth = (span / _bucketCount) + 1;
+        _bucketWidth = (timeRange / _bucketCount) + 1;
         _nextBucket = 0;
-        var widthWithoutOverflow = Math.Min(_bucketWidth, long.MaxValue / _bucketCount);
         _nearUntil = earliest;
-        _bucketsUntil = earliest + Math.Min(long.MaxValue - earliest, _bucketCount * widthWithoutOverflow);
+
+        // The buckets end at earliest + count × width. Both minima only prevent overflow.
+        var totalWidth = _bucketCount * Math.Min(_bucketWidth, long.MaxValue / _bucketCount);
+        _bucketsUntil = earliest + Math.Min(totalWidth, long.MaxValue - earliest);
 
         // Redistribute the events; those beyond the buckets form the new far list.
-        var list = _far;
-        _far = None;
+        var list = _farListHead;
+        _farListHead = None;
         _farCount = 0;
         while (list != None)
         {

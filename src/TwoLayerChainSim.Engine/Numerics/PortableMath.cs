@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Engine;
 
 /// <summary>
 /// Exponentials and dot products that give the same bits on every machine, because they use the same operations in the
-/// same order with any vector instruction set. TensorPrimitives guarantees this only for element-wise arithmetic.
+/// same order with any vector instruction set. The versions in .NET's TensorPrimitives do not guarantee this.
 /// </summary>
 public static class PortableMath
 {
@@ -18,9 +18,9 @@ public static class PortableMath
 
     private const double NaturalLogarithmOf2 = 0.6931471805599453;
 
-    /// <summary>The Taylor coefficients of e^r after the leading 1/8!: 1/7!, 1/6!, ..., 1/0!.</summary>
+    /// <summary>The Taylor coefficients of the exponential, highest degree first: 1/8!, 1/7!, ..., 1/0!.</summary>
     private static ReadOnlySpan<double> TaylorCoefficients =>
-        [1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
+        [1.0 / 40320, 1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
 
     /// <summary>Replaces each value by e^value.</summary>
     /// <param name="values">Values that are at most 0, or NaN.</param>
@@ -69,24 +69,26 @@ public static class PortableMath
     }
 
     /// <summary>
-    /// Computes e^x = 2^n·e^r, where n is the integer nearest to x/ln 2. The Taylor series of e^r is then
-    /// accurate to 3e-10.
+    /// Computes e^x as 2^n·e^r, where n is the integer nearest to x/ln 2 and r = x − n·ln 2. The remainder r is so
+    /// small that the Taylor series of e^r is accurate to 3e-10.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<double> Exp(Vector256<double> x)
     {
         // Clamp at −200: e^−200 is already 0 as a float, and n stays within the exponent range.
-        var power = Vector256.Max(x, Vector256.Create(-200.0)) * (1 / NaturalLogarithmOf2);
-        var rounded = power + Vector256.Create(RoundingConstant);
-        var r = (power - (rounded - Vector256.Create(RoundingConstant))) * NaturalLogarithmOf2;
-        var series = Vector256.Create(1.0 / 40320);
-        foreach (var coefficient in TaylorCoefficients)
+        var xOverLn2 = Vector256.Max(x, Vector256.Create(-200.0)) * (1 / NaturalLogarithmOf2);
+        var nInLowBits = xOverLn2 + Vector256.Create(RoundingConstant);
+        var n = nInLowBits - Vector256.Create(RoundingConstant);
+        var r = (xOverLn2 - n) * NaturalLogarithmOf2;
+
+        // Horner's method.
+        var series = Vector256.Create(TaylorCoefficients[0]);
+        foreach (var coefficient in TaylorCoefficients[1..])
         {
             series = (series * r) + Vector256.Create(coefficient);
         }
 
-        // Multiply by 2^n by adding n to the exponent bits. The low bits of "rounded" hold n; the shift moves them into
-        // the exponent field and discards the rest.
-        return (series.AsInt64() + (rounded.AsInt64() << 52)).AsDouble();
+        // Multiply by 2^n by adding n to the exponent field, which begins at bit 52 of a double.
+        return (series.AsInt64() + (nInLowBits.AsInt64() << 52)).AsDouble();
     }
 }

@@ -22,8 +22,10 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     {
         Require.That(!IsCompleted, "completed twice");
         IsCompleted = true;
-        // Causes is null unless the run records causes; LastName is the label of the latest labelled activity.
-        _end = (simulator.Causes?.Current.LastName ?? default, simulator.Now);
+
+        // Causes is null unless the run records which activities caused its delays.
+        var latestActivity = simulator.Causes?.Current.LastName ?? default;
+        _end = (latestActivity, simulator.Now);
         foreach (var continuation in _waiting ?? [])
         {
             simulator.Resume(SimDuration.Zero, continuation);

@@ -21,7 +21,8 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
     {
         if (simulator.Causes is { } causes)
         {
-            _ends.Add((causes.Current.LastName, causes.Now));
+            var latestActivity = causes.Current.LastName;
+            _ends.Add((latestActivity, causes.Now));
         }
 
         if (--_remaining == 0)
@@ -33,8 +34,8 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
     /// <summary>Waits for the last event. Call it after the last call of <see cref="Expect"/>.</summary>
     public async Task End()
     {
-        // No event was ever expected, so the signal would never complete.
-        if (_remaining == 0 && !_done.IsCompleted)
+        var wasNothingExpected = _remaining == 0 && !_done.IsCompleted;
+        if (wasNothingExpected)
         {
             return;
         }

@@ -44,16 +44,20 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
             }
         }
 
+        var start = SimTime.Max(_freeAt[server], simulator.Now);
         if (simulator.Causes is { } causes)
         {
-            // Only when causes of delays are recorded. Changed applies any what-if speed-up or slowdown. Expect records
-            // the job as the cause of the next scheduled event; a job that must wait is caused by the preceding job.
+            // A what-if change may make this station slower or faster.
             service = causes.Changed(name, service);
-            var begin = _freeAt[server] > simulator.Now ? _lastJob[server]! : causes.Current;
-            _lastJob[server] = causes.Expect(begin, SimTime.Max(_freeAt[server], simulator.Now) + service, name);
+
+            // Record why the job ends when it does. If it must wait, its start is caused by the preceding job.
+            var mustWait = start > simulator.Now;
+            var causeOfStart = mustWait ? _lastJob[server]! : causes.Current;
+            _lastJob[server] = causes.Expect(since: causeOfStart, end: start + service, name);
         }
 
         BusyTime += service;
-        return _freeAt[server] = SimTime.Max(_freeAt[server], simulator.Now) + service;
+        _freeAt[server] = start + service;
+        return _freeAt[server];
     }
 }

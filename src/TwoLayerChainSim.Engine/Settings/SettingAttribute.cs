@@ -48,9 +48,8 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string? Before { get; init; }
 
     /// <summary>
-    /// For a setting with <see cref="Before"/>, the first revision of the simulation model that had the setting.
-    /// Revisions number the releases from 0. When a result's config.yaml from an earlier revision is read, the setting
-    /// gets the value <see cref="Before"/>. Default 1.
+    /// The revision of the simulation model that added the setting; the first revision is 0. Stored results of earlier
+    /// revisions lack the setting and get the value <see cref="Before"/>. Default 1.
     /// </summary>
     public int SinceRevision { get; init; } = 1;
 
@@ -59,9 +58,8 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// learning.mode=real</c>; empty for always.
     /// </summary>
     /// <remarks>
-    /// Clauses are joined by <c>and</c>. Each is <c>key=word</c>, <c>key=word|word</c>, <c>key!=word</c>, or several of
-    /// these joined by <c>or</c>. Users are warned about settings without effect, and tests vary a setting where it has
-    /// one.
+    /// Clauses are joined by <c>and</c>. Each is <c>key=word</c>, <c>key=word|word</c> (either word), <c>key!=word</c>,
+    /// or several of these joined by <c>or</c>. A user who sets the key while the condition is false gets a warning.
     /// </remarks>
     public string When { get; init; } = "";
 

@@ -1,8 +1,7 @@
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>
-/// An instant of simulated time: a whole number of nanoseconds since the start of the run. Checked arithmetic.
-/// </summary>
+/// <summary>An instant of simulated time: a whole number of nanoseconds since the start of the run.</summary>
+/// <remarks>Overflow throws an exception, because the project enables checked arithmetic everywhere.</remarks>
 public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
 {
     /// <summary>The start of a run.</summary>
@@ -52,7 +51,7 @@ public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
         TotalSeconds.ToString("0.#########", CultureInfo.InvariantCulture) + " s";
 }
 
-/// <summary>A length of simulated time: a whole number of nanoseconds. Checked arithmetic.</summary>
+/// <summary>A length of simulated time: a whole number of nanoseconds. Overflow throws an exception.</summary>
 public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDuration>
 {
     /// <summary>No time.</summary>
