@@ -19,9 +19,6 @@ internal sealed record CampaignFailure(long Number, SwarmRecord Record, SwarmRes
 }
 
 /// <summary>The totals of a fault-injection campaign, independent of the order in which results are added.</summary>
-/// <remarks>
-/// A verdict classifies the outcome of one scenario. A probe is a rare situation whose coverage is counted.
-/// </remarks>
 /// <param name="failuresMax">Maximum number of failures to keep.</param>
 internal sealed class CampaignReport(int failuresMax)
 {
@@ -33,12 +30,14 @@ internal sealed class CampaignReport(int failuresMax)
     public long Decisions { get; private set; }
 
     /// <summary>
-    /// Number of scenarios by protocol name, sorted, and then by <see cref="SwarmVerdict"/> as the array index.
+    /// The number of scenarios with each verdict (class of outcome), by protocol name. Each array is indexed by
+    /// <see cref="SwarmVerdict"/>.
     /// </summary>
     public SortedDictionary<string, long[]> Verdicts { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// For each probe, the number of scenarios that hit it and the index of the first one (-1 for none).
+    /// For each probe (a rare situation that the campaign should cover), the number of scenarios that hit it and the
+    /// index of the first one (-1 for none).
     /// </summary>
     public (SwarmProbe Probe, long Count, long First)[] Probes { get; } =
         [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
@@ -56,8 +55,8 @@ internal sealed class CampaignReport(int failuresMax)
     public ulong TraceHash { get; private set; }
 
     /// <summary>
-    /// Share of the scenarios that were inconclusive: nothing was decided, and the faults could explain that but did
-    /// not make it inevitable.
+    /// Share of inconclusive scenarios: those that decided nothing, with more faults than the protocol tolerates,
+    /// although a quorum was still possible.
     /// </summary>
     public double UnknownShare => (double)Count(SwarmVerdict.Unknown) / Math.Max(1, Scenarios);
 
@@ -118,8 +117,9 @@ internal sealed class CampaignReport(int failuresMax)
 
     private void AddProbe(SwarmProbe probe, long count, long first)
     {
-        ref var totals = ref Probes[(int)probe];
-        totals = (probe, totals.Count + count, totals.First < 0 ? first : Math.Min(totals.First, first));
+        var totals = Probes[(int)probe];
+        var lowestFirst = totals.First < 0 ? first : Math.Min(totals.First, first);
+        Probes[(int)probe] = (probe, totals.Count + count, lowestFirst);
     }
 
     /// <summary>Keeps the failures with the lowest numbers.</summary>
@@ -137,8 +137,7 @@ internal static class CampaignTables
         [
             new("protocol", pair => pair.Key),
             new("scenarios", pair => pair.Value.Sum()),
-            .. Enum.GetNames<SwarmVerdict>().Select((name, i) =>
-                new Column<KeyValuePair<string, long[]>>(ToSnakeCase(name), pair => pair.Value[i])),
+            .. Enum.GetValues<SwarmVerdict>().Select(CreateVerdictColumn),
         ],
         report.Verdicts);
 
@@ -164,6 +163,10 @@ internal static class CampaignTables
             new("what is wrong", failure => failure.Result.Signature),
         ],
         report.Failures);
+
+    /// <summary>Creates the column that shows how many of a protocol's scenarios had the verdict.</summary>
+    private static Column<KeyValuePair<string, long[]>> CreateVerdictColumn(SwarmVerdict verdict) =>
+        new(ToSnakeCase(verdict.ToString()), pair => pair.Value[(int)verdict]);
 
     private static string ToSnakeCase(string name) => string.Concat(
         name.Select((letter, i) => (char.IsUpper(letter) && i > 0 ? "_" : "") + char.ToLowerInvariant(letter)));

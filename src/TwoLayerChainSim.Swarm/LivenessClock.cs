@@ -8,21 +8,14 @@ namespace TwoLayerChainSim.Swarm;
 /// </summary>
 /// <remarks>
 /// The deadline counts from the last decision or from the time at which the network has healed (the global
-/// stabilization time, GST), whichever is later. It allows for f+3 views with doubling timeouts: the current view, f+1
-/// failed leaders and one correct leader. It adds three message delays and the longest extra delay of a held message.
-/// The doubling starts from the largest current timeout of a correct replica, but from at least twice the time that the
-/// messages of one view need. That minimum also covers earlier views whose timeouts are too short to succeed, because
-/// doubling timeouts sum to less than the next one.
+/// stabilization time, GST), whichever is later.
 /// </remarks>
-/// <param name="faults">
-/// The number f of tolerated faults. If leaders are drawn at random, it is increased by the number of further faulty
-/// leaders that may follow each other.
-/// </param>
+/// <param name="faults">The number of consecutive faulty leaders to allow for, usually f.</param>
 internal sealed class LivenessClock(SwarmRecord record, int faults)
 {
     /// <summary>
-    /// Number of message delays in the longest view of any protocol: a view change, its answer, and the eight hops of
-    /// basic HotStuff.
+    /// Number of consecutive message delays (hops) in the longest view of any protocol: one for the view change, one
+    /// for its answer, and eight for the phases of basic HotStuff.
     /// </summary>
     private const int HopsMax = 10;
 
@@ -33,9 +26,12 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     private const double MaxWaitSeconds = 1e9;
 
     /// <summary>The timeout that each replica set last.</summary>
-    private readonly SimDuration[] _timers = new SimDuration[record.Replicas];
+    private readonly SimDuration[] _timeouts = new SimDuration[record.Replicas];
 
-    /// <summary>The time from which no network fault or outage obstructs the replicas that must decide.</summary>
+    /// <summary>
+    /// The time at which the network has healed: all temporary faults have ended, and any permanent partition has
+    /// begun.
+    /// </summary>
     public SimTime Healed { get; } = Microseconds.ToTime(GetHealTimeUs(record));
 
     public SimTime Deadline { get; private set; }
@@ -48,19 +44,26 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     /// <param name="messagesInFlight">Number of messages sent but not yet delivered or lost.</param>
     public void Restart(SimTime now, long messagesInFlight)
     {
-        // A processor's queue holds at most the messages in flight and those of one view, which a Byzantine replica
-        // may send twice.
-        var queueLength = messagesInFlight + (2 * HopsMax * record.Replicas);
+        // A replica's queue holds at most the messages in flight and those of one view, which a Byzantine replica may
+        // send twice.
+        var messagesPerView = HopsMax * record.Replicas;
+        var queueLength = messagesInFlight + (2 * messagesPerView);
 
         // The longest time for one message: its travel plus its wait in the receiver's queue.
-        var hop = Microseconds.ToDuration(record.LongestDelayUs + (record.ProcessingUs * queueLength));
-        var firstTimeout = SimDuration.Max(_timers.Max(), hop * (2 * HopsMax));
+        var longestHop = Microseconds.ToDuration(record.LongestDelayUs + (record.ProcessingUs * queueLength));
+        var longestView = longestHop * HopsMax;
 
-        // The sum of f+3 doubling timeouts.
-        var viewSeconds = firstTimeout.TotalSeconds * ((1L << (faults + 3)) - 1);
-        var wait = SimDuration.FromSeconds(Math.Min(MaxWaitSeconds, viewSeconds))
-            + (hop * 3)
-            + Microseconds.ToDuration(record.HoldMaxUs);
+        // Timeouts double from view to view. Views whose timeouts are too short to succeed therefore take less than
+        // twice the longest view in total, so starting from that value covers them.
+        var firstTimeout = SimDuration.Max(_timeouts.Max(), longestView * 2);
+
+        // Allow for the current view, one view per faulty leader, one spare view, and the view that decides.
+        var views = faults + 3;
+        var sumOfTimeoutsSeconds = firstTimeout.TotalSeconds * ((1L << views) - 1);
+
+        // The margin is three hops and the longest time for which the network holds a message back.
+        var margin = (longestHop * 3) + Microseconds.ToDuration(record.HoldMaxUs);
+        var wait = SimDuration.FromSeconds(Math.Min(MaxWaitSeconds, sumOfTimeoutsSeconds)) + margin;
         Deadline = SimTime.Max(now, Healed) + wait;
     }
 
@@ -84,7 +87,7 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     {
         public override void SetTimer(int timer, SimDuration delay)
         {
-            clock._timers[replica] = delay;
+            clock._timeouts[replica] = delay;
             base.SetTimer(timer, delay);
         }
     }

@@ -43,30 +43,32 @@ internal sealed class RecordFields<T>(T defaults)
     {
         var record = Copy(defaults);
         var seen = new HashSet<string>();
-
-        // A key that was renamed in an earlier release is translated, with a warning.
-        foreach (var (written, value) in section.Entries)
+        foreach (var (writtenKey, value) in section.Entries)
         {
-            var key =
-                ResolveRenamedKey(written, name => otherKeys.Contains(name) || Find(name) is not null, diagnostics);
+            var key = ResolveRenamedKey(writtenKey, IsKnownKey, diagnostics);
             var field = Find(key.Value);
             if (!seen.Add(key.Value))
             {
-                // The arguments of Error are the position, the key, the problem and, optionally, what is allowed.
-                diagnostics.Error(key.Origin, key.Value, "the key stands twice");
+                diagnostics.Error(key.Origin, key.Value, problem: "the key stands twice");
             }
-            else if (field is null && !otherKeys.Contains(key.Value))
+            else if (!IsKnownKey(key.Value))
             {
-                var known = string.Join(", ", Fields.Select(candidate => candidate.Key).Concat(otherKeys));
-                diagnostics.Error(key.Origin, key.Value, "there is no such key", known);
+                var knownKeys = string.Join(", ", Fields.Select(candidate => candidate.Key).Concat(otherKeys));
+                diagnostics.Error(key.Origin, key.Value, problem: "there is no such key", allowed: knownKeys);
             }
-            else if (field is not null && !(value is TextNode text && Set(record, field, text, diagnostics)))
+            else if (field is not null)
             {
-                diagnostics.Error(value.Origin, key.Value, $"found {value.Quoted}", field.Allowed);
+                var isValid = value is TextNode text && TrySet(record, field, text, diagnostics);
+                if (!isValid)
+                {
+                    diagnostics.Error(value.Origin, key.Value, $"found {value.Quoted}", field.Allowed);
+                }
             }
         }
 
         return record;
+
+        bool IsKnownKey(string name) => otherKeys.Contains(name) || Find(name) is not null;
     }
 
     private static RecordField? Find(string key) => Fields.FirstOrDefault(field => field.Key == key);
@@ -75,20 +77,30 @@ internal sealed class RecordFields<T>(T defaults)
     /// Sets a field from its text. Returns false if the text is invalid. A value that has been renamed is translated to
     /// its current name, with a warning.
     /// </summary>
-    private static bool Set(T record, RecordField field, TextNode text, DiagnosticList diagnostics)
+    private static bool TrySet(T record, RecordField field, TextNode text, DiagnosticList diagnostics)
     {
-        if (RenamedWords.Find(text.Value, field.IsWord) is not { } renamed)
+        var renamed = RenamedWords.Find(text.Value, isKnown: field.IsCurrentWord);
+        if (renamed is null)
         {
-            return field.Set(record, text.Value);
+            return field.TrySet(record, text.Value);
         }
 
         diagnostics.WarnRenamed(text.Origin, field.Key, renamed);
+        if (!field.TrySet(record, renamed.Name))
+        {
+            return false;
+        }
 
-        // An old name may also stand for a second field, which Adds gives as "key: value", e.g. "pause: true".
-        return field.Set(record, renamed.Name)
-            && (renamed.Adds.Split(": ") is not [var other, var value] || Find(other)?.Set(record, value) == true);
+        // The old name may imply the value of a second field. Adds then holds that field as text, e.g. "pause: true".
+        if (renamed.Adds.Split(": ") is [var impliedKey, var impliedValue])
+        {
+            return Find(impliedKey)?.TrySet(record, impliedValue) ?? false;
+        }
+
+        return true;
     }
 
+    /// <summary>Translates a key that an earlier release used to its current name, with a warning.</summary>
     private static TextNode ResolveRenamedKey(TextNode key, Func<string, bool> isKnown, DiagnosticList diagnostics)
     {
         if (RenamedWords.Find(key.Value, isKnown) is not { } renamed)
@@ -104,10 +116,9 @@ internal sealed class RecordFields<T>(T defaults)
     public ImmutableArray<T> ReadList(SectionNode root, string key, DiagnosticList diagnostics)
     {
         var items = ImmutableArray.CreateBuilder<T>();
-
-        // A record may use a former name of the key.
-        foreach (var (_, value) in root.Entries.Where(
-            entry => RenamedWords.GetCurrentName(entry.Key.Value, key.Equals) == key))
+        var entriesUnderCurrentOrFormerKey = root.Entries.Where(
+            entry => RenamedWords.GetCurrentName(entry.Key.Value, isKnown: name => name == key) == key);
+        foreach (var (_, value) in entriesUnderCurrentOrFormerKey)
         {
             if (value is not ListNode list)
             {
@@ -133,8 +144,8 @@ internal sealed class RecordFields<T>(T defaults)
 }
 
 /// <summary>
-/// The inclusive range of a numeric field. An upper bound of <see cref="long.MaxValue"/> marks a time that may be
-/// "never".
+/// The inclusive range of a numeric field. An upper bound of <see cref="long.MaxValue"/> marks a time for which files
+/// may give the word "never".
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class BetweenAttribute(long low, long high) : Attribute
@@ -147,7 +158,9 @@ internal sealed class BetweenAttribute(long low, long high) : Attribute
 /// <summary>The text form of one property of a record: its key and its allowed values.</summary>
 internal sealed class RecordField(PropertyInfo property)
 {
-    /// <summary>Maximum time in µs for a property without its own range.</summary>
+    /// <summary>
+    /// Maximum time in µs that a file may give as a number, unless the property sets its own maximum.
+    /// </summary>
     private const long DefaultMaxUs = 1_000_000_000;
 
     private const string NeverWord = "never";
@@ -174,8 +187,8 @@ internal sealed class RecordField(PropertyInfo property)
         _ => string.Create(CultureInfo.InvariantCulture, $"a whole number from {Low} to {High}"),
     };
 
-    /// <summary>Returns true if the word is one of the choices, or if the field has no choices.</summary>
-    public bool IsWord(string word) => _choices is null || _choices.ContainsKey(word);
+    /// <summary>Returns false only for a word that is missing from the field's fixed set of choices.</summary>
+    public bool IsCurrentWord(string word) => _choices is null || _choices.ContainsKey(word);
 
     /// <summary>
     /// True for the side of a partition: a bit set of replicas, which is written as a list of indices.
@@ -206,7 +219,7 @@ internal sealed class RecordField(PropertyInfo property)
     }
 
     /// <summary>Sets the field in a record from text. Returns false if the text is invalid.</summary>
-    public bool Set(object record, string text)
+    public bool TrySet(object record, string text)
     {
         var value = Parse(text);
         if (value is not null)
@@ -224,9 +237,9 @@ internal sealed class RecordField(PropertyInfo property)
         _ when type == typeof(bool) => new Dictionary<string, object> { ["true"] = true, ["false"] = false },
 
         // The only string field is the protocol.
-        _ when type == typeof(string) => SwarmGenerator.AllProtocols.ToDictionary(name => name, object (name) => name),
+        _ when type == typeof(string) => SwarmGenerator.AllProtocols.ToDictionary(name => name, name => (object)name),
         _ when type == typeof(MisbehaviourEntry) =>
-            ReplicaFaultRecord.Kinds.ToDictionary(kind => kind.Name, object (kind) => kind),
+            ReplicaFaultRecord.Kinds.ToDictionary(kind => kind.Name, kind => (object)kind),
         _ => null,
     };
 
@@ -268,7 +281,7 @@ internal sealed class RecordField(PropertyInfo property)
             return long.MaxValue;
         }
 
-        // A time that may be "never" has the default maximum when it is given as a number.
+        // The upper bound of such a time only marks that "never" is allowed; numbers keep the default limit.
         var maximum = AllowsNever ? DefaultMaxUs : High;
         var isValid = long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             && number >= Low

@@ -40,7 +40,7 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     public int AfterOutputs { get; init; }
 
     /// <summary>
-    /// The form of the misbehaviour for kinds that have several, from 0 to 7; each kind defines the meaning. Default 0.
+    /// Selects one form, from 0 to 7, of a <see cref="Kind"/> of misbehaviour that has several forms. Default 0.
     /// </summary>
     [Between(0, 7)]
     public int Variant { get; init; }

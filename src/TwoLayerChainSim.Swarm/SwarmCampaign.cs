@@ -64,10 +64,10 @@ internal sealed class SwarmCampaign(CampaignOptions options)
             var chunk = new CampaignReport(options.FailuresMax);
             for (var number = first; number < end; number++)
             {
-                // Parts are numbered from 1.
-                if (options.Part is null || number % options.Part.Count == options.Part.Number - 1)
+                if (IsInOwnPart(number))
                 {
-                    chunk.Add(number, RunScenario(number, out var record), record);
+                    var record = GenerateRecord(number);
+                    chunk.Add(number, RunScenario(number, record), record);
                 }
             }
 
@@ -81,10 +81,13 @@ internal sealed class SwarmCampaign(CampaignOptions options)
         return total;
     }
 
+    /// <summary>Returns true if this machine runs the scenario. Parts are numbered from 1, scenarios from 0.</summary>
+    private bool IsInOwnPart(long number) =>
+        options.Part is null || number % options.Part.Count == options.Part.Number - 1;
+
     /// <summary>Runs a scenario and, at the configured interval, checks that a second run is identical.</summary>
-    private SwarmResult RunScenario(long number, out SwarmRecord record)
+    private SwarmResult RunScenario(long number, SwarmRecord record)
     {
-        record = GenerateRecord(number);
         var runOptions = new SwarmRunOptions { ProtocolOverride = options.ProtocolOverride };
         var result = SwarmRunner.Run(record, runOptions);
         if (options.RepeatOneIn == 0 || number % options.RepeatOneIn != 0)

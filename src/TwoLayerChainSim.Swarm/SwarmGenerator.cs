@@ -6,9 +6,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>The generator of random fault-injection scenarios (records) from seeds.</summary>
 /// <remarks>
 /// Each feature is off in half of the records, so that features occur in all combinations (swarm testing: Groce et al.,
-/// ISSTA 2012). Times are in µs. The horizon is the time by which all temporary faults have ended. The numeric ranges
-/// are chosen for variety, not to model a real network. <c>IsOn</c> is true in one of 2 draws, and <c>IsRare</c> in one
-/// of 10 by default.
+/// ISSTA 2012). Times are in µs. The numeric ranges are chosen for variety, not to model a real network.
 /// </remarks>
 internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 {
@@ -17,20 +15,23 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     /// </summary>
     public const int Version = 3;
 
-    // Committee sizes and numbers of decisions to draw from. Repeated values are drawn more often.
+    // Committee sizes to draw from. Repeated values are drawn more often.
     private static readonly int[] Sizes = [1, 2, 3, 4, 4, 4, 4, 4, 5, 6, 7, 7, 10];
     private static readonly int[] LargeSizes = [13, 16, 31];
 
     /// <summary>One record in this many has a large committee.</summary>
     private const int LargeOneIn = 40;
 
+    /// <summary>Numbers of heights (consecutive decisions) to draw from.</summary>
     private static readonly int[] HeightCounts = [1, 1, 1, 2, 2, 3, 5, 8];
 
     /// <summary>Maximum checkpoint interval; short, so that runs with few heights have checkpoints.</summary>
     private const int MaxCheckpointInterval = 4;
 
-    /// <summary>Limit on heights times replicas squared, which keeps runs of large committees short.</summary>
-    private const int MaxWork = 300;
+    /// <summary>
+    /// Limit on heights times replicas squared, a rough count of messages. It keeps runs of large committees short.
+    /// </summary>
+    private const int MaxMessageEstimate = 300;
 
     /// <summary>All replica faults except the crash.</summary>
     private static readonly MisbehaviourEntry[] ByzantineKinds =
@@ -42,20 +43,22 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
     public SwarmRecord Draw(ulong seed)
     {
+        // draws.IsOn() is true with probability 1/2, and draws.IsRare() with 1/10 unless other odds are given.
         var draws = new SwarmDraws(new RandomStream(StableHash.Combine(seed, Version)));
         var name = draws.OneOf(protocols);
         var replicas = draws.OneOf(draws.IsRare(LargeOneIn) ? LargeSizes : Sizes);
         var meanDelay = draws.LogUniform(1_000, 1_000_000);
         var maxDelay = meanDelay * draws.NextInt(1, 8);
 
-        // From 0 to 299 mean delays.
+        // The time by which all temporary faults have ended: from 0 to 299 mean delays.
         var horizon = meanDelay * (draws.LogUniform(1, 300) - 1);
+        var maxHeights = Math.Max(1, MaxMessageEstimate / (replicas * replicas));
         var record = new SwarmRecord
         {
             Seed = seed,
             Protocol = name,
             Replicas = replicas,
-            Heights = Math.Min(draws.OneOf(HeightCounts), Math.Max(1, MaxWork / (replicas * replicas))),
+            Heights = Math.Min(draws.OneOf(HeightCounts), maxHeights),
             FirstLeader = draws.NextInt(0, replicas - 1),
             Delay = draws.OneOf(Enum.GetValues<DelayShape>()),
             MeanDelayUs = meanDelay,
@@ -70,17 +73,17 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     }
 
     /// <summary>
-    /// Makes the links unequal: one slow replica, two clusters with an extra delay between them, and slower messages to
-    /// replicas with a lower index.
+    /// Makes the links unequal in up to three ways: one replica is slow; the replicas from the index
+    /// <c>ClusterSplit</c> on form a distant cluster; messages to a lower index take <c>BackFactor</c> times as long.
     /// </summary>
     private static SwarmRecord WithTopology(SwarmRecord record, SwarmDraws draws)
     {
-        var slow = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
+        var slowReplica = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
         var split = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : 0;
         return record with
         {
-            SlowReplica = slow,
-            SlowFactor = slow < 0 ? 1 : draws.NextInt(2, 8),
+            SlowReplica = slowReplica,
+            SlowFactor = slowReplica < 0 ? 1 : draws.NextInt(2, 8),
             ClusterSplit = split,
             ClusterDelayUs = split == 0 ? 0 : record.MeanDelayUs * draws.NextInt(1, 8),
             BackFactor = draws.IsOn() ? draws.NextInt(2, 4) : 1,
@@ -99,14 +102,17 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
     private static ImmutableArray<PartitionEpisode> DrawPartitions(SwarmRecord record, SwarmDraws draws, long horizon)
     {
-        var episodes = ImmutableArray.CreateBuilder<PartitionEpisode>();
-        for (var left = draws.NextInt(1, 6); left > 0; left--)
+        var partitions = ImmutableArray.CreateBuilder<PartitionEpisode>();
+        var temporaryCount = draws.NextInt(1, 6);
+        for (var i = 0; i < temporaryCount; i++)
         {
             var start = draws.NextLong(0, horizon);
 
             // One side is a single replica or a random subset, as a bit set.
-            var side = draws.IsOn() ? 1UL << draws.NextInt(0, record.Replicas - 1) : draws.NextBitSet(record.Replicas);
-            episodes.Add(
+            var side = draws.IsOn()
+                ? 1UL << draws.NextInt(0, record.Replicas - 1)
+                : draws.NextBitSet(record.Replicas);
+            partitions.Add(
                 new PartitionEpisode(start, StopUs: draws.NextLong(start, horizon), IsOneWay: draws.IsOn(), side));
         }
 
@@ -114,12 +120,12 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         {
             // One permanent partition.
             var start = draws.IsOn() ? 0 : draws.NextLong(0, horizon);
-            episodes.Add(
+            partitions.Add(
                 new PartitionEpisode(
                     start, PartitionEpisode.Never, IsOneWay: false, draws.NextBitSet(record.Replicas)));
         }
 
-        return episodes.DrainToImmutable();
+        return partitions.DrainToImmutable();
     }
 
     private static SwarmRecord WithReplicaFaults(SwarmRecord record, SwarmDraws draws, long horizon)
@@ -130,14 +136,16 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         // The replicas are assigned in this order: Byzantine ones, permanently crashed ones, then recovering ones.
         var order = draws.NextPermutation(record.Replicas);
 
-        // Fault counts usually stay within the protocol's bound and rarely exceed it. One replica is always spared.
+        // At least one replica stays free of faults.
         var maxFaulty = record.Replicas - 1;
         var byzantineTolerated = entry.FaultModel == FaultModel.Byzantine ? tolerated : 0;
+        var exceedsTolerance = draws.IsRare();
         var byzantine =
-            draws.IsRare() ? draws.NextInt(byzantineTolerated + 1, maxFaulty) : draws.NextInt(0, byzantineTolerated);
+            exceedsTolerance ? draws.NextInt(byzantineTolerated + 1, maxFaulty) : draws.NextInt(0, byzantineTolerated);
         byzantine = Math.Min(byzantine, maxFaulty);
         var crashed = 0;
-        if (draws.IsRare())
+        var crashesIgnoreTolerance = draws.IsRare();
+        if (crashesIgnoreTolerance)
         {
             crashed = draws.NextInt(0, maxFaulty - byzantine);
         }
@@ -148,7 +156,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
         var recovering = draws.IsOn() ? draws.NextInt(0, maxFaulty - byzantine - crashed) : 0;
 
-        // In half of the records, all Byzantine replicas have the same fault.
+        // In half of the records, all Byzantine replicas get a copy of one fault; replica 0 is a placeholder.
         var sharedFault = draws.IsOn() ? DrawByzantineFault(replica: 0, record, draws, horizon) : null;
         var faults = ImmutableArray.CreateBuilder<ReplicaFaultRecord>();
         foreach (var replica in order.Take(byzantine))
@@ -182,6 +190,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
             return DrawOutage(replica, kind, draws, horizon);
         }
 
+        // Needs lists a kind's required parameters, and Takes its optional ones.
         return new ReplicaFaultRecord(replica, kind)
         {
             DelayUs = kind.Needs.Contains("delay") ? draws.NextLong(1, record.BaseTimeoutUs * 2) : 0,
@@ -203,6 +212,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         };
     }
 
+    /// <summary>
+    /// Draws a period in which a replica is down. With <c>AfterInputs</c>, it goes down after that many messages and
+    /// timers.
+    /// </summary>
     private static ReplicaFaultRecord DrawOutage(int replica, MisbehaviourEntry kind, SwarmDraws draws, long horizon)
     {
         var start = draws.NextLong(0, horizon);

@@ -21,25 +21,25 @@ internal sealed class SwarmMonitor(
     /// </summary>
     private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _firstValues = [];
 
-    /// <summary>The first prepared value reported at each height.</summary>
+    /// <summary>For each height, the first prepared value that a correct replica reported in a view change.</summary>
     private readonly Dictionary<int, Digest> _prepared = [];
 
     // For each replica, its last received message and the time at which its last timer expired.
     private readonly (SimTime At, MessageKind Kind)[] _lastArrivals = new (SimTime, MessageKind)[record.Replicas];
     private readonly SimTime[] _lastTimers = new SimTime[record.Replicas];
 
-    /// <summary>The votes that correct replicas have received since the network's first duplicate.</summary>
+    /// <summary>The votes that correct replicas have received. Tracking starts once a message is duplicated.</summary>
     private readonly HashSet<(int Receiver, ulong Signature)> _votes = [];
 
     /// <summary>The view in which each height was last decided by a correct replica.</summary>
     private readonly int[] _decidedViews = new int[record.Heights];
 
     /// <summary>Each replica's crash fault; null if it has none.</summary>
-    private readonly ReplicaFaultRecord?[] _outages = [.. Enumerable.Range(0, record.Replicas).Select(
+    private readonly ReplicaFaultRecord?[] _crashes = [.. Enumerable.Range(0, record.Replicas).Select(
         replica => record.Faults.FirstOrDefault(fault => fault.Replica == replica && !fault.IsByzantine))];
 
-    /// <summary>Number of messages sent by each replica that crashes after a given number of them.</summary>
-    private readonly int[] _outputs = new int[record.Replicas];
+    /// <summary>Number of messages sent by each replica; counted only if its crash depends on that number.</summary>
+    private readonly int[] _sentCounts = new int[record.Replicas];
 
     private ConsensusMessage _lastSent;
 
@@ -69,7 +69,7 @@ internal sealed class SwarmMonitor(
         extraObserver?.Sent(now, receiver, message);
         AddToHash(now, EventKind.Sent, receiver, message);
         ProbeSent(now, message);
-        ProbeCrash(receiver, message);
+        ProbeCrashWithinBroadcast(receiver, message);
     }
 
     public void Delivered(SimTime now, int receiver, in ConsensusMessage message)
@@ -78,10 +78,11 @@ internal sealed class SwarmMonitor(
         extraObserver?.Delivered(now, receiver, message);
         AddToHash(now, EventKind.Delivered, receiver, message);
         _lastArrivals[receiver] = (now, message.Kind);
-        if (network.Copies > 0 && IsCorrect(receiver) && message.Kind.Vote() is not null)
+        var isVote = message.Kind.Vote() is not null;
+        if (network.Copies > 0 && IsCorrect(receiver) && isVote)
         {
-            // Record marks a probe as hit if its second argument is true.
-            probes.Record(SwarmProbe.DuplicateVote, !_votes.Add((receiver, message.Signature)));
+            var isNewVote = _votes.Add((receiver, message.Signature));
+            probes.Record(SwarmProbe.DuplicateVote, isHit: !isNewVote);
         }
     }
 
@@ -98,12 +99,7 @@ internal sealed class SwarmMonitor(
         extraObserver?.TimerExpired(now, replica);
         _lastTimers[replica] = now;
 
-        // The timer expires within a crash that begins at a fixed time and later ends.
-        probes.Record(
-            SwarmProbe.RestartWithPendingTimer,
-            _outages[replica] is { StopUs: < PartitionEpisode.Never, AfterInputs: 0 } outage
-            && outage.ToSpec().Window.Contains(now));
-
+        probes.Record(SwarmProbe.RestartWithPendingTimer, isHit: IsTemporarilyDown(replica, now));
         AddToHash(now, EventKind.TimerExpired, replica, message: default);
     }
 
@@ -124,6 +120,16 @@ internal sealed class SwarmMonitor(
 
     private bool IsCorrect(int replica) => (correct >> replica & 1) != 0;
 
+    /// <summary>Returns true if a replica is within a crash that has a fixed start time and a fixed end time.</summary>
+    private bool IsTemporarilyDown(int replica, SimTime now)
+    {
+        var crash = _crashes[replica];
+        return crash is not null
+            && !crash.IsPermanentCrash
+            && crash.AfterInputs == 0
+            && crash.ToSpec().Window.Contains(now);
+    }
+
     private void AddToHash(SimTime now, EventKind kind, int receiver, in ConsensusMessage message)
     {
         // Pack the event into 64 bits. The odd multiplier spreads height and view over all of them.
@@ -135,18 +141,24 @@ internal sealed class SwarmMonitor(
         TraceHash = unchecked(StableHash.Mix(TraceHash ^ (ulong)now.Nanoseconds) + StableHash.Mix(content));
     }
 
-    /// <summary>
-    /// Detects a crash within a broadcast: this is the sender's last output, an earlier receiver got the same message,
-    /// and a later one will not.
-    /// </summary>
-    private void ProbeCrash(int receiver, in ConsensusMessage message)
+    /// <summary>Detects a replica that crashes after it has sent a message to some receivers but not to all.</summary>
+    private void ProbeCrashWithinBroadcast(int receiver, in ConsensusMessage message)
     {
         var sender = message.From;
-        var isLastOutput = _outages[sender] is { AfterOutputs: > 0 } crash && ++_outputs[sender] == crash.AfterOutputs;
+        var messagesUntilCrash = _crashes[sender]?.AfterOutputs ?? 0;
+        if (messagesUntilCrash > 0)
+        {
+            _sentCounts[sender]++;
+            var crashesNow = _sentCounts[sender] == messagesUntilCrash;
+            var hasEarlierReceiver = message == _lastSent;
 
-        // A broadcast goes to the other replicas in index order.
-        var lastReceiver = record.Replicas - (sender == record.Replicas - 1 ? 2 : 1);
-        probes.Record(SwarmProbe.CrashBetweenOutputs, isLastOutput && message == _lastSent && receiver < lastReceiver);
+            // A broadcast goes to all replicas except the sender, in index order.
+            var lastReplica = record.Replicas - 1;
+            var lastReceiver = sender == lastReplica ? lastReplica - 1 : lastReplica;
+            var hasLaterReceiver = receiver < lastReceiver;
+            probes.Record(SwarmProbe.CrashBetweenOutputs, isHit: crashesNow && hasEarlierReceiver && hasLaterReceiver);
+        }
+
         _lastSent = message;
     }
 
@@ -154,45 +166,45 @@ internal sealed class SwarmMonitor(
     {
         if (!IsCorrect(message.From))
         {
-            var key = (message.From, message.Kind, message.Height, message.View);
-
-            // Decisions, echoes and relays are exempt: different values in one view are normal for them.
-            probes.Record(
-                SwarmProbe.Equivocation,
-                message.Kind is not (MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
-                && !_firstValues.TryAdd(key, message.Value) && _firstValues[key] != message.Value);
-
-            return;
+            ProbeEquivocation(message);
         }
-
-        if (message.Kind == MessageKind.ViewChange)
+        else if (message.Kind == MessageKind.ViewChange)
         {
             ProbeViewChange(now, message);
         }
-        else if (message.Kind == MessageKind.Fetch && _lastArrivals[message.From] is { Kind: MessageKind.Checkpoint })
+        else if (message.Kind == MessageKind.Fetch && _lastArrivals[message.From].Kind == MessageKind.Checkpoint)
         {
             probes.Record(SwarmProbe.CatchUpByCheckpoint);
         }
         else
         {
-            // The probe is hit if a replica proposes the value that an earlier view had prepared. A plain Proposal is
-            // excluded because, unlike other proposal bodies, it cannot carry a justification from that view.
-            probes.Record(
-                SwarmProbe.PreparedValueCarried,
-                message.Body is IProposalBody and not Proposal
-                    && _prepared.TryGetValue(message.Height, out var prepared)
-                && prepared == message.Value);
+            // A bare Proposal has no evidence from earlier views; the other kinds of proposal body can carry it.
+            var canJustifyValue = message.Body is IProposalBody && message.Body is not Proposal;
+            var hasPreparedValue = _prepared.TryGetValue(message.Height, out var prepared) && prepared == message.Value;
+            probes.Record(SwarmProbe.PreparedValueCarried, isHit: canJustifyValue && hasPreparedValue);
         }
+    }
+
+    private void ProbeEquivocation(in ConsensusMessage message)
+    {
+        // For these kinds, different values in one view are normal.
+        if (message.Kind is MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
+        {
+            return;
+        }
+
+        var key = (message.From, message.Kind, message.Height, message.View);
+        _firstValues.TryAdd(key, message.Value);
+        probes.Record(SwarmProbe.Equivocation, isHit: _firstValues[key] != message.Value);
     }
 
     private void ProbeViewChange(SimTime now, in ConsensusMessage message)
     {
-        var (at, kind) = _lastArrivals[message.From];
-
-        // The probe is hit if a proposal that has just arrived, rather than a timeout, caused the view change.
-        probes.Record(
-            SwarmProbe.ProposalRefused,
-            at == now && _lastTimers[message.From] != now && kind is MessageKind.PrePrepare or MessageKind.NewView);
+        var lastArrival = _lastArrivals[message.From];
+        var hasJustReceivedProposal =
+            lastArrival.At == now && lastArrival.Kind is MessageKind.PrePrepare or MessageKind.NewView;
+        var hasJustTimedOut = _lastTimers[message.From] == now;
+        probes.Record(SwarmProbe.ProposalRefused, isHit: hasJustReceivedProposal && !hasJustTimedOut);
 
         // A view change carries the sender's prepared value, if any.
         if (message.Value == default)
@@ -201,20 +213,19 @@ internal sealed class SwarmMonitor(
         }
 
         probes.Record(SwarmProbe.PreparedValueReported);
-        probes.Record(
-            SwarmProbe.DivergentPreparedValues,
-            !_prepared.TryAdd(message.Height, message.Value) && _prepared[message.Height] != message.Value);
+        _prepared.TryAdd(message.Height, message.Value);
+        probes.Record(SwarmProbe.DivergentPreparedValues, isHit: _prepared[message.Height] != message.Value);
     }
 
     private void ProbeDecision(SimTime now, int replica, Decision decision)
     {
         var height = decision.Height;
         _decidedViews[height] = decision.View;
-        var previousView = height > 0 ? _decidedViews[height - 1] : 0;
-        probes.Record(SwarmProbe.TwoBadLeaders, decision.View >= previousView + 2);
-        probes.Record(SwarmProbe.DecisionInLateView, decision.View >= 3);
-        probes.Record(
-            SwarmProbe.DecisionLearnedByCatchUp,
-            _lastArrivals[replica] is { Kind: MessageKind.Decision } last && last.At == now);
+        var viewOfPreviousHeight = height > 0 ? _decidedViews[height - 1] : 0;
+        probes.Record(SwarmProbe.TwoBadLeaders, isHit: decision.View >= viewOfPreviousHeight + 2);
+        probes.Record(SwarmProbe.DecisionInLateView, isHit: decision.View >= 3);
+        var lastArrival = _lastArrivals[replica];
+        var hasJustReceivedDecision = lastArrival.Kind == MessageKind.Decision && lastArrival.At == now;
+        probes.Record(SwarmProbe.DecisionLearnedByCatchUp, isHit: hasJustReceivedDecision);
     }
 }

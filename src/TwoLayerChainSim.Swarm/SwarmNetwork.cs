@@ -22,8 +22,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     /// <summary>Number of messages sent on each link so far.</summary>
     private readonly int[] _sentCounts;
 
-    /// <summary>The record's explicit fates of single messages, which override the drawn ones; null for none.</summary>
-    private readonly Dictionary<(int LinkIndex, int Number), MessageDecision>? _decisions;
+    /// <summary>The message faults that the record lists, which override the drawn ones; null for none.</summary>
+    private readonly Dictionary<(int LinkIndex, int Number), MessageDecision>? _listedFaults;
 
     private readonly List<MessageDecision>? _log;
 
@@ -34,8 +34,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         _log = log;
         _seed = StableHash.Combine(record.Seed, StableHash.Of("network"));
         _sentCounts = new int[record.Replicas * record.Replicas];
-        _decisions = record.Decisions.IsEmpty ? null : record.Decisions.ToDictionary(
-            decision => (GetLinkIndex(decision.From, decision.To), decision.Number));
+        _listedFaults = record.Decisions.IsEmpty ? null : record.Decisions.ToDictionary(
+            fault => (GetLinkIndex(fault.From, fault.To), fault.Number));
     }
 
     /// <summary>Number of duplicates made so far.</summary>
@@ -47,20 +47,16 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         var link = GetLinkIndex(from, receiver);
         var number = _sentCounts[link]++;
 
-        // From HealUs on, only partitions affect messages.
+        // Listed and random faults end at HealUs. DrawFate still applies partitions after that.
         var isHealed = Microseconds.FromTime(now) >= _record.HealUs;
-        var decision = isHealed ? null : _decisions?.GetValueOrDefault((link, number));
-        var fate = decision?.Fate ?? DrawFate(link, number, now);
+        var listedFault = isHealed ? null : _listedFaults?.GetValueOrDefault((link, number));
+        var fate = listedFault?.Fate ?? DrawFate(link, number, now);
         if (fate == MessageFate.Pass)
         {
             return MessageVerdict.Pass;
         }
 
-        // The limit on the extra delay of a held message or of a duplicate.
-        var longestUs = fate == MessageFate.Hold ? _record.HoldMaxUs : _record.MaxDelayUs;
-        var delayUs = fate == MessageFate.Drop
-            ? 0
-            : decision?.DelayUs ?? (long)(StableHash.ToUniform(DrawBits(link, number, ExtraDelayDraw)) * longestUs);
+        var delayUs = fate == MessageFate.Drop ? 0 : listedFault?.DelayUs ?? DrawExtraDelayUs(link, number, fate);
         _log?.Add(new MessageDecision(from, receiver, number, fate, delayUs));
         Copies += fate == MessageFate.Duplicate ? 1 : 0;
         return new MessageVerdict(fate, Microseconds.ToDuration(delayUs));
@@ -70,11 +66,12 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     {
         for (var i = 0; i < transmission.Receivers.Length; i++)
         {
-            // The host calls Judge first, so this message has the link's latest sequence number.
             var receiver = transmission.Receivers[i];
             var link = GetLinkIndex(transmission.From, receiver);
-            transmission.DeliverAfter(
-                i, ComputeDelay(transmission.From, receiver, DrawBits(link, _sentCounts[link] - 1, DelayDraw)));
+
+            // Judge is called before Transmit and has already counted this message.
+            var number = _sentCounts[link] - 1;
+            transmission.DeliverAfter(i, ComputeDelay(transmission.From, receiver, DrawBits(link, number, DelayDraw)));
         }
     }
 
@@ -83,6 +80,13 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     /// <summary>Returns the random bits of one draw for the message with a sequence number on a link.</summary>
     private ulong DrawBits(int link, int number, int draw) =>
         StableHash.Combine(_seed ^ (uint)draw, ((ulong)link << 32) | (uint)number);
+
+    /// <summary>Draws the extra delay of a held message or of a duplicate.</summary>
+    private long DrawExtraDelayUs(int link, int number, MessageFate fate)
+    {
+        var longestUs = fate == MessageFate.Hold ? _record.HoldMaxUs : _record.MaxDelayUs;
+        return (long)(StableHash.ToUniform(DrawBits(link, number, ExtraDelayDraw)) * longestUs);
+    }
 
     private MessageFate DrawFate(int link, int number, SimTime now)
     {
@@ -124,9 +128,10 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
         var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
+        var goesToLowerIndex = receiver < from;
+        delayNs *= (isSlow ? _record.SlowFactor : 1) * (goesToLowerIndex ? _record.BackFactor : 1);
 
-        // BackFactor makes links asymmetric. The replicas below the index ClusterSplit form the first cluster.
-        delayNs *= (isSlow ? _record.SlowFactor : 1) * (receiver < from ? _record.BackFactor : 1);
+        // The replicas form two clusters: those below the index ClusterSplit, and the rest.
         var crossesClusters = (from < _record.ClusterSplit) != (receiver < _record.ClusterSplit);
         return new SimDuration(delayNs) + Microseconds.ToDuration(crossesClusters ? _record.ClusterDelayUs : 0);
     }
@@ -146,7 +151,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
             DelayShape.Exponential => -Math.Log(1 - uniform),
             DelayShape.Normal => Math.Max(0, 1 + (0.5 * DrawNormal(bits))),
             DelayShape.LogNormal => Math.Exp(DrawNormal(bits) - 0.5), // The shift makes the mean 1.
-            _ => Math.Pow(1 - uniform, -1 / 1.5) / 3, // Pareto with index 1.5, whose mean is 3.
+            _ => Math.Pow(1 - uniform, -1 / 1.5) / 3, // Pareto with index 1.5, divided by its mean of 3.
         };
     }
 

@@ -45,7 +45,7 @@ internal sealed record SwarmRecord
     [Between(1, ReplicasMax)]
     public int Replicas { get; init; } = 4;
 
-    /// <summary>Number of decisions, from 1 to 64. Default 1.</summary>
+    /// <summary>Number of consecutive consensus decisions, from 1 to 64. Default 1.</summary>
     [Between(1, 64)]
     public int Heights { get; init; } = 1;
 
@@ -122,7 +122,7 @@ internal sealed record SwarmRecord
     /// <summary>The replica faults, at most one per replica. Default none.</summary>
     public ImmutableArray<ReplicaFaultRecord> Faults { get; init; } = [];
 
-    /// <summary>Longest delay of a message that is not held back, in µs, all factors included.</summary>
+    /// <summary>Longest possible delay of a message in µs, including slowdowns but not the time it is held.</summary>
     public long LongestDelayUs => (MaxDelayUs * SlowFactor * BackFactor) + ClusterDelayUs;
 
     /// <summary>
@@ -154,7 +154,7 @@ internal sealed record PartitionEpisode(
     }
 }
 
-/// <summary>The fate of one message, identified by its link and its sequence number.</summary>
+/// <summary>The explicit fault of one message, which is identified by its link and its sequence number.</summary>
 /// <param name="Number">Number of earlier messages on the link.</param>
 /// <param name="DelayUs">The additional delay of a held message or of a duplicate, in µs.</param>
 internal sealed record MessageDecision(
@@ -168,41 +168,66 @@ internal sealed record MessageDecision(
 internal static class SwarmRecordRules
 {
     /// <summary>Returns a message for each rule that the record violates.</summary>
-    public static IEnumerable<string> FindProblems(SwarmRecord record) =>
-        EvaluateRules(record, record.Replicas).Where(rule => rule.IsBroken).Select(rule => rule.Problem);
-
-    private static (bool IsBroken, string Problem)[] EvaluateRules(SwarmRecord record, int n)
+    public static IEnumerable<string> FindProblems(SwarmRecord record)
     {
-        var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
-
-        // Decisions are the explicit faults of single messages; each message may have only one.
-        var distinctMessages = record.Decisions.DistinctBy(decision => (decision.From, decision.To, decision.Number));
-
-        // The hint that ends the messages about a replica that does not exist.
-        var replicas = string.Create(CultureInfo.InvariantCulture, $"replicas are 0 to {n - 1}");
-        return
-        [
-            (record.FirstLeader >= n || record.SlowReplica >= n || record.ClusterSplit >= n,
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"first-leader, slow-replica and cluster-split must be below replicas ({n})")),
-            (record.LongestDelayUs > SwarmRecord.LongestDelayMaxUs, string.Create(
+        var n = record.Replicas;
+        var validIndices = string.Create(CultureInfo.InvariantCulture, $"replicas are 0 to {n - 1}");
+        if (record.FirstLeader >= n || record.SlowReplica >= n || record.ClusterSplit >= n)
+        {
+            yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"a message may take {record.LongestDelayUs} us; at most {SwarmRecord.LongestDelayMaxUs} us")),
-            (record.Faults.Any(fault => fault.Replica >= n), $"a fault of a replica that does not exist; {replicas}"),
-            (record.Faults.DistinctBy(fault => fault.Replica).Count() < record.Faults.Length,
-                "two faults of one replica"),
-            (record.Faults.Count(fault => fault.IsByzantine) >= n, "at least one replica must be correct"),
-            (record.Faults.Any(fault =>
-                fault is { IsByzantine: false, IsPermanentCrash: false } && fault.StopUs < fault.StartUs),
-                "an outage that ends before it begins"),
-            (record.Decisions.Any(decision => decision.From >= n || decision.To >= n),
-                $"a message between replicas that do not exist; {replicas}"),
-            (distinctMessages.Count() < record.Decisions.Length, "two decisions about one message"),
-            (record.Partitions.Any(partition => n < 64 && partition.Side >> n != 0),
-                $"a partition of replicas that do not exist; {replicas}"),
-            (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay),
-                "at most one partition may last for ever, and it must cut both ways"),
-        ];
+                $"first-leader, slow-replica and cluster-split must be below replicas ({n})");
+        }
+
+        if (record.LongestDelayUs > SwarmRecord.LongestDelayMaxUs)
+        {
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"a message may take {record.LongestDelayUs} us; at most {SwarmRecord.LongestDelayMaxUs} us");
+        }
+
+        if (record.Faults.Any(fault => fault.Replica >= n))
+        {
+            yield return $"a fault of a replica that does not exist; {validIndices}";
+        }
+
+        if (record.Faults.DistinctBy(fault => fault.Replica).Count() < record.Faults.Length)
+        {
+            yield return "two faults of one replica";
+        }
+
+        if (record.Faults.Count(fault => fault.IsByzantine) >= n)
+        {
+            yield return "at least one replica must be correct";
+        }
+
+        var temporaryCrashes = record.Faults.Where(fault => !fault.IsByzantine && !fault.IsPermanentCrash);
+        if (temporaryCrashes.Any(crash => crash.StopUs < crash.StartUs))
+        {
+            yield return "an outage that ends before it begins";
+        }
+
+        var messageFaults = record.Decisions;
+        if (messageFaults.Any(fault => fault.From >= n || fault.To >= n))
+        {
+            yield return $"a message between replicas that do not exist; {validIndices}";
+        }
+
+        if (messageFaults.DistinctBy(fault => (fault.From, fault.To, fault.Number)).Count() < messageFaults.Length)
+        {
+            yield return "two decisions about one message";
+        }
+
+        // A side may not have a bit at index n or above. Shifting by 64 or more would wrap around.
+        if (n < 64 && record.Partitions.Any(partition => (partition.Side >> n) != 0))
+        {
+            yield return $"a partition of replicas that do not exist; {validIndices}";
+        }
+
+        var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
+        if (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay))
+        {
+            yield return "at most one partition may last for ever, and it must cut both ways";
+        }
     }
 }

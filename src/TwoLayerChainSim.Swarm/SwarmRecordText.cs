@@ -17,17 +17,17 @@ internal static class SwarmRecordText
     private const string FaultsKey = "faults";
     private const string DecisionsKey = "decisions";
 
-    // Each reader is given the default values of its record type.
-    private static readonly RecordFields<SwarmRecord> Fields = new(new SwarmRecord());
+    private static readonly RecordFields<SwarmRecord> ScenarioFields = new(defaults: new SwarmRecord());
 
-    private static readonly RecordFields<PartitionEpisode> Partitions =
-        new(new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
+    private static readonly RecordFields<PartitionEpisode> PartitionFields =
+        new(defaults: new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
 
-    private static readonly RecordFields<ReplicaFaultRecord> Faults =
-        new(new ReplicaFaultRecord(Replica: 0, CrashedReplica.Entry));
+    private static readonly RecordFields<ReplicaFaultRecord> ReplicaFaultFields =
+        new(defaults: new ReplicaFaultRecord(Replica: 0, CrashedReplica.Entry));
 
-    private static readonly RecordFields<MessageDecision> Decisions =
-        new(new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
+    /// <summary>The fields of the faults of single messages, which records and files call "decisions".</summary>
+    private static readonly RecordFields<MessageDecision> MessageFaultFields =
+        new(defaults: new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
 
     /// <summary>Returns a record as YAML, preceded by the remark as comment lines.</summary>
     public static string Write(SwarmRecord record, string remark = "")
@@ -38,13 +38,18 @@ internal static class SwarmRecordText
             text.Append("# ").Append(line).Append('\n');
         }
 
-        // The seed is always written, so that no file is empty.
+        // The seed is written even if it has its default, so that no file is empty.
         text.Append(CultureInfo.InvariantCulture, $"seed: {record.Seed}\n");
-        text.AppendJoin("", Fields.Write(record).Where(line => !line.StartsWith("seed:", StringComparison.Ordinal))
-            .Select(line => line + "\n"));
-        Partitions.WriteList(text, PartitionsKey, record.Partitions);
-        Faults.WriteList(text, FaultsKey, record.Faults);
-        Decisions.WriteList(text, DecisionsKey, record.Decisions);
+        var otherLines = ScenarioFields.Write(record)
+            .Where(line => !line.StartsWith("seed:", StringComparison.Ordinal));
+        foreach (var line in otherLines)
+        {
+            text.Append(line).Append('\n');
+        }
+
+        PartitionFields.WriteList(text, PartitionsKey, record.Partitions);
+        ReplicaFaultFields.WriteList(text, FaultsKey, record.Faults);
+        MessageFaultFields.WriteList(text, DecisionsKey, record.Decisions);
         return text.ToString();
     }
 
@@ -67,42 +72,51 @@ internal static class SwarmRecordText
 
     private static SwarmRecord Read(string text, string source, DiagnosticList diagnostics)
     {
+        const string expected = "keys of a record with their values";
         var record = new SwarmRecord();
-        switch (YamlTree.Parse(text, source, isFile: true, diagnostics))
+        var root = YamlTree.Parse(text, source, isFile: true, diagnostics);
+        if (root is SectionNode section)
         {
-            case SectionNode root:
-                // Fields.Read reads the scalar fields and skips the three named keys, whose lists are read below.
-                record = Fields.Read(root, diagnostics, PartitionsKey, FaultsKey, DecisionsKey) with
-                {
-                    Partitions = Partitions.ReadList(root, PartitionsKey, diagnostics),
-                    Faults = [.. Faults.ReadList(root, FaultsKey, diagnostics).Select(UpgradeLegacyDelay)],
-                    Decisions = Decisions.ReadList(root, DecisionsKey, diagnostics),
-                };
-                break;
-            case { } other:
-                // Error takes the position, the key (none here), the problem and what was expected.
-                diagnostics.Error(other.Origin, "", $"found {other.Quoted}", "keys of a record with their values");
-                break;
-            case null when !diagnostics.HasErrors:
-                diagnostics.Error(
-                    new ValueOrigin(source), key: "", "the file is empty", "keys of a record with their values");
-                break;
+            record = ReadSection(section, diagnostics);
+        }
+        else if (root is not null)
+        {
+            diagnostics.Error(root.Origin, key: "", problem: $"found {root.Quoted}", allowed: expected);
+        }
+        else if (!diagnostics.HasErrors)
+        {
+            diagnostics.Error(new ValueOrigin(source), key: "", problem: "the file is empty", allowed: expected);
         }
 
         // Check the rules between fields only if all fields could be read.
-        foreach (var problem in diagnostics.HasErrors ? [] : SwarmRecordRules.FindProblems(record))
+        if (!diagnostics.HasErrors)
         {
-            diagnostics.Error(new ValueOrigin(source), key: "", problem);
+            foreach (var problem in SwarmRecordRules.FindProblems(record))
+            {
+                diagnostics.Error(new ValueOrigin(source), key: "", problem);
+            }
         }
 
         return diagnostics.HasErrors ? throw ToException(diagnostics) : record;
+    }
+
+    private static SwarmRecord ReadSection(SectionNode section, DiagnosticList diagnostics)
+    {
+        var withoutLists =
+            ScenarioFields.Read(section, diagnostics, otherKeys: [PartitionsKey, FaultsKey, DecisionsKey]);
+        return withoutLists with
+        {
+            Partitions = PartitionFields.ReadList(section, PartitionsKey, diagnostics),
+            Faults = [.. ReplicaFaultFields.ReadList(section, FaultsKey, diagnostics).Select(UpgradeLegacyDelay)],
+            Decisions = MessageFaultFields.ReadList(section, DecisionsKey, diagnostics),
+        };
     }
 
     /// <summary>
     /// Converts the older format, which stored the delay of a permanently late replica in <c>stop-us</c>.
     /// </summary>
     private static ReplicaFaultRecord UpgradeLegacyDelay(ReplicaFaultRecord fault) =>
-        fault.Kind.Needs.Contains("delay") && fault is { DelayUs: 0, StopUs: < PartitionEpisode.Never }
+        fault.Kind.Needs.Contains("delay") && fault.DelayUs == 0 && fault.StopUs != PartitionEpisode.Never
             ? fault with { DelayUs = fault.StopUs, StopUs = PartitionEpisode.Never }
             : fault;
 

@@ -35,7 +35,8 @@ internal enum SwarmVerdict
     Crash,
 
     /// <summary>
-    /// The run is inconclusive: no replica decided, and the faults could explain that but did not make it inevitable.
+    /// The run is inconclusive: nothing was decided, with more faults than tolerated, although a quorum was still
+    /// possible.
     /// </summary>
     Unknown,
 }
@@ -104,7 +105,7 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
         // After a permanent partition, only the side with more live replicas must decide.
         var live = all & ~byzantine & ~crashed;
         var permanent = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionEpisode.Never);
-        var inside = permanent is null ? all : permanent.Side & all;
+        var inside = permanent is null ? all : permanent.Side & all; // Without a partition, all are on one side.
         var outside = all & ~inside;
         var majoritySide = Count(inside & live) > Count(outside & live) ? inside : outside;
         var awaited = majoritySide & live;
@@ -116,6 +117,8 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
             : Count(all & ~silent);
 
         var tolerated = protocol.Faults(record.Replicas);
+
+        // A protocol that is designed only for crashes tolerates no Byzantine replica.
         var mayBreak = Count(byzantine) > (model == FaultModel.Byzantine ? tolerated : 0);
         return new SwarmExpectation(
             MayBreak: mayBreak,

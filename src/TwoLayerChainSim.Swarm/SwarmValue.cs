@@ -5,9 +5,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// The content of a proposal in a fault-injection scenario. Each replica proposes its own value, so that disagreement
-/// is visible. The content repeats the proposal's digest. A Byzantine replica that corrupts a proposal breaks this
-/// match, which makes the proposal invalid.
+/// The content of a proposal in a fault-injection scenario. It holds only a copy of the proposal's digest, so that a
+/// corrupted proposal can be recognized: its digest no longer matches the copy.
 /// </summary>
 internal sealed class SwarmValue
 {
@@ -17,6 +16,7 @@ internal sealed class SwarmValue
 
     private SwarmValue(Digest digest) => _digest = digest;
 
+    /// <summary>Creates a proposal that is unique to the replica and height, so that disagreement is visible.</summary>
     public static Proposal CreateProposal(int replica, int height) => FromSeed(((ulong)replica << 32) | (uint)height);
 
     /// <summary>Returns a different valid proposal, for an equivocating leader.</summary>

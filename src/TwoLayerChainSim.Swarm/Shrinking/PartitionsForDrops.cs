@@ -7,57 +7,60 @@ namespace TwoLayerChainSim.Swarm.Shrinking;
 /// A shrinking step for failing scenarios that replaces several individually dropped messages with one network
 /// partition.
 /// </summary>
-/// <remarks>
-/// The partition may drop more messages, but it is a single fault and thus easier to understand. A side of a partition
-/// is a bit set of replicas. A record's <c>Decisions</c> are its explicit faults of single messages, not consensus
-/// decisions. A <see cref="PartitionEpisode"/> is a partition with its start and stop time.
-/// </remarks>
+/// <remarks>The partition may drop more messages, but it is a single fault and thus easier to understand.</remarks>
 internal static class PartitionsForDrops
 {
     /// <summary>
-    /// Maximum committee size for which all partitions are tried. In larger committees, one side is a single replica.
+    /// Maximum committee size for which all partitions are tried. In larger committees, only single replicas are cut
+    /// off.
     /// </summary>
-    private const int AllSidesUpTo = 4;
+    private const int MaxReplicasForAllPartitions = 4;
 
     /// <summary>
     /// Returns the candidate records, ordered so that the partition that replaces the most drops comes first.
     /// </summary>
     public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record, SendTimes times) =>
-        from cut in FindPartitions(record, times).OrderByDescending(cut => cut.Lost.Count)
+        from candidate in FindPartitions(record, times)
+        orderby candidate.ReplacedDrops.Count descending
         select record with
         {
-            Partitions = record.Partitions.Add(cut.Episode),
-            Decisions = record.Decisions.RemoveRange(cut.Lost),
+            Partitions = record.Partitions.Add(candidate.Partition),
+
+            // Decisions lists the faults of single messages, not consensus decisions.
+            Decisions = record.Decisions.RemoveRange(candidate.ReplacedDrops),
         };
 
     /// <summary>
     /// Returns every partition that covers at least two of the record's dropped messages, together with these messages.
     /// Each period from one such message's send time to another's is tried.
     /// </summary>
-    private static IEnumerable<(PartitionEpisode Episode, List<MessageDecision> Lost)> FindPartitions(
+    private static IEnumerable<(PartitionEpisode Partition, List<MessageDecision> ReplacedDrops)> FindPartitions(
         SwarmRecord record, SendTimes times)
     {
         var drops = record.Decisions
-            .Where(decision => decision.Fate == MessageFate.Drop)
-            .Select(decision => (Decision: decision, At: times.GetSendTimeUs(decision)))
-            .Where(drop => drop.At is not null)
+            .Where(fault => fault.Fate == MessageFate.Drop)
+            .Select(fault => (Message: fault, SentUs: times.GetSendTimeUs(fault)))
+            .Where(drop => drop.SentUs is not null)
             .ToList();
         foreach (var (side, isOneWay) in EnumerateSides(record.Replicas))
         {
+            // The period is set below; the links that the partition cuts do not depend on it.
             var partition = new PartitionEpisode(StartUs: 0, StopUs: 0, isOneWay, side);
-            var lost = drops.Where(drop => partition.Cuts(drop.Decision.From, drop.Decision.To)).ToList();
-            ImmutableArray<long> instants = [.. lost.Select(drop => drop.At!.Value).Distinct().Order()];
-            for (var first = 0; first < instants.Length; first++)
+            var dropsOnCutLinks = drops.Where(drop => partition.Cuts(drop.Message.From, drop.Message.To)).ToList();
+            var sendTimesUs = dropsOnCutLinks.Select(drop => drop.SentUs!.Value).Distinct().Order().ToList();
+            for (var first = 0; first < sendTimesUs.Count; first++)
             {
-                for (var last = first; last < instants.Length; last++)
+                for (var last = first; last < sendTimesUs.Count; last++)
                 {
-                    var start = instants[first];
-                    var stop = instants[last] + 1;
-                    var within =
-                        lost.Where(drop => drop.At >= start && drop.At < stop).Select(drop => drop.Decision).ToList();
-                    if (within.Count > 1)
+                    var start = sendTimesUs[first];
+                    var stop = sendTimesUs[last] + 1;
+                    var replacedDrops = dropsOnCutLinks
+                        .Where(drop => drop.SentUs >= start && drop.SentUs < stop)
+                        .Select(drop => drop.Message)
+                        .ToList();
+                    if (replacedDrops.Count > 1)
                     {
-                        yield return (partition with { StartUs = start, StopUs = stop }, within);
+                        yield return (partition with { StartUs = start, StopUs = stop }, replacedDrops);
                     }
                 }
             }
@@ -65,20 +68,27 @@ internal static class PartitionsForDrops
     }
 
     /// <summary>
-    /// Returns the partitions to try. A one-way partition drops only the messages that leave its side. A two-way
-    /// partition is the same for a side and its complement, so it is returned only for the side that contains replica
-    /// 0.
+    /// Returns the partitions to try, each as the bit set of the replicas on one side. A one-way partition drops only
+    /// the messages that leave that side.
     /// </summary>
     private static IEnumerable<(ulong Side, bool IsOneWay)> EnumerateSides(int replicas)
     {
         var all = (1UL << replicas) - 1;
         var singles = Enumerable.Range(0, replicas).Select(replica => 1UL << replica);
-        var sides = replicas <= AllSidesUpTo
+        var sides = replicas <= MaxReplicasForAllPartitions
             ? Enumerable.Range(1, (int)all - 1).Select(side => (ulong)side)
             : singles.Concat(singles.Select(single => all & ~single));
-        return sides.SelectMany(side => (side & 1) != 0
-            ? new[] { (side, false), (side, true) }
-            : [(side, true)]);
+        foreach (var side in sides)
+        {
+            // A side and its complement give the same two-way partition, so only one of them is used for it.
+            var containsReplicaZero = (side & 1) != 0;
+            if (containsReplicaZero)
+            {
+                yield return (side, IsOneWay: false);
+            }
+
+            yield return (side, IsOneWay: true);
+        }
     }
 }
 
@@ -90,11 +100,9 @@ internal sealed class SendTimes(int replicas) : ICommitteeObserver
     /// <summary>Number of messages sent on each link, by sender and then receiver.</summary>
     private readonly int[] _sent = new int[replicas * replicas];
 
-    /// <summary>
-    /// Returns the send time in µs of the message that a decision concerns; null if it was never sent.
-    /// </summary>
-    public long? GetSendTimeUs(MessageDecision decision) =>
-        _times.TryGetValue((decision.From, decision.To, decision.Number), out var time) ? time : null;
+    /// <summary>Returns the send time in µs of the message that a fault concerns; null if it was never sent.</summary>
+    public long? GetSendTimeUs(MessageDecision fault) =>
+        _times.TryGetValue((fault.From, fault.To, fault.Number), out var time) ? time : null;
 
     public void Sent(SimTime now, int receiver, in ConsensusMessage message)
     {

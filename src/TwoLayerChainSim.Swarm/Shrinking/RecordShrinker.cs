@@ -9,11 +9,13 @@ namespace TwoLayerChainSim.Swarm.Shrinking;
 /// 28(2), 2002), or replaces several with one partition. A candidate is kept only if it fails with the same signature,
 /// i.e. violates the same rule.
 /// </remarks>
-/// <param name="optionsOf">Returns the run options for a record, e.g. another protocol; null for the defaults.</param>
+/// <param name="optionsOf">
+/// Returns the options with which to run a record, e.g. with a planted bug in the protocol; null for the defaults.
+/// </param>
 /// <param name="runsMax">Maximum number of runs, at least 1.</param>
 internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? optionsOf = null, int runsMax = 10_000)
 {
-    /// <summary>Maximum number of simulated events in a search, which take about a minute.</summary>
+    /// <summary>Maximum number of simulated events over all runs of a search: about a minute of computing.</summary>
     private const long EventsMax = 150_000_000;
 
     private readonly int _runsMax = runsMax;
@@ -22,7 +24,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     /// <exception cref="ArgumentException">The record does not fail.</exception>
     public ShrunkRecord Shrink(SwarmRecord record)
     {
-        var result = Run(record, keepsFates: true);
+        var result = Run(record, listMessageFaults: true);
         if (result.IsAsExpected)
         {
             throw new ArgumentException($"the record does not fail: {result.Verdict}", nameof(record));
@@ -31,18 +33,18 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         var search = new Search(this, record, result);
         search.Simplify();
 
-        // List the randomly drawn message faults explicitly, so that the second pass can remove them one by one.
-        search.Freeze();
+        // Listed message faults, unlike randomly drawn ones, can be removed one by one in the second pass.
+        search.ListDrawnMessageFaults();
         search.Simplify();
         return new ShrunkRecord(search.Best, search.Result, search.Runs);
     }
 
     /// <summary>Runs a record.</summary>
-    /// <param name="keepsFates">True to list all dropped, held and duplicated messages in the result.</param>
-    private SwarmResult Run(SwarmRecord record, bool keepsFates, ICommitteeObserver? observer = null)
+    /// <param name="listMessageFaults">True to list all dropped, held and duplicated messages in the result.</param>
+    private SwarmResult Run(SwarmRecord record, bool listMessageFaults, ICommitteeObserver? observer = null)
     {
         var options = optionsOf?.Invoke(record) ?? new SwarmRunOptions();
-        return SwarmRunner.Run(record, options with { KeepFates = keepsFates, Observer = observer });
+        return SwarmRunner.Run(record, options with { KeepFates = listMessageFaults, Observer = observer });
     }
 
     private sealed class Search(RecordShrinker shrinker, SwarmRecord record, SwarmResult result)
@@ -66,28 +68,27 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             do
             {
                 before = Best;
-
-                // Fewer replicas and heights.
                 ApplyGreedily(SmallerRecords.GenerateCandidates);
-                Minimise(Best.Partitions, (best, items) => best with { Partitions = items });
-                Minimise(Best.Faults, (best, items) => best with { Faults = items });
+                RemoveItems(Best.Partitions, (best, partitions) => best with { Partitions = partitions });
+                RemoveItems(Best.Faults, (best, replicaFaults) => best with { Faults = replicaFaults });
 
-                // A record's Decisions are its explicit faults of single messages.
-                Minimise(Best.Decisions, (best, items) => best with { Decisions = items });
+                // Decisions lists the faults of single messages, not consensus decisions.
+                RemoveItems(Best.Decisions, (best, messageFaults) => best with { Decisions = messageFaults });
                 ApplyGreedily(ReplaceDropsWithPartitions);
 
-                // Default delays and rounder numbers.
+                // SmallerRecords above removes replicas and heights; SimplerRecords resets delays and rounds numbers.
                 ApplyGreedily(SimplerRecords.GenerateCandidates);
             }
             while (Best != before && !IsBudgetSpent);
         }
 
         /// <summary>Replaces the random message faults with an explicit list of those that were drawn.</summary>
-        public void Freeze()
+        public void ListDrawnMessageFaults()
         {
-            var drawn = shrinker.Run(Best, keepsFates: true);
+            var resultWithFaults = shrinker.Run(Best, listMessageFaults: true);
             Runs++;
-            TryAccept(SwarmRunner.Freeze(Best, drawn));
+            var recordWithListedFaults = SwarmRunner.Freeze(Best, resultWithFaults);
+            TryAccept(recordWithListedFaults);
         }
 
         /// <summary>Runs a candidate, and keeps it as the best record if it fails with the same signature.</summary>
@@ -99,7 +100,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             }
 
             Runs++;
-            var tried = shrinker.Run(candidate, keepsFates: false);
+            var tried = shrinker.Run(candidate, listMessageFaults: false);
             _events += tried.Events;
             if (tried.IsAsExpected || tried.Signature != _signature)
             {
@@ -119,7 +120,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             }
 
             var times = new SendTimes(record.Replicas);
-            shrinker.Run(record, keepsFates: false, times);
+            shrinker.Run(record, listMessageFaults: false, observer: times);
             Runs++;
             return PartitionsForDrops.GenerateCandidates(record, times);
         }
@@ -127,12 +128,14 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         /// <summary>
         /// Accepts the first candidate that fails in the same way, and repeats from it until none does.
         /// </summary>
-        private void ApplyGreedily(Func<SwarmRecord, IEnumerable<SwarmRecord>> candidates)
+        private void ApplyGreedily(Func<SwarmRecord, IEnumerable<SwarmRecord>> generateCandidates)
         {
-            while (candidates(Best).Any(TryAccept))
+            bool hasImproved;
+            do
             {
-                // Each successful attempt has replaced Best.
+                hasImproved = generateCandidates(Best).Any(TryAccept);
             }
+            while (hasImproved);
         }
 
         /// <summary>
@@ -140,15 +143,15 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         /// and halves the chunk size down to single items.
         /// </summary>
         /// <param name="replace">Returns a record with the list replaced by a shorter one.</param>
-        private void Minimise<T>(ImmutableArray<T> items, Func<SwarmRecord, ImmutableArray<T>, SwarmRecord> replace)
+        private void RemoveItems<T>(ImmutableArray<T> items, Func<SwarmRecord, ImmutableArray<T>, SwarmRecord> replace)
         {
-            for (var size = items.Length; size > 0; size /= 2)
+            for (var chunkSize = items.Length; chunkSize > 0; chunkSize /= 2)
             {
-                // The chunk that would begin before index 0 is moved to begin there.
-                for (var start = items.Length - size; start > -size; start -= size)
+                for (var end = items.Length; end > 0; end -= chunkSize)
                 {
-                    var from = Math.Max(0, start);
-                    var fewer = items.RemoveRange(from, Math.Min(size, items.Length - from));
+                    // Near the start of the list, the chunk keeps its size and may overlap the one tried before.
+                    var start = Math.Max(0, end - chunkSize);
+                    var fewer = items.RemoveRange(start, Math.Min(chunkSize, items.Length - start));
                     if (fewer.Length < items.Length && TryAccept(replace(Best, fewer)))
                     {
                         items = fewer;

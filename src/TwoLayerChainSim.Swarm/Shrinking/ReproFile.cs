@@ -23,10 +23,10 @@ internal static class ReproFile
 
     public static string GetFileName(ShrunkRecord shrunk)
     {
-        // The name is the checker that failed (or the verdict), followed by the upper 32 bits of the record's hash.
-        var hash = StableHash.Of(SwarmRecordText.Write(shrunk.Record)) >> 32;
-        var checker = shrunk.Result.Signature.Split(':')[0].ToLowerInvariant();
-        return string.Create(CultureInfo.InvariantCulture, $"{checker}-{hash:x8}.yaml");
+        // A signature is "CHECKER: RULE" for a violation, and otherwise just the verdict.
+        var checkerOrVerdict = shrunk.Result.Signature.Split(':')[0].ToLowerInvariant();
+        var shortHash = StableHash.Of(SwarmRecordText.Write(shrunk.Record)) >> 32;
+        return string.Create(CultureInfo.InvariantCulture, $"{checkerOrVerdict}-{shortHash:x8}.yaml");
     }
 
     /// <summary>Runs the record again to get its event log, and returns the content of the file.</summary>
@@ -35,9 +35,10 @@ internal static class ReproFile
         var eventLog = new ShortEventLog();
         SwarmRunner.Run(shrunk.Record, (options ?? new SwarmRunOptions()) with { Observer = eventLog });
 
-        // The comment lines: the violated rule, the first violation's details, the replay command and the event log.
-        var remark = $"{shrunk.Result.Signature} {shrunk.Result.Reason}".TrimEnd() + '\n'
-            + string.Concat(shrunk.Result.Violations.Take(1).Select(violation => $"{violation.Details}\n"))
+        var failure = $"{shrunk.Result.Signature} {shrunk.Result.Reason}".TrimEnd();
+        var firstViolation = shrunk.Result.Violations.IsEmpty ? "" : $"{shrunk.Result.Violations[0].Details}\n";
+        var remark = $"{failure}\n"
+            + firstViolation
             + "run it again with: twolayerchain campaign replay FILE\n"
             + string.Join('\n', eventLog.Lines);
         return SwarmRecordText.Write(shrunk.Record, remark);

@@ -36,23 +36,25 @@ internal sealed class ShortEventLog : ICommitteeObserver
                 return _lines;
             }
 
-            // One more line must go to make room for the "..." line.
-            var excess = _lines.Count - LinesMax + 1;
-            var middle = _lines.Skip(FirstLines).ToList();
-            for (var i = 0; i < middle.Count && excess > 0;)
+            // One line of the limit is taken by "...".
+            const int laterLinesMax = LinesMax - FirstLines - 1;
+            var laterLines = _lines.Skip(FirstLines).ToList();
+            var index = 0;
+            while (index < laterLines.Count && laterLines.Count > laterLinesMax)
             {
-                if (middle[i].Contains(DecidesWord, StringComparison.Ordinal))
+                var isDecision = laterLines[index].Contains(DecidesWord, StringComparison.Ordinal);
+                if (isDecision)
                 {
-                    i++;
+                    index++;
                 }
                 else
                 {
-                    middle.RemoveAt(i);
-                    excess--;
+                    laterLines.RemoveAt(index);
                 }
             }
 
-            return [.. _lines.Take(FirstLines), "       ...", .. middle.TakeLast(LinesMax - FirstLines - 1)];
+            // If there are still too many lines, all of them are decisions, and the latest are kept.
+            return [.. _lines.Take(FirstLines), "       ...", .. laterLines.TakeLast(laterLinesMax)];
         }
     }
 
@@ -68,7 +70,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
         _receivers.Add(receiver);
     }
 
-    // Log lines name replicas by index, e.g. "2 never gets Prepare ... of 0" and "2 waits no longer" for a timeout.
+    /// <summary>Logs a lost message, e.g. "2 never gets Prepare ... of 0" if replica 0 sent it to replica 2.</summary>
     public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
         Add(now, $"{receiver} never gets {Describe(message)} of {message.From}");
 

@@ -4,16 +4,14 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>
-/// A shrinking step for failing scenarios that generates records with fewer replicas or heights (decisions).
-/// </summary>
+/// <summary>A shrinking step for failing scenarios that generates records with fewer replicas or heights.</summary>
 internal static class SmallerRecords
 {
-    /// <summary>Maximum size of the small committees that are tried before single replicas are removed.</summary>
-    private const int SmallReplicas = 4;
+    /// <summary>Committees up to this size are tried first, because they would be the largest reduction.</summary>
+    private const int SmallCommitteeSize = 4;
 
     /// <summary>Maximum committee size for which all subsets of replicas are tried.</summary>
-    private const int AllChoicesUpTo = 7;
+    private const int MaxReplicasForAllSubsets = 7;
     private const ulong SeedsToTry = 16;
 
     /// <summary>
@@ -27,11 +25,11 @@ internal static class SmallerRecords
             yield return record with { Heights = heights };
         }
 
-        for (var size = 1; size <= Math.Min(SmallReplicas, record.Replicas - 1); size++)
+        for (var size = 1; size <= Math.Min(SmallCommitteeSize, record.Replicas - 1); size++)
         {
             foreach (var kept in EnumerateSubsets(record.Replicas, size))
             {
-                // Renumbered links get other random draws, so other seeds are tried too.
+                // Renumbering changes the random draws and may hide the failure, so other seeds are tried too.
                 var smaller = KeepReplicas(record, kept);
                 yield return smaller;
                 for (var seed = 0UL; seed < SeedsToTry; seed++)
@@ -58,7 +56,7 @@ internal static class SmallerRecords
             Replicas = kept.Length,
             FirstLeader = Math.Max(0, Renumber(record.FirstLeader)),
             SlowReplica = Renumber(record.SlowReplica),
-            // The split is the index at which the second cluster begins: the number of kept replicas before it.
+            // The replicas form two network clusters; ClusterSplit is the number of replicas in the first.
             ClusterSplit = Math.Min(kept.Count(replica => replica < record.ClusterSplit), kept.Length - 1),
             Faults = [.. record.Faults.Where(fault => Renumber(fault.Replica) >= 0)
                 .Select(fault => fault with { Replica = Renumber(fault.Replica) })],
@@ -66,20 +64,20 @@ internal static class SmallerRecords
             [
                 .. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) }),
             ],
-            // These are the record's explicit faults of single messages.
-            Decisions =
-                [.. record.Decisions.Where(decision => Renumber(decision.From) >= 0 && Renumber(decision.To) >= 0)
-                    .Select(decision => decision with { From = Renumber(decision.From), To = Renumber(decision.To) })],
+            // Decisions lists the faults of single messages, not consensus decisions.
+            Decisions = [.. record.Decisions.Where(message => Renumber(message.From) >= 0 && Renumber(message.To) >= 0)
+                .Select(message => message with { From = Renumber(message.From), To = Renumber(message.To) })],
         };
     }
 
     /// <summary>
-    /// Returns sorted subsets of the replicas: all subsets of the size or, in a large committee, only cyclic ranges.
+    /// Returns all subsets of the replicas with the given size, each sorted. For a large committee, it returns only the
+    /// subsets of consecutive indices, which may wrap around.
     /// </summary>
     private static IEnumerable<int[]> EnumerateSubsets(int replicas, int size)
     {
         var all = Enumerable.Range(0, replicas);
-        if (replicas > AllChoicesUpTo)
+        if (replicas > MaxReplicasForAllSubsets)
         {
             return all.Select(first => Enumerable.Range(0, size).Select(i => (first + i) % replicas).Order().ToArray());
         }
@@ -138,6 +136,8 @@ internal static class SimplerRecords
         record => record with { CheckpointInterval = Defaults.CheckpointInterval },
         record => record with { FirstLeader = Defaults.FirstLeader },
         record => record with { HoldMaxUs = GetLongestHoldUs(record) },
+
+        // Random message faults end at HealUs, so 0 switches them all off.
         record => record with { HealUs = 0 },
     ];
 
@@ -149,74 +149,89 @@ internal static class SimplerRecords
         // Try the seeds 0 to 3, if they are smaller than the record's.
         var seeds = Enumerable.Range(0, 4).Where(seed => (ulong)seed < record.Seed)
             .Select(seed => record with { Seed = (ulong)seed });
-        var healed = RoundDown(record.HealUs).Select(heal => record with { HealUs = heal });
+        var earlierHealing = GetSmallerValues(record.HealUs).Select(heal => record with { HealUs = heal });
         var faults = ReplaceEach(record.Faults, Simplify, items => record with { Faults = items });
         var partitions = ReplaceEach(record.Partitions, Simplify, items => record with { Partitions = items });
-        var decisions = ReplaceEach(record.Decisions, Simplify, items => record with { Decisions = items });
-        return steps.Concat(seeds).Concat(healed).Concat(faults).Concat(partitions).Concat(decisions)
+        var messageFaults = ReplaceEach(record.Decisions, Simplify, items => record with { Decisions = items });
+        return steps.Concat(seeds).Concat(earlierHealing).Concat(faults).Concat(partitions).Concat(messageFaults)
             .Where(candidate => candidate != record);
     }
 
-    /// <summary>
-    /// Returns the lowest value of <c>HoldMaxUs</c>, the maximum extra delay of a held message, that covers the
-    /// record's held messages. The liveness deadline allows for that delay, so a lower value would report a stall that
-    /// is not the protocol's fault.
-    /// </summary>
+    /// <summary>Returns the longest extra delay that the network can give a message by holding it back.</summary>
+    /// <remarks>
+    /// <c>HoldMaxUs</c> must not fall below this value. The liveness deadline allows only for <c>HoldMaxUs</c>, so a
+    /// message that is held longer would look like a stall of the protocol.
+    /// </remarks>
     private static long GetLongestHoldUs(SwarmRecord record) => record.HoldPermille > 0
         ? record.HoldMaxUs
         : record.Decisions
-            .Where(decision => decision.Fate == MessageFate.Hold)
-            .Select(decision => decision.DelayUs)
+            .Where(message => message.Fate == MessageFate.Hold)
+            .Select(message => message.DelayUs)
             .DefaultIfEmpty()
             .Max();
 
     /// <summary>Returns simpler faults: silence or a permanent crash first, then smaller parameters.</summary>
-    private static IEnumerable<ReplicaFaultRecord> Simplify(ReplicaFaultRecord fault) =>
-        new ReplicaFaultRecord[] { new(fault.Replica, SilentReplica.Entry), new(fault.Replica, CrashedReplica.Entry) }
-            .Where(_ => fault.Kind != SilentReplica.Entry && !fault.IsPermanentCrash)
+    private static IEnumerable<ReplicaFaultRecord> Simplify(ReplicaFaultRecord fault)
+    {
+        var hasSimplestKind = fault.Kind == SilentReplica.Entry || fault.IsPermanentCrash;
+        ReplicaFaultRecord[] simplerKinds = hasSimplestKind
+            ? []
+            : [new(fault.Replica, SilentReplica.Entry), new(fault.Replica, CrashedReplica.Entry)];
+        return simplerKinds
             .Concat(Enumerable.Range(0, fault.Variant).Select(variant => fault with { Variant = variant }))
-            .Concat(RoundDown(fault.AfterInputs).Select(inputs => fault with { AfterInputs = (int)inputs }))
-            .Concat(RoundDown(fault.AfterOutputs).Select(outputs => fault with { AfterOutputs = (int)outputs }))
-            .Concat(RoundDown(fault.DelayUs).Select(delay => fault with { DelayUs = delay }))
-            .Concat(RoundDown(fault.StartUs).Select(start => fault with { StartUs = start }))
-            .Concat(RoundDown(fault.StopUs).Select(stop => fault with { StopUs = stop }));
+            .Concat(GetSmallerValues(fault.AfterInputs).Select(inputs => fault with { AfterInputs = (int)inputs }))
+            .Concat(GetSmallerValues(fault.AfterOutputs).Select(outputs => fault with { AfterOutputs = (int)outputs }))
+            .Concat(GetSmallerValues(fault.DelayUs).Select(delay => fault with { DelayUs = delay }))
+            .Concat(GetSmallerValues(fault.StartUs).Select(start => fault with { StartUs = start }))
+            .Concat(GetSmallerValues(fault.StopUs).Select(stop => fault with { StopUs = stop }));
+    }
 
     private static IEnumerable<PartitionEpisode> Simplify(PartitionEpisode partition) =>
-        RoundDown(partition.StartUs).Select(start => partition with { StartUs = start })
-            .Concat(RoundDown(partition.StopUs).Select(stop => partition with { StopUs = stop }));
+        GetSmallerValues(partition.StartUs).Select(start => partition with { StartUs = start })
+            .Concat(GetSmallerValues(partition.StopUs).Select(stop => partition with { StopUs = stop }));
 
     /// <summary>Returns simpler faults of a message: a plain drop first, then smaller delays.</summary>
-    private static IEnumerable<MessageDecision> Simplify(MessageDecision decision) =>
-        new[] { decision with { Fate = MessageFate.Drop, DelayUs = 0 } }.Where(_ => decision.Fate != MessageFate.Drop)
-            .Concat(RoundDown(decision.DelayUs).Select(delay => decision with { DelayUs = delay }));
-
-    /// <summary>
-    /// Returns smaller values to try, e.g. 0, 4000, 4300 and 4320 for 4321. A number up to 100 also gives itself minus
-    /// 1. Returns none for 0 and "never".
-    /// </summary>
-    private static IEnumerable<long> RoundDown(long number)
+    private static IEnumerable<MessageDecision> Simplify(MessageDecision message)
     {
-        if (number is > 0 and < PartitionEpisode.Never)
+        if (message.Fate != MessageFate.Drop)
         {
-            yield return 0;
-            var unit = 1L;
-            while (unit <= number / 10)
-            {
-                unit *= 10;
-            }
+            yield return message with { Fate = MessageFate.Drop, DelayUs = 0 };
+        }
 
-            for (; unit > 1; unit /= 10)
-            {
-                if (number % unit != 0)
-                {
-                    yield return number / unit * unit;
-                }
-            }
+        foreach (var delay in GetSmallerValues(message.DelayUs))
+        {
+            yield return message with { DelayUs = delay };
+        }
+    }
 
-            if (number <= 100)
+    /// <summary>Returns smaller, rounder values to try, e.g. 0, 4000, 4300 and 4320 for 4321.</summary>
+    private static IEnumerable<long> GetSmallerValues(long number)
+    {
+        // Never is the stop time of a permanent fault, which stays permanent.
+        if (number <= 0 || number == PartitionEpisode.Never)
+        {
+            yield break;
+        }
+
+        yield return 0;
+        var largestPowerOfTen = 1L;
+        while (largestPowerOfTen <= number / 10)
+        {
+            largestPowerOfTen *= 10;
+        }
+
+        for (var unit = largestPowerOfTen; unit > 1; unit /= 10)
+        {
+            if (number % unit != 0)
             {
-                yield return number - 1;
+                yield return number / unit * unit;
             }
+        }
+
+        // Small numbers, such as counts of messages, also shrink in steps of one.
+        if (number <= 100)
+        {
+            yield return number - 1;
         }
     }
 

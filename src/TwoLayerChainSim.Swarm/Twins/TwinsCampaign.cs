@@ -18,8 +18,8 @@ internal sealed record TwinsReport(
 /// with one identity. It runs all schedules of leaders and partitions, or every n-th one, in parallel.
 /// </summary>
 /// <param name="judge">
-/// If <paramref name="protocol"/> has a planted bug, the original protocol, whose quorum size the checkers then use;
-/// otherwise null.
+/// The protocol whose quorum size the checkers require; null for <paramref name="protocol"/>. To test a protocol with a
+/// planted bug, pass its correct version here.
 /// </param>
 internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtocol? judge = null)
 {
@@ -65,8 +65,16 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
     }
 
     /// <summary>Adds the totals of two reports, and keeps the lower-numbered first violation.</summary>
-    private static TwinsReport Sum(TwinsReport a, TwinsReport b) => new(
-        a.Schedules + b.Schedules, a.Events + b.Events, a.AllDecided + b.AllDecided, a.SomeDecided + b.SomeDecided,
-        a.Broken + b.Broken,
-        a.FirstBroken is null || b.FirstBroken?.Schedule < a.FirstBroken?.Schedule ? b.FirstBroken : a.FirstBroken);
+    private static TwinsReport Sum(TwinsReport a, TwinsReport b)
+    {
+        var isFirstBrokenInB = a.FirstBroken is null
+            || (b.FirstBroken is not null && b.FirstBroken.Value.Schedule < a.FirstBroken.Value.Schedule);
+        return new TwinsReport(
+            a.Schedules + b.Schedules,
+            a.Events + b.Events,
+            a.AllDecided + b.AllDecided,
+            a.SomeDecided + b.SomeDecided,
+            a.Broken + b.Broken,
+            isFirstBrokenInB ? b.FirstBroken : a.FirstBroken);
+    }
 }

@@ -5,10 +5,8 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// systems made robust", OPODIS 2021).
 /// </summary>
 /// <remarks>
-/// A schedule gives each view a configuration: the leading identity (replica) and a partition of the five nodes into at
-/// most two sets. Node 0 is always in set 0. A configuration has 6 bits: the low 4 give the sets of nodes 1 to 4, and
-/// the high 2 give the leader. A schedule is an integer with one configuration per view, view 0 in the lowest bits.
-/// Schedules that differ only by a renaming of the three correct replicas or of the two twins are equivalent.
+/// A configuration fixes the leader of one view and a partition of the five nodes into the sides 0 and 1. A schedule is
+/// an integer with one configuration per view, view 0 in the lowest bits.
 /// </remarks>
 internal static class TwinsSpace
 {
@@ -17,27 +15,33 @@ internal static class TwinsSpace
     /// </summary>
     public const int Nodes = 5;
 
+    /// <summary>Number of replicas, in which the twins count as one.</summary>
     public const int Identities = 4;
 
     /// <summary>Configurations of one view: 4 leaders times 16 partitions.</summary>
-    public const int Configurations = Identities << (Nodes - 1);
+    public const int Configurations = Identities * (1 << PartitionBits);
 
+    /// <summary>The low 4 bits of a configuration give the sides of nodes 1 to 4. Node 0 is always on side 0.</summary>
     private const int PartitionBits = Nodes - 1;
-    private const int BitsPerView = 6;
+
+    /// <summary>The partition bits, and above them 2 bits for the leader's identity.</summary>
+    private const int BitsPerView = PartitionBits + 2;
 
     /// <summary>
-    /// The 12 renamings of the nodes. <c>Renamings[r][c]</c> is the configuration that c becomes under renaming r.
-    /// Renaming 0 changes nothing.
+    /// The 12 renamings, which permute the three correct nodes and may swap the twins. <c>Renamings[r][c]</c> is the
+    /// configuration that c becomes under renaming r.
     /// </summary>
     private static readonly int[][] Renamings = [.. EnumerateRenamings()];
 
     /// <summary>
-    /// Returns one schedule per equivalence class: the lexicographically smallest by its configurations.
+    /// Returns one schedule per class of schedules that differ only by a renaming: the smallest, comparing
+    /// configurations from view 0 on.
     /// </summary>
     public static List<int> EnumerateSchedules(int views)
     {
         var schedules = new List<int>();
-        Extend(schedule: 0, view: 0, views, stabiliser: (1 << Renamings.Length) - 1, schedules);
+        var allRenamings = (1 << Renamings.Length) - 1;
+        Extend(schedule: 0, view: 0, views, tiedRenamings: allRenamings, schedules);
         return schedules;
     }
 
@@ -48,7 +52,7 @@ internal static class TwinsSpace
     /// <summary>Returns the identity that leads in a configuration.</summary>
     public static int GetLeader(int configuration) => configuration >> PartitionBits;
 
-    /// <summary>Returns true if two nodes are in the same set of a configuration.</summary>
+    /// <summary>Returns true if two nodes are on the same side in a configuration.</summary>
     public static bool AreTogether(int configuration, int node, int other) =>
         GetSide(configuration, node) == GetSide(configuration, other);
 
@@ -57,11 +61,11 @@ internal static class TwinsSpace
     /// list. It skips a configuration if a renaming turns the extended schedule into a smaller one, which represents
     /// the class instead.
     /// </summary>
-    /// <param name="stabiliser">
+    /// <param name="tiedRenamings">
     /// The bit set of the renamings that leave the fixed views unchanged. Any other renaming already makes those views
     /// larger, so only these can make the extended schedule smaller.
     /// </param>
-    private static void Extend(int schedule, int view, int views, int stabiliser, List<int> schedules)
+    private static void Extend(int schedule, int view, int views, int tiedRenamings, List<int> schedules)
     {
         if (view == views)
         {
@@ -72,36 +76,37 @@ internal static class TwinsSpace
         for (var configuration = 0; configuration < Configurations; configuration++)
         {
             var isSmallest = true;
-            var nextStabiliser = 0;
+            var stillTied = 0;
             for (var renaming = 0; renaming < Renamings.Length && isSmallest; renaming++)
             {
-                if ((stabiliser >> renaming & 1) != 0)
+                if ((tiedRenamings >> renaming & 1) != 0)
                 {
                     var renamed = Renamings[renaming][configuration];
                     isSmallest = renamed >= configuration;
-                    nextStabiliser |= renamed == configuration ? 1 << renaming : 0;
+                    stillTied |= renamed == configuration ? 1 << renaming : 0;
                 }
             }
 
             if (isSmallest)
             {
-                Extend(schedule | (configuration << (BitsPerView * view)), view + 1, views, nextStabiliser, schedules);
+                Extend(schedule | (configuration << (BitsPerView * view)), view + 1, views, stillTied, schedules);
             }
         }
     }
 
-    /// <summary>Returns 0 for a node in the set of node 0, and 1 for a node in the other set.</summary>
-    private static int GetSide(int configuration, int node) => node == 0 ? 0 : configuration >> (node - 1) & 1;
+    /// <summary>Returns 0 for a node on the side of node 0, and 1 for a node on the other side.</summary>
+    private static int GetSide(int configuration, int node) => node == 0 ? 0 : (configuration >> (node - 1)) & 1;
 
     /// <summary>Combines the 6 orders of the correct nodes 2 to 4 with keeping or swapping the twins.</summary>
     private static IEnumerable<int[]> EnumerateRenamings()
     {
-        int[][] orders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
-        foreach (var swap in (bool[])[false, true])
+        int[][] twinOrders = [[0, 1], [1, 0]];
+        int[][] correctNodeOrders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
+        foreach (var twinOrder in twinOrders)
         {
-            foreach (var order in orders)
+            foreach (var correctNodeOrder in correctNodeOrders)
             {
-                int[] names = [swap ? 1 : 0, swap ? 0 : 1, .. order];
+                int[] names = [.. twinOrder, .. correctNodeOrder];
                 yield return
                 [
                     .. Enumerable.Range(0, Configurations).Select(configuration => Rename(configuration, names)),
@@ -119,12 +124,13 @@ internal static class TwinsSpace
             sides |= GetSide(configuration, node) << names[node];
         }
 
-        // Normalize so that node 0 is in set 0.
+        // Swap the sides if node 0 is now on side 1. Its bit is then always 0 and is not stored.
         sides = (sides & 1) == 0 ? sides : ~sides & ((1 << Nodes) - 1);
-        var leader = GetLeader(configuration);
+        var partition = sides >> 1;
 
         // The identity i > 0 is node i + 1. The twins' identity 0 never changes.
+        var leader = GetLeader(configuration);
         var renamedLeader = leader == 0 ? 0 : names[leader + 1] - 1;
-        return (renamedLeader << PartitionBits) | (sides >> 1);
+        return (renamedLeader << PartitionBits) | partition;
     }
 }
