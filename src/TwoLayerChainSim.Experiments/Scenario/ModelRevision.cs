@@ -33,6 +33,8 @@ internal static partial class ModelRevision
         new(2, "D2D channels that exceed the uplink band",
             "radio.uplink-bandwidth!=20 or d2d.channel-bandwidth!=1 or d2d.channels!=20 and d2d.enabled=true"),
         new(2, "the reference update after a malfunction", "two-layer.reference-trainer=mec-node"),
+        new(2, "the validation work that incentives pay for",
+            "two-layer.reference-trainer=mec-node and incentive!=none"),
     ];
 
     /// <summary>The comment with which config.yaml names the revision of this build.</summary>

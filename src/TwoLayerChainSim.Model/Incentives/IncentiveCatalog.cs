@@ -13,6 +13,10 @@ public sealed record IncentiveOptions
     /// <summary>Settings of the contract incentive, which rewards devices by their type.</summary>
     [Section("contract", When = "incentive=contract|combined")]
     public ContractIncentiveOptions Contract { get; init; } = new();
+
+    /// <summary>Settings of the plain deadline, the unpaid baseline.</summary>
+    [Section("plain-deadline", When = "incentive=deadline")]
+    public PlainDeadlineOptions PlainDeadline { get; init; } = new();
 }
 
 /// <summary>The inputs from which an incentive is created.</summary>
@@ -42,6 +46,7 @@ public static class IncentiveCatalog
     public static ImmutableArray<IncentiveEntry> Entries { get; } =
     [
         NoIncentive.Entry,
+        PlainDeadline.Entry,
         StackelbergIncentive.Entry,
         ContractIncentive.Entry,
         CombinedIncentive.Entry,

@@ -27,11 +27,12 @@ public class IncentiveTests(TinyStudy study)
         GoldenFile.AssertEqual("figures/pareto.tex", File.ReadAllText(Path.Combine(folder, "figures", "pareto.tex")));
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
         Assert.Contains("Stackelberg against no incentive in Two-layer: delay", report, StringComparison.Ordinal);
+        Assert.Contains("A plain deadline is free and gives", report, StringComparison.Ordinal);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"));
         Assert.Contains(
             rows, row => row["incentive"] == "stackelberg" && row["metric"] == "payment" && row["value"] != "0");
         Assert.All(
-            rows.Where(row => row["incentive"] == "none" && row["metric"] == "payment"),
+            rows.Where(row => row["incentive"] is "none" or "deadline" && row["metric"] == "payment"),
             row => Assert.Equal("0", row["value"]));
     }
 
@@ -75,6 +76,21 @@ public class IncentiveTests(TinyStudy study)
         Assert.All(
             (string[])["devices_abstaining", "devices_late", "training_frequency_GHz", "energy_J"],
             column => Assert.Contains(column, columns));
+    }
+
+    [Fact]
+    public void Run_says_which_speed_classes_are_used_if_it_does_not_wait_for_all()
+    {
+        var result = InProcessCli.RunAsTyped(
+        [
+            "run", study.Scenario, "--scheme", "vanilla-ideal", "--set", "collection.share=0.33", "--set",
+            "devices.cycles-per-operation=100000", "--output", study.NewFolder(),
+        ]);
+
+        Assert.Contains(
+            "An episode uses 0 % of the slowest third of the devices, 0 % of the middle and 100 % of the fastest.",
+            System.Text.RegularExpressions.Regex.Replace(result.Out, @"\s+", " "),
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ public class ShortAnswerTests(TinyStudy study)
     [Theory]
     [InlineData("the fastest blockchain|No blockchain is clearly the fastest", "compare")]
     [InlineData("^No blockchain is clearly the fastest", "compare", "--variant", "a:", "--variant", "b:")]
-    [InlineData("^No option is best in all of delay, accuracy", "compare", "--incentive", "none,stackelberg")]
+    [InlineData("^In Two-layer, the incentive with the least energy", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
     [InlineData("^Delay ranges from", "sweep", "--axis", "network.devices-per-mec=2,3")]
     [InlineData(@"holds up to \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]

@@ -29,7 +29,9 @@ internal sealed class ComparisonConclusion(
         if (table.SweptKeys.Contains(ParetoFigures.Incentive))
         {
             var tradeOffs = figures.FirstOrDefault(figure => !figure.Quantities.IsDefaultOrEmpty);
-            return tradeOffs is null ? null : ParetoAnswer.Conclude(tradeOffs);
+            return tradeOffs is null
+                ? null
+                : PaymentConclusion.Build(tradeOffs, legend) ?? ParetoAnswer.Conclude(tradeOffs);
         }
 
         // The verdict rests neither on what-if runs nor on runs with only the delays that the paper states. It takes

@@ -50,7 +50,39 @@ internal static class RunConclusion
                 new("Share", stage => FormatShare(stage.Seconds)),
             ],
             stages);
-        return new Conclusion(verdict, stages.Length > 0 ? stageTable : null);
+        return new Conclusion(verdict, stages.Length > 0 ? stageTable : null)
+        {
+            Caveats = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
+        };
+    }
+
+    /// <summary>
+    /// Describes the price of not waiting for all devices: whose updates are used, and how many episodes are abandoned.
+    /// It is empty unless the scenario sets a key of the section <c>collection</c>.
+    /// </summary>
+    private static string DescribeCollection(MetricTable table)
+    {
+        double? GetMean(Metric metric) => GetValues(table, metric).Cast<double?>().Average();
+        string FormatPercent(double? share) => FormattableString.Invariant($"{100 * share:0} %");
+
+        var sentences = new List<string>();
+        if (CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray() is [{ } slowest, { } middle, { } fastest])
+        {
+            sentences.Add($"An episode uses {FormatPercent(slowest)} of the slowest third of the devices, "
+                + $"{FormatPercent(middle)} of the middle and {FormatPercent(fastest)} of the fastest.");
+        }
+
+        if (GetMean(CollectionMetrics.MaliciousShare) is > 0 and var maliciousShare)
+        {
+            sentences.Add($"Attackers supply {FormatPercent(maliciousShare)} of the used updates.");
+        }
+
+        if (GetMean(CollectionMetrics.Abandoned) is > 0 and var abandonedShare)
+        {
+            sentences.Add($"{FormatPercent(abandonedShare)} of the episodes are abandoned for too few updates.");
+        }
+
+        return string.Join(' ', sentences);
     }
 
     /// <summary>Returns a metric's value in each run that measured it.</summary>

@@ -97,7 +97,9 @@ internal static class SetupSentence
             FormatRange(percentages), JoinNames(affected.Where(HasActed).Select(getName)), exceptions);
     }
 
-    /// <summary>Describes sybil identities, whitewashing and malicious MEC nodes; null if no point has any.</summary>
+    /// <summary>
+    /// Describes sybil identities, whitewashing, skipped training and malicious MEC nodes; null if no point has any.
+    /// </summary>
     private static string? DescribeLastingAttacks(ImmutableArray<ObservedPoint> points)
     {
         var attacks = points.Where(point => !point.Scheme.IgnoresAttacks).Select(point => point.Attacks).ToArray();
@@ -112,6 +114,11 @@ internal static class SetupSentence
         if (byDevices.Any(attack => attack.Whitewashing))
         {
             clauses.Add("excluded attackers can return with new identities");
+        }
+
+        if (byDevices.Any(attack => attack.SkipTraining))
+        {
+            clauses.Add("attackers spend no time on training");
         }
 
         var byNodes = attacks.Where(attack => attack.MaliciousMecNodes > 0).ToArray();

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
@@ -10,7 +11,8 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// </summary>
 /// <remarks>
 /// It covers minimum and maximum pairs, link delay deviations, the number of generated samples, and the hot spot (the
-/// disc in which a cell's devices cluster). A scenario that is already valid stays unchanged.
+/// disc in which a cell's devices cluster). These stay unchanged in a scenario that is already valid. It also scales
+/// the incentives' frequencies to measured device speeds.
 /// </remarks>
 internal sealed class DependentDefaults
 {
@@ -19,6 +21,8 @@ internal sealed class DependentDefaults
     private const string MinDistance = "network.min-distance";
     private const string HotSpotDistanceMin = "network.hot-spot-distance-min";
     private const string HotSpotDistanceMax = "network.hot-spot-distance-max";
+    private const string StackelbergPace = "stackelberg.pace";
+    private const string ContractFrequencyUnit = "contract.frequency-unit";
 
     /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
@@ -32,6 +36,7 @@ internal sealed class DependentDefaults
         FitDeviation("backbone");
         FitDeviation("d2d");
         FitHotSpot(scenario.Settings.World.Placement.Kind == PlacementKind.HotSpot);
+        FitIncentives(scenario.Settings.World);
 
         // Generate enough training samples for all devices and validation sets, unless that exceeds the limit.
         var learning = scenario.Settings.World.Learning;
@@ -51,6 +56,7 @@ internal sealed class DependentDefaults
     [
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, "learning.train-samples",
         "reputation.success-probability-min", "reputation.success-probability-max",
+        StackelbergPace, ContractFrequencyUnit,
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
     ];
@@ -144,6 +150,25 @@ internal sealed class DependentDefaults
                 Set(HotSpotDistanceMin, Math.Min(Number(HotSpotDistanceMin), Number(HotSpotDistanceMax)));
             }
         }
+    }
+
+    /// <summary>
+    /// Scales the frequencies that incentives ask for so that the slowest device can take part. Their own defaults suit
+    /// the paper's environment with uniformly drawn speeds, and are kept there.
+    /// </summary>
+    private void FitIncentives(WorldOptions world)
+    {
+        if (!world.IsMeasured && world.Devices.Speeds.IsEmpty)
+        {
+            return;
+        }
+
+        // Both keys range from 1 kHz to 1000 GHz. A contract's items ask for up to 0.7 frequency units, so the slowest
+        // device can take any item if a unit is 1.4 times its speed.
+        const double minHz = 1e3, maxHz = 1e12, unitPerSlowestSpeed = 1.4;
+        var slowestHz = Math.Max(minHz, Math.Round(world.Devices.SlowestHz));
+        Set(StackelbergPace, slowestHz);
+        Set(ContractFrequencyUnit, Math.Min(Math.Round(unitPerSlowestSpeed * slowestHz), maxHz));
     }
 
     /// <summary>Returns the current value of a key, including any adjustment so far.</summary>

@@ -44,7 +44,7 @@ internal static class Comparison
         var schemes = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
         if (compare.Incentives.Length > 1)
         {
-            var incentives = Axis.FromList("incentive", scenario, "compare.incentives");
+            var incentives = IncentiveAxis.Create(scenario);
             return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).PlanRuns();
         }
 

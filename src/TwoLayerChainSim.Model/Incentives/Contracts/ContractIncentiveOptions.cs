@@ -48,8 +48,8 @@ public sealed record ContractIncentiveOptions
 
     // The contract's frequencies have no unit and are typically 0.5 to 0.7; this setting converts them to Hz.
     [Setting(
-        "CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz", "[P]",
-        "1 kHz", "1000 GHz")]
+        "CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz",
+        "[P] with measured speeds, 1.4 times that of the slowest device", "1 kHz", "1000 GHz")]
     public double FrequencyUnitHz { get; init; } = 2e9;
 
     [Setting("Tokens per reward unit of the contract", "[P]", 1e-6, 1e6)]

@@ -63,7 +63,7 @@ public sealed record StackelbergIncentiveOptions
     public double DeadlineSeconds { get; init; }
 
     [Setting("Frequency at which the busiest device just meets the deadline, if stackelberg.deadline is 0 s",
-        "[P] within 1 to 3 GHz", "1 kHz", "1000 GHz")]
+        "[P] within 1 to 3 GHz; with measured speeds, that of the slowest device", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
 
     // At the optimal prices a device gains exactly nothing (the "knife's edge"). The markup makes it strictly gain.

@@ -20,12 +20,16 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
             : withOwnReference;
     }
 
+    /// <summary>Returns true if the quality check needs a reference and the MEC node trains it.</summary>
+    public bool IsTrainedByMecNode(ILearningTask learning) =>
+        options.ReferenceTrainer == ReferenceTrainer.MecNode && learning.ReferenceOperations(options.QualityCheck) > 0;
+
     /// <summary>Lets the MEC node start to train the reference and send it to the full devices.</summary>
     /// <returns>A signal that all full devices have it; already complete if the MEC node trains none.</returns>
     public Completion StartTraining(LocalRound round)
     {
         var ready = new Completion(world.Simulator);
-        if (!IsTrainedByMecNode(round.Episode))
+        if (!IsTrainedByMecNode(round.Episode.Task.Learning))
         {
             ready.Complete();
             return ready;
@@ -34,6 +38,13 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
         world.Simulator.Spawn(async () =>
         {
             await WaitForTraining(round.Episode, cell);
+            if (round.FullDevices.IsEmpty)
+            {
+                // The collection of updates has closed meanwhile, and every full device was late.
+                ready.Complete();
+                return;
+            }
+
             round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
         });
         return ready;
@@ -47,7 +58,7 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
     public async Task<int?> FindCorrectReference(LocalRound round, IReadOnlyList<int> testers)
     {
         var episode = round.Episode;
-        if (!IsTrainedByMecNode(episode))
+        if (!IsTrainedByMecNode(episode.Task.Learning))
         {
             return null;
         }
@@ -83,9 +94,6 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
             yield return neighbour;
         }
     }
-
-    private bool IsTrainedByMecNode(Episode episode) => options.ReferenceTrainer == ReferenceTrainer.MecNode
-        && episode.Task.Learning.ReferenceOperations(options.QualityCheck) > 0;
 
     private DelayAwaitable WaitForTraining(Episode episode, int node)
     {

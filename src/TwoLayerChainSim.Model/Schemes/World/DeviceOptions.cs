@@ -38,6 +38,9 @@ public sealed record DeviceOptions
     /// <summary>The fastest processor that a device can have, in Hz.</summary>
     public double FastestHz => Speeds.IsEmpty ? CpuMaxHz : Speeds.Max(share => share.Hz) * (1 + CpuSpread);
 
+    /// <summary>The slowest processor that a device can have, in Hz.</summary>
+    internal double SlowestHz => Speeds.IsEmpty ? CpuMinHz : Speeds.Min(share => share.Hz) * (1 - CpuSpread);
+
     [Setting(
         "Processor speed at which consensus.processing and mining rates hold; it turns them into cycles for "
             + "incentives and "

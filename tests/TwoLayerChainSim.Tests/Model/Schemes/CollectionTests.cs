@@ -99,6 +99,14 @@ public class CollectionTests
     }
 
     [Fact]
+    public void A_cell_whose_devices_are_all_late_before_the_reference_is_trained_gets_no_block()
+    {
+        var run = SchemeRuns.Run("two-layer", "environment=metro-5g", "collection.deadline=1 us");
+
+        Assert.Equal([0, 0], run.Reports.Select(report => report.Counts.Aggregated));
+    }
+
+    [Fact]
     public void Late_devices_spend_energy_until_the_collection_closes()
     {
         var run = SchemeRuns.Run("vanilla-plain", SlowTraining, "collection.deadline=100 s", "episodes=1");

@@ -1,0 +1,12 @@
+namespace TwoLayerChainSim.Model.Incentives;
+
+/// <summary>The settings of the plain deadline, the unpaid baseline with which incentives are compared.</summary>
+/// <remarks><c>Before</c> is the value for stored results of model revisions before <c>SinceRevision</c>.</remarks>
+public sealed record PlainDeadlineOptions
+{
+    [Setting(
+        "Share of the candidates that can finish training by the deadline; with 1, a comparison of incentives does "
+            + "not add this baseline",
+        "[P] stackelberg.pace admits as many of the default devices", 0.0001, 1, Before = "1", SinceRevision = 2)]
+    public double Share { get; init; } = 0.75;
+}

@@ -1,0 +1,67 @@
+namespace TwoLayerChainSim.Tests.Model.Schemes.Incentives;
+
+/// <summary>Tests incentives and their baseline with measured phones, in 3 cells with 4 devices each.</summary>
+public class MeasuredIncentiveTests
+{
+    private static readonly string[] AllOnline = ["movement.churn=0", "episodes=1"];
+
+    [Theory]
+    [InlineData("metro-5g", "stackelberg")]
+    [InlineData("metro-5g", "contract")]
+    [InlineData("rural-lte", "combined")]
+    [InlineData("wide-area", "stackelberg")]
+    [InlineData("campus", "contract")]
+    public void Slow_phones_take_part_and_are_paid(string environment, string incentive)
+    {
+        var report =
+            SchemeRuns.Run("flchain", [.. AllOnline, $"environment={environment}", $"incentive={incentive}"]).First;
+
+        Assert.Equal(12, report.Counts.Aggregated);
+        Assert.True(report.Incentive.Payment.InTokens > 0);
+    }
+
+    [Theory]
+    [InlineData("environment=feng2022", 1.5e9, 2e9)]
+    [InlineData("environment=metro-5g", 0.504e9, 0.7056e9)]
+    [InlineData("devices.cpu-shares=[0.2 GHz=1, 4 GHz=1]", 0.2e9, 0.28e9)]
+    public void The_default_frequencies_follow_the_slowest_measured_device(string setting, double paceHz, double unitHz)
+    {
+        var options = SchemeRuns.Scenario(setting).Settings.Incentives;
+
+        Assert.Equal((paceHz, unitHz), (options.Stackelberg.PaceHz, options.Contract.FrequencyUnitHz));
+    }
+
+    [Fact]
+    public void Devices_are_not_paid_for_a_reference_that_their_MEC_node_trains()
+    {
+        string[] settings = [.. AllOnline, "environment=metro-5g", "incentive=stackelberg"];
+        double GetTokens(string trainer) =>
+            SchemeRuns.Run("two-layer", [.. settings, $"two-layer.reference-trainer={trainer}"])
+                .First.Incentive.Payment.InTokens;
+
+        Assert.True(GetTokens("mec-node") < GetTokens("devices"));
+    }
+
+    [Fact]
+    public void A_pace_that_the_user_sets_is_kept()
+    {
+        var scenario = SchemeRuns.Scenario("environment=metro-5g", "stackelberg.pace=1.5 GHz");
+
+        Assert.Equal(1.5e9, scenario.Settings.Incentives.Stackelberg.PaceHz);
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void The_plain_deadline_drops_the_slowest_quarter_without_paying(string scheme)
+    {
+        string[] settings = [.. AllOnline, "environment=metro-5g"];
+
+        var waiting = SchemeRuns.Run(scheme, settings).First;
+        var limited = SchemeRuns.Run(scheme, [.. settings, "incentive=deadline"]).First;
+
+        Assert.Equal((9, 3), (limited.Counts.Aggregated, limited.Incentive.Late));
+        Assert.Equal(0, limited.Incentive.Payment.InTokens);
+        Assert.True(limited.Delay.Train < waiting.Delay.Train);
+    }
+}
