@@ -54,7 +54,7 @@ internal sealed class PaymentConclusion
             : $"{purchase}. A plain deadline is free and gives {DescribeChanges(deadline, baseline: noIncentive)}.";
 
         var caveat = "Only means are compared; the report has their intervals";
-        var hasOtherSchemes = _options.Length < _figure.Curves.Count();
+        var hasOtherSchemes = _options.Length < _figure.Curves.Count;
         caveat += hasOtherSchemes ? " and the other schemes." : ".";
         return new Conclusion(verdict, BuildTable(scheme))
         {
