@@ -75,8 +75,8 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     public FifoServer? Processor { get; init; }
 
     /// <summary>
-    /// A function from a height to the time at which this member finishes validating that height's proposal. Its first
-    /// call for a height starts the validation. Null (the default) if validation takes no time.
+    /// The function that starts this member's validation of the proposal at a given height and returns the time at
+    /// which it ends. Further calls for that height do not restart it. Null (the default) if validation takes no time.
     /// </summary>
     internal Func<int, SimTime>? StartValidation { get; init; }
 }

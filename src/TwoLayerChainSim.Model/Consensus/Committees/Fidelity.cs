@@ -43,7 +43,8 @@ public static class PbftRound
     /// <param name="leaderPrepares">True when the leader sends a prepare vote as well (IBFT).</param>
     public static RoundSample Sample(RoundRequest request, bool leaderPrepares)
     {
-        // The content of the value is irrelevant. The host adds a header of VoteBits to the proposal's size.
+        // The content of the value is irrelevant. The simulation adds a header of VoteBits to every message, so
+        // subtract it here.
         var proposal = new Proposal(Digest.Of([1]), request.ProposalBits - request.VoteBits);
         var application = new Application(proposal);
         var members =
@@ -51,8 +52,9 @@ public static class PbftRound
         var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), new KeyRing(0))
         {
             Protocol = new CommitteeProtocol(
-                Create: (settings, context, own) =>
-                    leaderPrepares ? new Ibft(settings, context, own) : new Pbft(settings, context, own),
+                Create: (settings, context, replicaApplication) => leaderPrepares
+                    ? new Ibft(settings, context, replicaApplication)
+                    : new Pbft(settings, context, replicaApplication),
                 // The client waits for f+1 replies, so this f makes it wait for RepliesNeeded.
                 Faults: _ => Math.Max(0, request.RepliesNeeded - 1),
                 Quorum: _ => request.Quorum,

@@ -3,19 +3,23 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <summary>One message in flight to one or more receivers. Instances are pooled by the host.</summary>
 /// <remarks>
 /// The arrivals are sorted and only the next one is on the event calendar, so a broadcast to n replicas adds one
-/// calendar entry instead of n. An event token is either <see cref="NextArrival"/> or a receiver index with flags in
-/// its high bits. A verdict is the decision of a network fault to hold, duplicate or drop the message for one receiver.
-/// Arrays have one more slot than there are replicas, for the client.
+/// calendar entry instead of n.
 /// </remarks>
 internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHandler
 {
-    /// <summary>Token flag for a message that is lost.</summary>
+    /// <summary>Flag in an event token (see <see cref="Handle"/>): the transport has lost the message.</summary>
     public const long LostFlag = 1L << 40;
 
-    /// <summary>Token flag for a held message or a duplicate, whose verdict has already been applied.</summary>
-    private const long VerdictAppliedFlag = 1L << 41;
+    /// <summary>Flag in an event token: this is the late arrival of a held or duplicated message.</summary>
+    private const long LateArrivalFlag = 1L << 41;
+
+    /// <summary>The event token for the next entry of <see cref="_arrivals"/>.</summary>
     private const long NextArrival = -1;
+
+    /// <summary>Number of low bits that hold the receiver index in an event token or a packed arrival.</summary>
     private const int ReceiverBits = 14;
+
+    private const int ReceiverMask = (1 << ReceiverBits) - 1;
     private const long MaxDelayNanoseconds = long.MaxValue >> ReceiverBits;
 
     /// <summary>
@@ -23,8 +27,11 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     /// allocated on first use, because a transport that schedules its own events does not need it.
     /// </summary>
     private long[] _arrivals = [];
-    private ConsensusMessage _message;
+
+    /// <summary>By receiver, a network fault's decision to hold, duplicate or drop the message.</summary>
     private MessageVerdict[]? _verdicts;
+
+    private ConsensusMessage _message;
     private SimTime _sentAt;
 
     /// <summary>The step of the causal trace at which the message was sent; null if no trace is recorded.</summary>
@@ -39,10 +46,13 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     private int _arrivalCount;
     private int _nextArrivalIndex;
 
-    /// <summary>The highest receiver index, which is also the bit mask that extracts a receiver index.</summary>
-    public static int ReplicasMax => (1 << ReceiverBits) - 1;
+    /// <summary>The highest receiver index that an event token can hold.</summary>
+    public static int ReplicasMax => ReceiverMask;
 
     public ref readonly ConsensusMessage Message => ref _message;
+
+    /// <summary>Number of possible receivers: the replicas and the client.</summary>
+    private int ReceiverCount => host.Replicas + 1;
 
     /// <summary>Starts a transmission of the message at the current time.</summary>
     public void Begin(in ConsensusMessage message, int receivers)
@@ -61,7 +71,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     public void SetVerdict(int receiver, MessageVerdict verdict)
     {
         _hasVerdicts = true;
-        _verdicts ??= new MessageVerdict[host.Replicas + 1];
+        _verdicts ??= new MessageVerdict[ReceiverCount];
         _verdicts[receiver] = verdict;
         _pendingDeliveries += verdict.Fate == MessageFate.Duplicate ? 1 : 0;
     }
@@ -76,7 +86,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         Require.That(_arrivalCount < _pendingDeliveries, "a transport delivered a message more often than it was sent");
         if (_arrivals.Length == 0)
         {
-            _arrivals = new long[host.Replicas + 1];
+            _arrivals = new long[ReceiverCount];
         }
 
         _arrivals[_arrivalCount++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
@@ -91,17 +101,22 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         RecycleIfDone();
     }
 
+    /// <summary>Handles the arrival or loss of the message at one receiver.</summary>
+    /// <param name="token">Either <see cref="NextArrival"/>, or a receiver index with optional flags.</param>
     public void Handle(long token)
     {
         if (token == NextArrival)
         {
-            token = _arrivals[_nextArrivalIndex++] & ReplicasMax;
+            var receiver = (int)(_arrivals[_nextArrivalIndex++] & ReceiverMask);
             ScheduleNext();
 
             // Label the time since the sending as travel time in the causal trace.
-            simulator.Causes?.Ended(_sendingStep!, CreateTravelCause((int)token));
+            simulator.Causes?.Ended(_sendingStep!, CreateTravelCause(receiver));
+            Arrive(token: receiver);
+            return;
         }
-        else if ((token & VerdictAppliedFlag) != 0)
+
+        if ((token & LateArrivalFlag) != 0)
         {
             // The trace replaces {n0} with the name of the sending node.
             simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.GetNode(_message.From)));
@@ -125,9 +140,13 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
 
     private void Arrive(long token)
     {
-        var receiver = (int)(token & ReplicasMax);
-        var verdict = _hasVerdicts && (token & VerdictAppliedFlag) == 0 ? _verdicts![receiver] : default;
-        if ((token & LostFlag) != 0 || verdict.Fate == MessageFate.Drop)
+        var receiver = (int)(token & ReceiverMask);
+        var isLost = (token & LostFlag) != 0;
+        var isLateArrival = (token & LateArrivalFlag) != 0;
+
+        // A verdict applies only once, at the regular arrival.
+        var verdict = _hasVerdicts && !isLateArrival ? _verdicts![receiver] : MessageVerdict.Pass;
+        if (isLost || verdict.Fate == MessageFate.Drop)
         {
             Lose(receiver, copies: verdict.Fate == MessageFate.Duplicate ? 2 : 1);
             return;
@@ -138,7 +157,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         // A held message arrives only later; a duplicated one arrives now and again later.
         if (verdict.Fate != MessageFate.Pass)
         {
-            simulator.After(verdict.Delay, this, token | VerdictAppliedFlag);
+            simulator.After(verdict.Delay, this, token | LateArrivalFlag);
         }
 
         if (verdict.Fate != MessageFate.Hold)

@@ -4,17 +4,15 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// The simulated environment of one replica: it runs the protocol's state machine and provides its processor and
 /// timers.
 /// </summary>
-/// <remarks>
-/// The processor serves received messages first come, first served, each for the same time. An event token is either
-/// <see cref="ServiceEnd"/> or encodes a timer as generation * TimerCount + timer. Setting or cancelling a timer
-/// increments its generation, so that its earlier events are ignored.
-/// </remarks>
+/// <remarks>The processor serves received messages first come, first served, each for the same time.</remarks>
 internal sealed class HostedReplica : IReplicaContext, IEventHandler
 {
     /// <summary>
-    /// Number of timers. It is twice that of a protocol, because a faulty "twin" replica runs two state machines.
+    /// Number of timers. It is twice that of a protocol, because one fault runs two state machines in one replica.
     /// </summary>
     private const int TimerCount = 2 * IReplicaContext.Timers;
+
+    /// <summary>The event token for the end of a message's processing. All other tokens stand for timers.</summary>
     private const long ServiceEnd = -1;
 
     private readonly MessageHost _host;
@@ -24,8 +22,12 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     private readonly FifoServer? _sharedProcessor;
     private readonly int[] _others;
     private readonly Queue<Flight> _queue = new();
-    private readonly long[] _generations = new long[TimerCount];
     private readonly IConsensusProtocol _protocol;
+
+    /// <summary>
+    /// How often each timer was set or cancelled. An expiry that belongs to an earlier generation is ignored.
+    /// </summary>
+    private readonly long[] _generations = new long[TimerCount];
 
     /// <summary>
     /// The recorder that labels this replica's delays in the causal trace; null if no trace is recorded.
@@ -80,24 +82,16 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
     {
         if (token == ServiceEnd)
         {
-            // The message leaves the queue at the end of its service.
-            var flight = _queue.Dequeue();
-            if (_sharedProcessor is null)
-            {
-                _causes?.Processed();
-                if (_queue.Count > 0)
-                {
-                    _simulator.After(ServiceTime, this, ServiceEnd);
-                }
-            }
-
-            Receive(flight);
+            EndService();
+            return;
         }
-        else if (_generations[token % TimerCount] == token / TimerCount && !_host.IsFinished)
+
+        var (timer, generation) = DecodeTimerToken(token);
+        if (generation == _generations[timer] && !_host.IsFinished)
         {
             _causes?.TimerExpired();
             _host.Observer?.TimerExpired(_simulator.Now, _index);
-            _protocol.TimerExpired((int)(token % TimerCount));
+            _protocol.TimerExpired(timer);
         }
     }
 
@@ -118,7 +112,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         if (!_host.IsFinished)
         {
             var generation = ++_generations[timer];
-            _simulator.After(delay, this, (generation * TimerCount) + timer);
+            _simulator.After(delay, this, EncodeTimerToken(timer, generation));
         }
     }
 
@@ -126,13 +120,37 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     public void Commit(Decision decision) => _host.Commit(_index, decision);
 
-    /// <summary>Delays a proposal while its entries are validated. Other messages may overtake it.</summary>
+    private static long EncodeTimerToken(int timer, long generation) => (generation * TimerCount) + timer;
+
+    private static (int Timer, long Generation) DecodeTimerToken(long token) =>
+        ((int)(token % TimerCount), token / TimerCount);
+
+    /// <summary>Takes the processed message off the queue and receives it.</summary>
+    private void EndService()
+    {
+        var flight = _queue.Dequeue();
+
+        // On a shared processor, Arrive has already scheduled the service of every queued message.
+        if (_sharedProcessor is null)
+        {
+            _causes?.Processed();
+            if (_queue.Count > 0)
+            {
+                _simulator.After(ServiceTime, this, ServiceEnd);
+            }
+        }
+
+        Receive(flight);
+    }
+
+    /// <summary>Delays a proposal while it is validated. Other messages may overtake it.</summary>
     private void ReceiveAfter(SimDuration validationTime, Flight flight) =>
         _simulator.After(validationTime, () => Receive(flight));
 
     private void Receive(Flight flight)
     {
-        // A proposal waits until its entries are validated. The call starts that once and returns the time left.
+        // StartValidation returns the time left to validate a proposal: zero for other messages, and also when the
+        // delayed proposal returns here.
         var validationTime = _host.StartValidation(_index, flight.Message);
         if (validationTime > SimDuration.Zero)
         {

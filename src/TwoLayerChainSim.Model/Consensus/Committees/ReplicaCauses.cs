@@ -17,8 +17,8 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
         [.. Enum.GetNames<MessageKind>().Select(kind => $"{kind} of {{n0}}")];
     private readonly Cause _processing = Processing(node);
 
-    /// <summary>The label and time of the last received message, by message kind.</summary>
-    private readonly (Cause Cause, SimTime At)[] _lastReceipts = new (Cause, SimTime)[ReceiptTexts.Length];
+    /// <summary>The label and time of the last received message, by message kind; null before the first.</summary>
+    private readonly (Cause Cause, SimTime At)?[] _lastReceipts = new (Cause, SimTime)?[ReceiptTexts.Length];
 
     /// <summary>Returns the cause for message processing at a node.</summary>
     public static Cause Processing(int node) =>
@@ -39,8 +39,8 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
         causes.Ended(new Cause("the timer of {n0} ran out", node, With: "the timer of {n0}"));
 
     /// <summary>
-    /// Records a received message, and the previous message of the same kind as the runner-up. If the message completes
-    /// a quorum, the trace can then show how much earlier the previous vote arrived.
+    /// Records a received message together with the previous one of the same kind. If the message completes a quorum,
+    /// the trace can then show how much earlier the previous vote arrived.
     /// </summary>
     /// <param name="sender">The node number of the sender.</param>
     public void Received(MessageKind kind, int sender)
@@ -48,10 +48,10 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
         var note = new Cause(ReceiptTexts[(int)kind], sender);
         causes.Note(note);
 
-        // The entry has no text until a first message of this kind arrives. Second records the runner-up.
-        if (_lastReceipts[(int)kind] is { Cause.What: not null } last)
+        if (_lastReceipts[(int)kind] is { } previous)
         {
-            causes.Second(last.Cause, last.At);
+            // Store the previous message as the second-latest input of the current step.
+            causes.Second(previous.Cause, previous.At);
         }
 
         _lastReceipts[(int)kind] = (note, causes.Now);

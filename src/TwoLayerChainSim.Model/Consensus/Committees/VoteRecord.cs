@@ -3,8 +3,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
-/// One committee member's record of the replicas that proposed or voted for its own value. It determines which replicas
-/// to blame if nothing is decided.
+/// One committee member's record of the replicas that proposed or voted for the value that the member itself computed.
+/// It determines which replicas to blame if nothing is decided.
 /// </summary>
 /// <param name="member">The replica index of the member.</param>
 /// <param name="wanted">The digest of the member's own value.</param>
@@ -15,7 +15,10 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     /// <summary>The replicas that proposed another value.</summary>
     private readonly HashSet<int> _opponents = [];
 
-    /// <summary>The digests for which a vote supports the value: its own and those of blocks that contain it.</summary>
+    /// <summary>
+    /// The digests that a supporting vote may carry: that of the member's value and, in protocols that vote on blocks,
+    /// those of the blocks that contain it.
+    /// </summary>
     private readonly HashSet<Digest> _supportingDigests = [wanted];
 
     /// <summary>The time at which the member first saw its value proposed.</summary>
@@ -76,11 +79,12 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
             _supportingDigests.Add(body.Vote);
             _proposed ??= now;
             _supporters.Add(message.From);
+            return;
         }
 
         // Raft's followers do not validate the leader's entries, so any AppendEntries message counts as support.
-        else if (message.Kind == MessageKind.AppendEntries
-            || (message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value)))
+        var isSupportingVote = message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value);
+        if (isSupportingVote || message.Kind == MessageKind.AppendEntries)
         {
             _supporters.Add(message.From);
         }

@@ -61,9 +61,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         SentCount++;
         CheckTime(now);
 
-        // Skip the client (its index equals the replica count), parallel protocol instances that do not decide (all
-        // except instance 0), and the further receivers of a broadcast.
-        if (message.From < replicas && message.Instance == 0 && !IsRepeated(message))
+        // The client's index equals the replica count. Of parallel protocol instances, only instance 0 decides.
+        var isFromReplica = message.From < replicas;
+        var isFromDecidingInstance = message.Instance == 0;
+        if (isFromReplica && isFromDecidingInstance && !RepeatsLastMessage(message))
         {
             _lastSent = message;
             CheckSent(message);
@@ -136,7 +137,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
 
         // Raft proposes its values as log entries.
-        _proposed.UnionWith(message.Body is AppendEntries append ? append.Values : []);
+        if (message.Body is AppendEntries append)
+        {
+            _proposed.UnionWith(append.Values);
+        }
 
         // A signature of 0 marks an unsigned message.
         if (message.Signature != 0)
@@ -153,15 +157,14 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
                 message.From, certificate.Phase, certificate.Height, certificate.View, certificate.Value);
         }
 
-        // Vote() gives the voting phase of a message kind, or null if the kind is no vote.
-        if (message.Kind.Vote() is { } phase)
+        if (message.Kind.Vote() is VotePhase phase)
         {
             _prepares.RecordVote(message.From, phase, message.Height, message.View, message.Value);
         }
 
         if (_isCorrect[message.From])
         {
-            CheckPromise(message);
+            CheckNoContradiction(message);
             CheckPrepared(message);
             CheckProgress(message);
         }
@@ -170,12 +173,13 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// <summary>
     /// Returns true if the message equals the previous one. A broadcast is reported once per receiver.
     /// </summary>
-    private bool IsRepeated(in ConsensusMessage message) =>
+    private bool RepeatsLastMessage(in ConsensusMessage message) =>
         message.From == _lastSent.From && message.Kind == _lastSent.Kind && message.Height == _lastSent.Height
         && message.View == _lastSent.View && message.Signature == _lastSent.Signature
         && message.Value == _lastSent.Value
         && ReferenceEquals(message.Body, _lastSent.Body);
 
+    /// <summary>Returns a hash that identifies a signed vote.</summary>
     private static ulong VoteKey(int voter, int height, int view, in Digest value, ulong signature) =>
         StableHash.Combine(
             StableHash.Combine(signature ^ (ulong)voter, value.Prefix),
@@ -204,7 +208,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         for (var i = 0; i < certificate.Signers.Length; i++)
         {
             var signer = certificate.Signers[i];
-            if (certificate.Signers.IndexOf(signer) < i)
+            var isDuplicate = certificate.Signers.IndexOf(signer) < i;
+            if (isDuplicate)
             {
                 continue;
             }
@@ -212,7 +217,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             distinct++;
 
             // The deciding replica counts its own vote without sending it.
-            cast += signer == replica || WasCast(certificate, i) ? 1 : 0;
+            if (signer == replica || WasCast(certificate, i))
+            {
+                cast++;
+            }
         }
 
         Check(
@@ -249,7 +257,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// Checks that a correct replica does not contradict earlier messages of correct replicas: by voting for a second
     /// value, by leading a Raft term that has a leader, or by announcing another checkpoint digest.
     /// </summary>
-    private void CheckPromise(in ConsensusMessage message)
+    private void CheckNoContradiction(in ConsensusMessage message)
     {
         if (_promises.RecordAndCheck(message) is { } problem)
         {
@@ -290,8 +298,9 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         }
 
         ref var last = ref _lastPositions[message.From];
-        if ((message.Height < last.Height && message.View <= last.View)
-            || (message.Height == last.Height && message.View < last.View))
+        var returnsToEarlierHeight = message.Height < last.Height && message.View <= last.View;
+        var returnsToEarlierView = message.Height == last.Height && message.View < last.View;
+        if (returnsToEarlierHeight || returnsToEarlierView)
         {
             Report(
                 "progress", "a correct replica goes back",
@@ -308,11 +317,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         _now = now;
     }
 
-    /// <summary>
-    /// Records a violation unless the condition holds. The details are formatted only for a violation.
-    /// </summary>
+    /// <summary>Records a violation unless the condition holds.</summary>
     /// <param name="checker">The name of the checked property, e.g. "validity".</param>
     /// <param name="clause">The description of the violation, without run-specific numbers.</param>
+    /// <param name="details">An interpolated string, which is formatted only if the condition is false.</param>
     private void Check(
         bool holds, string checker, string clause,
         [InterpolatedStringHandlerArgument(nameof(holds))] ref InvariantMessage details)

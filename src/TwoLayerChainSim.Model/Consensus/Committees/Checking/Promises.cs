@@ -26,10 +26,9 @@ internal sealed class Promises
     {
         MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
             ("election", "two correct replicas lead one term"),
-        // The reported rule means that two correct replicas announced different digests for one checkpoint.
         MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
-        _ when message.Kind.Vote() is not null && !TryRecord(_votesSeen, Key(message), message.Value) =>
+        _ when IsVote(message) && !TryRecord(_votesSeen, VoteKey(message), message.Value) =>
             ("promise", "a correct replica votes for two values in one view"),
         _ => null,
     };
@@ -40,7 +39,10 @@ internal sealed class Promises
         where TValue : IEquatable<TValue> =>
         statements.TryAdd(key, value) || statements[key].Equals(value);
 
-    private static ulong Key(in ConsensusMessage message) => StableHash.Combine(
+    private static bool IsVote(in ConsensusMessage message) => message.Kind.Vote() is not null;
+
+    /// <summary>Returns a hash of the voter, message kind, height and view.</summary>
+    private static ulong VoteKey(in ConsensusMessage message) => StableHash.Combine(
         ((ulong)message.From << 8) | (uint)message.Kind, ((ulong)message.Height << 32) | (uint)message.View);
 }
 
@@ -100,12 +102,14 @@ internal sealed class PrepareVotes(int quorum)
     }
 
     /// <summary>
-    /// Keeps only the leader candidates that proposed the value voted for. Returns false if none remains.
+    /// Narrows the view's leader candidates to the replicas that proposed the value voted for. Returns false if none
+    /// remains.
     /// </summary>
     private bool NarrowLeaderCandidates(in ConsensusMessage message, ulong proposers)
     {
         var key = (message.Height, message.View);
-        var candidates = _leaderCandidates.GetValueOrDefault(key, ulong.MaxValue) & proposers;
+        const ulong AllReplicas = ulong.MaxValue;
+        var candidates = _leaderCandidates.GetValueOrDefault(key, AllReplicas) & proposers;
         _leaderCandidates[key] = candidates;
         return candidates != 0;
     }
