@@ -2,13 +2,12 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
 /// The misbehaviour "collude": validators follow the protocol, but propose and accept only their coalition's poisoned
-/// value.
+/// value. That is the honest aggregate multiplied by -strength, or a block of malicious updates.
 /// </summary>
 internal static class Collusion
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "collude",
-        // The poisoned value is the honest aggregate multiplied by -strength, or a block of malicious updates.
         "Proposes and accepts only the coalition's poison: the aggregate times minus strength, or a block of "
             + "malicious updates; captures any committee in which it holds a quorum",
         "[P] committee capture")
@@ -29,10 +28,11 @@ internal static class Collusion
     /// </summary>
     private static void ApplyFault(FaultScene scene)
     {
-        // Poisoned creates the coalition's application for a strength; it is null if there is nothing to poison.
-        if (scene.Committee.Poisoned is { } poisoned && scene.Fault.Window.Contains(scene.Committee.Now))
+        // The factory is null if the committee has nothing to poison.
+        var createPoisonedApplication = scene.Committee.Poisoned;
+        if (createPoisonedApplication is not null && scene.Fault.Window.Contains(scene.Committee.Now))
         {
-            scene.Change(member => member with { Application = poisoned(scene.Fault.Strength) });
+            scene.Change(member => member with { Application = createPoisonedApplication(scene.Fault.Strength) });
             scene.GiveUp(scene.Replicas, from: SimTime.Zero);
         }
     }

@@ -3,7 +3,8 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// The application of one fault to one committee. A misbehaviour uses it to change the victims and the links.
+/// The context in which one fault is applied to one committee. The fault's code calls its methods to change the victims
+/// and the links.
 /// </summary>
 /// <param name="replicas">Indices of the victims: the replicas that the fault affects.</param>
 /// <param name="coalition">The Byzantine replicas of the committee, shared by all its faults.</param>
@@ -101,7 +102,7 @@ public sealed class FaultScene(
     /// <summary>The seed for the pseudorandom choices of the victims' behaviour.</summary>
     public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.Episode);
 
-    /// <summary>Returns the fault's random streams for the messages of each link in this episode.</summary>
+    /// <summary>Returns the fault's random streams in this episode, one per directed link.</summary>
     public LinkDraws Draws() => CreateDraws("fault:", Committee.Episode);
 
     /// <summary>
@@ -114,9 +115,10 @@ public sealed class FaultScene(
             return (from, receiver) => Replicas.Contains(from) || Replicas.Contains(receiver);
         }
 
-        // The same links are affected in every episode: those whose fixed random number is below the fraction.
-        var links = CreateDraws("fault-links:", part: 0);
-        return (from, receiver) => links.OfLink(from, receiver) < Fault.Select.Fraction;
+        // Each link has a fixed random number and is affected if that is below the fraction. Part 0 instead of the
+        // episode number makes these numbers, and thus the affected links, the same in every episode.
+        var linkDraws = CreateDraws("fault-links:", part: 0);
+        return (from, receiver) => linkDraws.OfLink(from, receiver) < Fault.Select.Fraction;
     }
 
     private LinkDraws CreateDraws(string purpose, int part) =>
@@ -153,8 +155,8 @@ public sealed record CommitteeScene(
     public int FirstLeader { get; init; }
 
     /// <summary>
-    /// The factory of a coalition's application for a given attack strength; null if the committee has nothing to
-    /// poison.
+    /// The function that, given an attack strength, creates the application with which colluding replicas propose and
+    /// accept a poisoned value; null if the committee has nothing to poison.
     /// </summary>
     public Func<double, IReplicaApplication>? Poisoned { get; init; }
 }
@@ -172,7 +174,7 @@ public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyLi
     /// </summary>
     private readonly RandomStream?[] _streams = new RandomStream?[(nodes.Count + 1) * (nodes.Count + 1)];
 
-    private readonly ulong _purpose = streams.Key(purpose, part);
+    private readonly ulong _baseKey = streams.Key(purpose, part);
 
     /// <summary>Returns the stream for the messages from one replica to another.</summary>
     public RandomStream Of(int from, int receiver) =>
@@ -189,5 +191,5 @@ public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyLi
     private int GetNode(int replica) => replica < nodes.Count ? nodes[replica] : -1;
 
     private ulong Key(int from, int to) =>
-        StableHash.Combine(StableHash.Combine(_purpose, unchecked((ulong)from)), unchecked((ulong)to));
+        StableHash.Combine(StableHash.Combine(_baseKey, unchecked((ulong)from)), unchecked((ulong)to));
 }

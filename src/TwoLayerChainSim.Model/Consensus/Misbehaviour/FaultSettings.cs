@@ -108,9 +108,8 @@ public enum FaultTarget
 
 /// <summary>The selection of a fault's victims: a random count or fraction of the candidates, or listed ones.</summary>
 /// <remarks>
-/// The candidates are ranked by a fixed draw per candidate, and the selection takes the first ones. A larger count or
-/// fraction therefore keeps the victims of a smaller one, and an added candidate does not change the ranking of the
-/// others.
+/// Each candidate has a fixed random number, its draw, and those with the lowest draws are selected. A larger count or
+/// fraction therefore keeps the victims of a smaller one, and an added candidate does not reorder the others.
 /// </remarks>
 public sealed record FaultSelection
 {
@@ -142,7 +141,8 @@ public sealed record FaultSelection
         var count = Count + Rounding.Nearest(Fraction * candidates);
         var order = Enumerable.Range(0, candidates).OrderBy(candidate => draw(idOf(candidate))).ThenBy(idOf);
         var chosen = new bool[candidates];
-        foreach (var candidate in order.Take(count).Concat(Nodes.Where(node => node < candidates)))
+        var listed = Nodes.Where(node => node < candidates);
+        foreach (var candidate in order.Take(count).Concat(listed))
         {
             chosen[candidate] = true;
         }

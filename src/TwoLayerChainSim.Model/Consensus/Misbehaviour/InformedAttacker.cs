@@ -27,10 +27,10 @@ public sealed record InformedAttacker(
     /// </summary>
     public Func<float[]?> GetReference { get; init; } = () => null;
 
-    /// <summary>The minimum cosine to the reference that the reference check accepts.</summary>
+    /// <summary>The minimum cosine similarity to the reference that the validator accepts.</summary>
     public double MinimumCosine { get; init; }
 
-    /// <summary>The maximum norm that the reference check accepts, as a multiple of the reference's norm.</summary>
+    /// <summary>The maximum norm that the validator accepts, as a multiple of the reference's norm.</summary>
     public double MaximumNormRatio { get; init; }
 }
 

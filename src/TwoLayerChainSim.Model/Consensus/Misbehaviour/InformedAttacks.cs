@@ -6,19 +6,20 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
 /// <remarks>
 /// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.
+/// The reference check is the defence that compares each update with a reference update trained on clean samples.
 /// </remarks>
 internal static class InformedAttacks
 {
     /// <summary>
-    /// The standard deviation of the noise that tells colluders' updates apart, relative to their root mean square.
-    /// Without it, the reference check would reject all but one of them as copies.
+    /// The standard deviation of the noise that each colluder adds to the shared update, relative to that update's root
+    /// mean square. Without it, the reference check would reject all but one of their updates as copies.
     /// </summary>
     private const double DisguiseNoise = 0.2;
 
-    /// <summary>The margin by which within-bounds exceeds the minimum cosine of the reference check.</summary>
+    /// <summary>The margin by which <see cref="WithinBounds"/> exceeds the reference check's minimum cosine.</summary>
     private const double CosineMargin = 0.05;
 
-    /// <summary>The share of the reference check's maximum norm that within-bounds uses.</summary>
+    /// <summary>The share of the reference check's maximum norm that <see cref="WithinBounds"/> uses.</summary>
     private const double NormShare = 0.95;
 
     /// <summary>"A little is enough": a shift that hides within the spread of the honest updates.</summary>
@@ -88,8 +89,10 @@ internal static class InformedAttacks
     {
         var majority = ((honest + attackers) / 2) + 1;
         var honestNeeded = Math.Max(1, majority - attackers);
-        var shareNotNeeded = (double)(honest - honestNeeded) / honest;
-        return shareNotNeeded > 0.5 ? Normal.InvCDF(mean: 0, stddev: 1, shareNotNeeded) : 0;
+
+        // The needed honest updates form one tail of the distribution. z is the quantile at which that tail begins.
+        var shareOutsideTail = (double)(honest - honestNeeded) / honest;
+        return shareOutsideTail > 0.5 ? Normal.InvCDF(mean: 0, stddev: 1, shareOutsideTail) : 0;
     }
 
     /// <summary>Returns -strength × μ.</summary>
@@ -104,8 +107,8 @@ internal static class InformedAttacks
     {
         var mean = knowledge.Mean;
         var direction = Array.ConvertAll(kind == MinMaxDirection.Mean ? mean : knowledge.Deviation, value => -value);
-        var a = Dot(direction, direction);
-        if (a == 0)
+        var squaredLength = Dot(direction, direction);
+        if (squaredLength == 0)
         {
             return mean;
         }
@@ -117,6 +120,7 @@ internal static class InformedAttacks
         foreach (var honest in knowledge.Observed)
         {
             var offset = AddScaled(mean, -1, Widen(honest.Parameters));
+            var a = squaredLength;
             var b = Dot(direction, offset);
             var c = Dot(offset, offset) - squaredDiameter;
             var discriminant = Math.Max(0, (b * b) - (a * c)); // Only rounding can make it negative.
@@ -149,13 +153,13 @@ internal static class InformedAttacks
             return Array.ConvertAll(harmfulUnit, parameter => (float)(norm * parameter));
         }
 
-        // Keep the direction of the part that is perpendicular to the reference, and set the angle to the limit.
-        // An update that is exactly opposite to the reference has no such part, apart from rounding errors.
+        // Turn the update towards the reference until the cosine is reached, in the plane that the two span.
         const double RoundingError = 1e-9;
         var perpendicular = AddScaled(harmfulUnit, -harmfulCosine, referenceUnit);
         var perpendicularNorm = Math.Sqrt(Dot(perpendicular, perpendicular));
         if (perpendicularNorm < RoundingError)
         {
+            // The update is exactly opposite to the reference, so the two span no plane. Send a zero update.
             return new float[harmful.Length];
         }
 

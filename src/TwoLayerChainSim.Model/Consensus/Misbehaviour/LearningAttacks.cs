@@ -20,9 +20,9 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
     public Func<TrueLabel, int>? Label { get; init; }
 
     /// <summary>
-    /// Maps an honest update to the parameters sent instead, or to null for a lost update, without modifying its input.
-    /// The property is null if the attack leaves updates alone.
+    /// The function from an honest update to the parameters sent instead; null if the attack leaves updates alone.
     /// </summary>
+    /// <remarks>The function must not modify its input. It returns null to send nothing.</remarks>
     public Func<HonestUpdate, float[]?>? Update { get; init; }
 
     /// <summary>
@@ -92,10 +92,11 @@ internal static class LearningAttacks
     };
 
     /// <summary>
-    /// The attack that teaches the model to give the target label to images with a trigger. It changes only a share of
-    /// the samples, and their pixels too, so the builder of a run applies it instead of
-    /// <see cref="AttackOptions.Tamper"/>.
+    /// The attack that teaches the model to give the target label to images with a trigger, a white square.
     /// </summary>
+    /// <remarks>
+    /// This entry defines only the label. The code that prepares a run's data chooses the samples and adds the trigger.
+    /// </remarks>
     public static LearningAttack Backdoor { get; } = new(
         "backdoor", "Some images get a white square in a corner and the label attacks.target-to", "Gu 2017")
     {
@@ -150,7 +151,7 @@ internal static class LearningAttacks
     {
         NeedsOthers = true,
         // A device that has heard no other update sends its own.
-        Update = update => update.Heard is not { } heard ? update.Parameters : Disguise(heard, update.Stream),
+        Update = update => update.Heard is null ? update.Parameters : Disguise(update.Heard, update.Stream),
     };
 
     /// <summary>An update that is never sent.</summary>

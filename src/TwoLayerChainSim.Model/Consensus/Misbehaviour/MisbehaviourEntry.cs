@@ -73,13 +73,15 @@ public sealed record MisbehaviourEntry(
         {
             Apply = scene =>
             {
-                // Each directed link has its own random stream. Judge adds the rule that decides on each message.
-                var draws = scene.Draws();
-                scene.Judge((from, receiver) => judge(scene.Fault, draws.Of(from, receiver)));
+                // Each directed link has its own random stream.
+                var linkStreams = scene.Draws();
+
+                // Add a network rule that passes, holds, duplicates or drops each message.
+                scene.Judge((from, receiver) => judge(scene.Fault, linkStreams.Of(from, receiver)));
             },
             Targets = [FaultTarget.Links, .. AnyValidators],
             Needs = needs,
-            // A fault with probability 0 or, if it has no probability, with delay 0 has no effect.
+            // The strength is the probability or, for a fault without one, the delay.
             Strength = fault => needs.Contains("probability") ? fault.Probability : fault.Delay.TotalSeconds,
         };
 

@@ -58,18 +58,20 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         new Machine(parts, new Context(parts, this, window), this, window, pauses);
 
     /// <summary>The replica's context, which suppresses its output during the outage and records its timers.</summary>
-    /// <remarks>
-    /// A timer's generation counts how often it was set or cancelled, so that a postponed expiry can be recognized as
-    /// outdated. Timers that would expire after a permanent crash are not set.
-    /// </remarks>
     private sealed class Context(ReplicaParts parts, CrashedReplica fault, FaultWindow window)
         : ReplicaContextDecorator(parts.Context)
     {
+        /// <summary>
+        /// Each timer's delay (null if cancelled) and generation. The generation counts how often the timer was set or
+        /// cancelled, so that a postponed expiry can be recognized as outdated.
+        /// </summary>
         private readonly Dictionary<int, (SimDuration? Delay, int Generation)> _timers = [];
         private int _inputs;
         private int _outputs;
 
         public bool IsDown => HasOutageBegun(parts.Simulator.Now) && parts.Simulator.Now < window.End;
+
+        private bool CrashesWhileSending => fault.AfterOutputs != 0;
 
         public void CountInput() => _inputs++;
 
@@ -77,9 +79,10 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         {
             _outputs++;
 
-            // Only a crash that is triggered by a send can begin while the state machine is running. In any other
-            // outage, the state machine gets no input and sends nothing.
-            if (fault.AfterOutputs == 0 || !IsDown)
+            // A crash after a number of sent messages can begin between two sends. During any other outage, the state
+            // machine gets no input and thus never calls this method.
+            var isSuppressed = CrashesWhileSending && IsDown;
+            if (!isSuppressed)
             {
                 base.Send(receiver, message);
             }
@@ -87,7 +90,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
 
         public override void Broadcast(in ConsensusMessage message)
         {
-            if (fault.AfterOutputs == 0)
+            if (!CrashesWhileSending)
             {
                 base.Broadcast(message);
                 return;
@@ -114,7 +117,9 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         public override void SetTimer(int timer, SimDuration delay)
         {
             _timers[timer] = (delay, Generation(timer) + 1);
-            if (window.End == FaultWindow.Never && HasOutageBegun(parts.Simulator.Now + delay))
+            var expiresAfterPermanentCrash =
+                window.End == FaultWindow.Never && HasOutageBegun(parts.Simulator.Now + delay);
+            if (expiresAfterPermanentCrash)
             {
                 base.CancelTimer(timer);
             }
@@ -188,10 +193,9 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
             }
             else if (pauses || !context.IsDown)
             {
-                // Either the outage is a pause, or it has just ended and earlier inputs are still waiting. The lambda
-                // needs a copy of the "in" parameter.
-                var waiting = message;
-                Postpone(() => _inner.Receive(waiting));
+                // Either the outage is a pause, or it has just ended and earlier inputs are still waiting.
+                var copy = message; // A lambda cannot capture an "in" parameter.
+                Postpone(() => _inner.Receive(copy));
             }
         }
 
@@ -225,7 +229,8 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
         }
 
         /// <summary>
-        /// Queues an input for the end of the outage; discards it if the replica never recovers its state.
+        /// Queues an input for the end of the outage. Discards it if the crash is permanent or the replica restarts
+        /// without its state.
         /// </summary>
         private void Postpone(Action action)
         {

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
@@ -32,11 +33,9 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
             return;
         }
 
-        // Halves returns the coalition's two proposed values, if any. Corrupt derives a digest that nobody proposed.
-        var (first, second) = coalition.Halves(message.Value)
-            ?? (message.Value, WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value);
+        var (first, second) = GetConflictingValues(message.Value);
 
-        // Each expands a broadcast into its receivers. Restate signs the vote again for another value.
+        // outbox.Each expands a broadcast into its receivers. Restate signs the vote again for another value.
         foreach (var recipient in outbox.Each(receiver))
         {
             var (sooner, later) = coalition.IsInSecondHalf(recipient) ? (second, first) : (first, second);
@@ -44,4 +43,11 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
             outbox.Pass(recipient, outbox.Signer.Restate(message, later));
         }
     }
+
+    /// <summary>
+    /// Returns the values that the coalition proposed to the two halves. If it did not equivocate, returns the given
+    /// value and one that nobody proposed.
+    /// </summary>
+    private (Digest First, Digest Second) GetConflictingValues(in Digest value) =>
+        coalition.Halves(value) ?? (value, WrongProposal.Corrupt(new Proposal(value, SizeBits: 0)).Value);
 }

@@ -39,7 +39,7 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     {
         var (first, second) = CreateVersions(outbox, message);
 
-        // Each expands a broadcast into its receivers.
+        // outbox.Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
             outbox.Pass(recipient, coalition.IsInSecondHalf(recipient) ? second : first);
@@ -51,10 +51,13 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     {
         if (message.Body is IProposalBody body)
         {
-            // Vote is the digest that replicas vote for. Restate signs the message again with the new content.
-            var replaced = body.Replace(other(body.Proposal));
-            coalition.Remember(message.Value, replaced.Vote);
-            return (message, outbox.Signer.Restate(message, replaced));
+            var secondBody = body.Replace(other(body.Proposal));
+
+            // Record the two digests that the halves will vote for.
+            coalition.Remember(first: message.Value, second: secondBody.Vote);
+
+            // Restate signs the message again with the new body.
+            return (message, outbox.Signer.Restate(message, secondBody));
         }
 
         // For a vote on a value that the coalition equivocated on, Halves returns the value that each half received.

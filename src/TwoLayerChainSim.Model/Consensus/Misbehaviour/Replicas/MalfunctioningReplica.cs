@@ -8,12 +8,13 @@ internal sealed class MalfunctioningReplica() : TamperingReplica(FaultWindow.Alw
 {
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // Of its broadcasts only proposals are sent, including Raft's AppendEntries. Of its messages to a single
-        // receiver, all except votes are sent.
-        var passes = receiver == All
-            ? message.Body is IProposalBody || message.Kind == MessageKind.AppendEntries
-            : message.Kind.Vote() is null;
-        if (passes)
+        var isBroadcast = receiver == All;
+        var isProposal = message.Body is IProposalBody || message.Kind == MessageKind.AppendEntries;
+        var isVote = message.Kind.Vote() is not null;
+
+        // Only proposals are broadcast. A message to a single receiver is sent unless it is a vote.
+        var isSent = isBroadcast ? isProposal : !isVote;
+        if (isSent)
         {
             outbox.Pass(receiver, message);
         }

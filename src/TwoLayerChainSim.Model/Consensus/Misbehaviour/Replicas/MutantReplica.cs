@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A Byzantine replica that runs a modified protocol.</summary>
 /// <remarks>
-/// Variants 0 to 3 change its settings: a quorum of one, a quorum that is one too small and no tolerated faults, a
-/// short timeout, or itself as first leader. Variants 4 and above propose its own value after a view change, ignoring
-/// the prepared value. The even ones among them also omit the prepared value from their view-change messages.
+/// Variants 0 to 3 change the replica's settings; see <see cref="Build"/>. Variants 4 and above change its messages:
+/// after a view change it proposes its own value, although the protocol requires the value that a quorum has prepared.
+/// The even ones among them also hide the prepared value in view-change messages.
 /// </remarks>
 /// <param name="window">The period in which its messages are changed. Its settings are changed throughout.</param>
 internal sealed class MutantReplica(FaultWindow window, int variant) : TamperingReplica(window)

@@ -17,22 +17,26 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // Each expands a broadcast into its receivers.
+        // outbox.Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
-            // Every call gives a new pseudorandom number. Mix derives an independent one for the choice of the
-            // mutation, and Restate signs the mutated message.
             var draw = outbox.Draw(seed);
-            var sent = draw % MessagesPerMutation == 0
-                ? outbox.Signer.Restate(message, Mutate(message, StableHash.Mix(draw)))
-                : message;
-            outbox.Pass(recipient, sent);
+            if (draw % MessagesPerMutation != 0)
+            {
+                outbox.Pass(recipient, message);
+                continue;
+            }
+
+            // Hash the draw, so that the choice of the mutation is independent of the test above.
+            var mutated = Mutate(message, StableHash.Mix(draw));
+            var signed = outbox.Signer.Restate(original: message, changed: mutated);
+            outbox.Pass(recipient, signed);
         }
     }
 
     private static ConsensusMessage Mutate(in ConsensusMessage message, ulong draw)
     {
-        // The lowest bit of the draw chooses the direction; the other bits choose the field.
+        // The lowest bit of the draw chooses between +1 and -1; the other bits choose one of five mutations.
         var step = (draw & 1) == 0 ? 1 : -1;
         return ((draw >> 1) % 5) switch
         {

@@ -15,7 +15,7 @@ internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choo
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // Each expands a broadcast into its receivers.
+        // outbox.Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
             // Draw gives a new pseudorandom number on every call; the hash is always the same for one recipient.

@@ -75,13 +75,18 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
             ? [receiver]
             : Enumerable.Range(0, Parts.Settings.Replicas).Where(other => other != Parts.Settings.Index);
 
-        /// <summary>
-        /// Returns true if a message is a signed vote for a value and carries no proposal. The signer finds the phase
-        /// that the message was signed for, if any.
-        /// </summary>
-        public bool IsVote(in ConsensusMessage message) =>
-            message.Body is not IProposalBody && message.Value != default(Digest)
-            && Signer.PhaseOf(message) is { } phase && phase != VotePhase.ViewChange;
+        /// <summary>Returns true if a message is a signed vote for a value and carries no proposal.</summary>
+        public bool IsVote(in ConsensusMessage message)
+        {
+            if (message.Body is IProposalBody || message.Value == default(Digest))
+            {
+                return false;
+            }
+
+            // The phase is null if this replica did not sign the message as a vote.
+            var phase = Signer.PhaseOf(message);
+            return phase is not null && phase != VotePhase.ViewChange;
+        }
 
         /// <summary>
         /// Returns a new pseudorandom number on each call: a hash of the seed, the replica's index and the call count.

@@ -16,9 +16,12 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
     public static MisbehaviourEntry Entry { get; } = new(
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
-        // The fault's Variant is a number that selects the links; the committee's Variant derives a second proposal.
         scene => new TwinReplica(
-            new HalvedTwinLinks(scene.Fault.Variant, scene.Seed), scene.Committee.Variant, scene.Coalition.Twins))
+            // The scenario's variant number selects who talks to whom.
+            links: new HalvedTwinLinks(scene.Fault.Variant, scene.Seed),
+            // This function derives a second valid proposal.
+            variant: scene.Committee.Variant,
+            post: scene.Coalition.Twins))
     {
         Takes = ["variant"],
         Lies = true,
@@ -63,14 +66,19 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
                 return;
             }
 
+            // A message from this replica's own index is delivered only through a routing entry.
+            if (message.From == _parts.Settings.Index)
+            {
+                return;
+            }
+
             // Any other replica's message reaches each twin that is linked to the sender.
-            var isFromTwin = message.From == _parts.Settings.Index;
-            if (!isFromTwin && _links.AreLinked(second: false, message.From, isToTwin: true, message))
+            if (_links.AreLinked(second: false, message.From, isToTwin: true, message))
             {
                 _first.Receive(message);
             }
 
-            if (!isFromTwin && _links.AreLinked(second: true, message.From, isToTwin: true, message))
+            if (_links.AreLinked(second: true, message.From, isToTwin: true, message))
             {
                 _second.Receive(message);
             }
@@ -107,7 +115,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             public void Send(int receiver, in ConsensusMessage message)
             {
                 var parts = pair._parts;
-                if (receiver < parts.Settings.Replicas && pair._routing.Has(receiver))
+                var isToTwinReplica = receiver < parts.Settings.Replicas && pair._routing.Has(receiver);
+                if (isToTwinReplica)
                 {
                     // Between two twin replicas, first twins talk to each other, and so do second twins.
                     pair._routing.Add(receiver, message with { From = parts.Settings.Index }, isSecond);
@@ -166,24 +175,26 @@ public interface ITwinLinks
 }
 
 /// <summary>Twin links that divide the committee into pseudorandom halves.</summary>
-/// <remarks>
-/// The variant modulo 4 selects the links. 0: both twins reach every replica. 1: each twin reaches one half. 2: as 1,
-/// with new halves in each view. 3: the first twin reaches one half and the second all replicas. From variant 4 on, the
-/// twins also reach each other.
-/// </remarks>
+/// <param name="variant">
+/// Its remainder modulo 4 selects the links to other replicas. From 4 on, the twins also reach each other.
+/// </param>
 internal sealed class HalvedTwinLinks(int variant, ulong seed) : ITwinLinks
 {
     public bool AreLinked(bool second, int other, bool isToTwin, in ConsensusMessage message) => (variant % 4) switch
     {
+        // Both twins reach every replica.
         0 => true,
+        // Each twin reaches one half.
         1 => IsInSecondHalf(other, split: 0) == second,
+        // Each twin reaches one half, and the halves change with every view.
         2 => IsInSecondHalf(other, split: message.View + 1) == second,
+        // The second twin reaches every replica, the first only the second half.
         _ => second || IsInSecondHalf(other, split: 0),
     };
 
     public bool AreTwinsLinked(in ConsensusMessage message) => variant >= 4;
 
-    /// <summary>Returns the half of a replica. Each split number gives another division into halves.</summary>
+    /// <summary>Returns true if a replica is in the second half. Each split number gives other halves.</summary>
     private bool IsInSecondHalf(int other, int split) =>
         (StableHash.Combine(seed, ((ulong)(uint)split << 32) | (uint)other) & 1) != 0;
 }
