@@ -4,10 +4,9 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
 /// <summary>Continuous proof-of-work mining with the longest-chain rule (Nakamoto 2008).</summary>
 /// <remarks>
-/// Each miner extends the longest chain that it knows; on a tie it keeps the one that it saw first. A block outside the
-/// main chain is stale, and its items are recorded again. Mining times are exponential and thus memoryless, so they are
-/// not redrawn when a miner's tip changes. An arriving block includes its ancestors. All miners share one pool of items
-/// (transactions) and record those that their chain lacks.
+/// Each miner extends the longest chain that it knows; on a tie it keeps the one that it saw first. A miner that
+/// receives a block also gets its ancestors. All miners share one pool of items (transactions) and record those that
+/// their chain lacks, so the items of a stale block, one outside the main chain, are recorded again.
 /// </remarks>
 internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandler
 {
@@ -22,10 +21,11 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// <summary>The blocks in transit. Each has a reusable slot number, from which its event token is made.</summary>
     private readonly SlotPool<(MinedBlock Block, int Receiver)> _deliveries = new();
 
+    /// <summary>Completes when <see cref="Settle"/> has a settled block or has reached its block limit.</summary>
     private readonly Completion _ended = new(simulator);
-    private int _confirmations;
 
-    /// <summary>The block limit of <see cref="Settle"/>; <see cref="int.MaxValue"/> if nobody waits for that.</summary>
+    // The arguments of Settle. Without a call to it, there is no block limit and mining continues until Stop.
+    private int _confirmations;
     private int _blocksMax = int.MaxValue;
 
     private bool _isStopped;
@@ -104,7 +104,8 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
             Arrive(slot);
         }
 
-        if (_blocksMax < int.MaxValue && !_isStopped && (_blocks.Count >= _blocksMax || FindSettledBlock() is not null))
+        var isSettling = _blocksMax < int.MaxValue && !_isStopped;
+        if (isSettling && (_blocks.Count >= _blocksMax || FindSettledBlock() is not null))
         {
             Stop();
             _ended.Complete();
@@ -177,6 +178,10 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         OnBlockReceived(block, receiver);
     }
 
+    /// <summary>
+    /// Draws the time at which a miner finds its next block. It is exponential and thus memoryless, so it stays valid
+    /// when the miner's tip changes.
+    /// </summary>
     private void ScheduleNextBlock(int miner, SimTime from)
     {
         // Drawn also for a miner that never finds a block, so that the draws of others do not depend on it.
@@ -196,16 +201,16 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
             return null;
         }
 
-        var first = GetFirstAncestor(Tip);
-        var isConfirmed = _tips.All(tip => tip.Height > _confirmations && GetFirstAncestor(tip) == first);
-        return isConfirmed && _blocks.All(CannotReplaceFirst) ? first : null;
+        var candidate = GetAncestorAtHeightOne(Tip);
+        var isConfirmed = _tips.All(tip => tip.Height > _confirmations && GetAncestorAtHeightOne(tip) == candidate);
+        return isConfirmed && _blocks.All(CannotDisplaceCandidate) ? candidate : null;
 
-        // A competing block cannot change any tip once it is abandoned or every miner has already received it.
-        bool CannotReplaceFirst(MinedBlock block) =>
-            block.IsAbandoned || block.Holders == _tips.Length || GetFirstAncestor(block) == first;
+        // A block on a competing chain cannot change any tip if it will never be sent or has reached every miner.
+        bool CannotDisplaceCandidate(MinedBlock block) =>
+            block.IsAbandoned || block.Holders == _tips.Length || GetAncestorAtHeightOne(block) == candidate;
     }
 
-    private static MinedBlock GetFirstAncestor(MinedBlock block)
+    private static MinedBlock GetAncestorAtHeightOne(MinedBlock block)
     {
         while (block.Height > 1)
         {
