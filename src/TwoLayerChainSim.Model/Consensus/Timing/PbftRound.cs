@@ -12,6 +12,8 @@ namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 /// </remarks>
 public sealed class PbftRound
 {
+    private const int Leader = 0;
+
     /// <summary>Speed at which a processor hashes.</summary>
     private const double HashBitsPerSecond = 3.2e9;
 
@@ -40,20 +42,22 @@ public sealed class PbftRound
         _progress = new ReplicaProgress[replicas];
         var isShared = options.Mode != PbftTimingMode.Dedicated;
         _processors = CreateQueues(isShared);
+
+        // On a single host, computing and sending use the same queue.
         _uplinks = isShared ? _processors : CreateQueues(isShared: false);
 
-        var block = options.BlockBits(edgeServers);
+        var blockBits = options.BlockBits(edgeServers);
         var votesCarryBlock = options.Mode == PbftTimingMode.SingleHostFullVotes;
-        var handling = isShared ? options.HandlingTimeSeconds : 0;
-        var hash = block / HashBitsPerSecond;
+        var handlingSeconds = isShared ? options.HandlingTimeSeconds : 0;
+        var hashSeconds = blockBits / HashBitsPerSecond;
 
         // Checking a block means hashing it and verifying the signatures of the edge servers and the leader.
         _block = (
-            SendingTime(block),
-            SimDuration.FromSeconds(handling + hash + ((edgeServers + 1) * options.VerifyTimeSeconds)));
+            SendingTime(blockBits),
+            SimDuration.FromSeconds(handlingSeconds + hashSeconds + ((edgeServers + 1) * options.VerifyTimeSeconds)));
         _vote = (
-            SendingTime(options.VoteSizeBits + (votesCarryBlock ? block : 0)),
-            SimDuration.FromSeconds(handling + options.VerifyTimeSeconds + (votesCarryBlock ? hash : 0)));
+            SendingTime(options.VoteSizeBits + (votesCarryBlock ? blockBits : 0)),
+            SimDuration.FromSeconds(handlingSeconds + options.VerifyTimeSeconds + (votesCarryBlock ? hashSeconds : 0)));
     }
 
     private enum Phase
@@ -77,24 +81,24 @@ public sealed class PbftRound
 
     private PbftTimes Run(int edgeServers)
     {
-        var leaderWork = SimDuration.FromSeconds(
-            (edgeServers * _options.VerifyTimeSeconds)
-            + (edgeServers * _options.UpdateSizeBits / AggregationBitsPerSecond)
-            + (_options.BlockBits(edgeServers) / HashBitsPerSecond));
+        var verifySeconds = edgeServers * _options.VerifyTimeSeconds;
+        var aggregateSeconds = edgeServers * _options.UpdateSizeBits / AggregationBitsPerSecond;
+        var hashSeconds = _options.BlockBits(edgeServers) / HashBitsPerSecond;
+        var leaderWork = SimDuration.FromSeconds(verifySeconds + aggregateSeconds + hashSeconds);
 
         // Enter queues a job and returns the time at which it ends.
-        ScheduleAt(_processors[0].Enter(leaderWork), () =>
+        ScheduleAt(_processors[Leader].Enter(leaderWork), () =>
         {
-            _progress[0].HasBlock = true;
-            Broadcast(0, Phase.PrePrepare);
+            _progress[Leader].HasBlock = true;
+            Broadcast(Leader, Phase.PrePrepare);
         });
         _simulator.Run();
 
-        // After sorting, the reply at index f is the (f+1)-th.
+        // The requestor of the learning task accepts the block after f+1 replies. The last of them has index f.
         _replies.Sort();
         var commits = _progress.Select(replica => replica.CommittedAt ?? SimTime.MaxValue).ToArray();
         return new PbftTimes(
-            ReplyQuorum: _replies[Faults], LastCommit: commits.Max(), LeaderCommit: commits[0], _messages);
+            ReplyQuorum: _replies[Faults], LastCommit: commits.Max(), LeaderCommit: commits[Leader], _messages);
     }
 
     private void Broadcast(int sender, Phase phase)
@@ -120,7 +124,7 @@ public sealed class PbftRound
         {
             case Phase.PrePrepare:
                 progress.HasBlock = true;
-                progress.Prepares++;
+                progress.Prepares++; // The replica's own prepare.
                 Broadcast(replica, Phase.Prepare);
                 break;
             case Phase.Prepare:
