@@ -44,17 +44,25 @@ public static class ViewTimers
     /// <param name="first">The timeout before any view has failed.</param>
     public static SimDuration Sum(this ViewGrowth growth, SimDuration first, int failedViews)
     {
-        // The sum in multiples of the first timeout: an arithmetic or a geometric series. The capped series is followed
-        // by constant terms. The doubling series ignores the limit of 20 doublings.
+        // The sum in multiples of the first timeout.
         var multiple = growth switch
         {
+            // An arithmetic series.
             ViewGrowth.Linear => (failedViews + 1.0) * (1 + (LinearStep * failedViews / 2)),
-            ViewGrowth.Capped =>
-                ((Math.Pow(CappedFactor, Math.Min(failedViews, CappedViews) + 1) - 1) / (CappedFactor - 1))
-                    + (Math.Max(0, failedViews - CappedViews) * Math.Pow(CappedFactor, CappedViews)),
+            ViewGrowth.Capped => SumCappedMultiples(failedViews),
+            // A geometric series. Unlike After, it keeps doubling beyond DoublingsMax.
             _ => Math.Pow(2, failedViews + 1.0) - 1,
         };
         const long maxNanoseconds = long.MaxValue / 2;
         return first.Nanoseconds * multiple >= maxNanoseconds ? new SimDuration(maxNanoseconds) : first.Scale(multiple);
+    }
+
+    /// <summary>Returns the sum of a geometric series up to the cap and of the constant terms that follow it.</summary>
+    private static double SumCappedMultiples(int failedViews)
+    {
+        var growingTerms = Math.Min(failedViews, CappedViews) + 1;
+        var constantTerms = Math.Max(0, failedViews - CappedViews);
+        var growingSum = (Math.Pow(CappedFactor, growingTerms) - 1) / (CappedFactor - 1);
+        return growingSum + (constantTerms * Math.Pow(CappedFactor, CappedViews));
     }
 }

@@ -5,39 +5,46 @@ namespace TwoLayerChainSim.Model.Consensus;
 /// <summary>The votes of one phase in one view, counted by value. Only the first vote of each sender counts.</summary>
 public sealed class VoteSet(int replicas)
 {
-    /// <summary>Per sender, 1 + the index of its value in <see cref="_values"/>; 0 if it has not voted.</summary>
-    private readonly int[] _choices = new int[replicas];
-    private readonly ulong[] _signatures = new ulong[replicas];
+    private const int NotVoted = 0;
+
+    /// <summary>The distinct values voted for, in order of their first vote.</summary>
     private readonly List<Digest> _values = [];
+
+    /// <summary>The number of votes for each entry of <see cref="_values"/>.</summary>
     private readonly List<int> _counts = [];
+
+    /// <summary>Per sender, 1 + the index of its value in <see cref="_values"/>, or <see cref="NotVoted"/>.</summary>
+    private readonly int[] _choices = new int[replicas];
+
+    private readonly ulong[] _signatures = new ulong[replicas];
 
     /// <summary>Records a vote. Returns false if its sender has already voted.</summary>
     public bool Add(int sender, in Digest value, ulong signature)
     {
-        if (_choices[sender] != 0)
+        if (_choices[sender] != NotVoted)
         {
             return false;
         }
 
-        var choice = IndexOf(value);
-        if (choice < 0)
+        var index = IndexOf(value);
+        if (index < 0)
         {
-            choice = _values.Count;
+            index = _values.Count;
             _values.Add(value);
             _counts.Add(0);
         }
 
-        _choices[sender] = choice + 1;
+        _choices[sender] = index + 1;
         _signatures[sender] = signature;
-        _counts[choice]++;
+        _counts[index]++;
         return true;
     }
 
     /// <summary>Returns the number of senders that voted for <paramref name="value"/>.</summary>
     public int Count(in Digest value)
     {
-        var choice = IndexOf(value);
-        return choice < 0 ? 0 : _counts[choice];
+        var index = IndexOf(value);
+        return index < 0 ? 0 : _counts[index];
     }
 
     /// <summary>Removes all votes.</summary>

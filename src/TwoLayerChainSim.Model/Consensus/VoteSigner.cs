@@ -88,10 +88,11 @@ public sealed class VoteSigner
     /// <summary>
     /// Returns true if the signature is a valid signature of the statement by <paramref name="replica"/>.
     /// </summary>
-    public bool Verifies(int replica, ulong statement, ulong signature) =>
-        // The unsigned comparison also rejects a negative index.
-        (uint)replica < (uint)_secrets.Length && _voters?[replica] != false
-        && StableHash.Mix(_secrets[replica] ^ _domain ^ statement) == signature;
+    public bool Verifies(int replica, ulong statement, ulong signature)
+    {
+        var isVoter = replica >= 0 && replica < _secrets.Length && (_voters is null || _voters[replica]);
+        return isVoter && StableHash.Mix(_secrets[replica] ^ _domain ^ statement) == signature;
+    }
 
     /// <summary>
     /// Returns the phase for which a message carries this replica's signed vote; null if it carries none.
