@@ -35,9 +35,15 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
         }
 
         // Any lower block after the last anchored one must have been reported lost.
-        return lower.Where(chain => !IsAccountedFor(node: chain.Key, end: chain.Value.Blocks.Count))
-            .Select(chain => $"a block of {chain.Value.Name} is neither anchored nor reported lost")
-            .FirstOrDefault();
+        foreach (var (node, chain) in lower)
+        {
+            if (!IsAccountedFor(node, end: chain.Blocks.Count))
+            {
+                return $"a block of {chain.Name} is neither anchored nor reported lost";
+            }
+        }
+
+        return null;
     }
 
     private string? CheckAnchor(Transaction anchor, Blockchain chain)
@@ -55,9 +61,11 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
                 return $"block {height} of {chain.Name} is anchored again or out of order";
             }
 
-            var isComplete = IsAccountedFor(anchor.Sender, height);
+            var areEarlierBlocksAccountedFor = IsAccountedFor(anchor.Sender, height);
             _nextHeights[anchor.Sender] = height + 1;
-            return isComplete ? null : $"a block of {chain.Name} before {height} is neither anchored nor reported lost";
+            return areEarlierBlocksAccountedFor
+                ? null
+                : $"a block of {chain.Name} before {height} is neither anchored nor reported lost";
         }
 
         return $"an anchor of node {anchor.Sender} is no block of {chain.Name}";

@@ -37,9 +37,9 @@ public sealed record BlockHeader(
         Require.That(
             Chain.Length is > 0 and <= MaxChainNameLength, $"chain name '{Chain}' has {Chain.Length} characters");
         destination[0] = (byte)Chain.Length;
-
-        // The name follows its length byte. GetBytes writes it and returns the number of bytes written.
-        var rest = destination[(1 + Encoding.ASCII.GetBytes(Chain, destination[1..]))..];
+        var rest = destination[1..];
+        var nameBytes = Encoding.ASCII.GetBytes(Chain, rest);
+        rest = rest[nameBytes..];
         BinaryPrimitives.WriteInt64BigEndian(rest, Height);
         rest = rest[sizeof(long)..];
         Previous.CopyTo(rest);

@@ -18,15 +18,17 @@ internal static class CommitAudit
     /// <summary>
     /// Returns the reason why a block's certificate is invalid, missing or unexpected; otherwise null.
     /// </summary>
-    public static string? CheckCertificate(Block block, Committee? committee, KeyRing keys) =>
-        (committee, block.Certificate) switch
+    public static string? CheckCertificate(Block block, Committee? committee, KeyRing keys)
+    {
+        if (committee is null)
         {
-            (null, null) => null,
-            (null, _) => "a certificate where none is due",
-            (_, null) => "the certificate is missing",
-            // Problem returns the reason why the certificate is invalid for this digest, or null.
-            var (members, certificate) => certificate.Problem(block.Header.ComputeDigest(), members, keys),
-        };
+            return block.Certificate is null ? null : "a certificate where none is due";
+        }
+
+        return block.Certificate is null
+            ? "the certificate is missing"
+            : block.Certificate.Problem(block.Header.ComputeDigest(), committee, keys);
+    }
 
     /// <summary>
     /// Checks the Merkle proof of one entry, chosen by the block's height. Checking all entries would take quadratic
@@ -99,7 +101,8 @@ internal static class CommitAudit
     }
 
     /// <summary>
-    /// Returns true for the kinds of entries that are relayed to a chain, unlike e.g. its aggregate.
+    /// Returns true for the kinds of entries that must match the relayed ones. Other kinds, such as the aggregate, are
+    /// not compared.
     /// </summary>
     private static bool IsRelayed(in Transaction entry) =>
         entry.Kind is TransactionKind.LocalUpdate or TransactionKind.Reputation or TransactionKind.RelayedBlock

@@ -111,13 +111,14 @@ internal static class DigestBatch
         {
             if (round >= words.Length)
             {
-                // The message schedule is a ring of the last 16 words. With t as the round, these are W[t-15] and
-                // W[t-2], and W[t] replaces W[t-16] by adding W[t-7] and their two sigma functions.
-                var early = words[(round + 1) % 16];
-                var late = words[(round + 14) % 16];
-                words[round % 16] += words[(round + 9) % 16]
-                    + (RotateRight(early, 7) ^ RotateRight(early, 18) ^ (early >>> 3))
-                    + (RotateRight(late, 17) ^ RotateRight(late, 19) ^ (late >>> 10));
+                // Compute the word W[t] of the message schedule, where t is the round. Only the last 16 words are
+                // kept, in a ring, so W[t] overwrites W[t-16].
+                var back15 = words[(round - 15) % 16];
+                var back7 = words[(round - 7) % 16];
+                var back2 = words[(round - 2) % 16];
+                var sigma0 = RotateRight(back15, 7) ^ RotateRight(back15, 18) ^ (back15 >>> 3);
+                var sigma1 = RotateRight(back2, 17) ^ RotateRight(back2, 19) ^ (back2 >>> 10);
+                words[round % 16] += back7 + sigma0 + sigma1;
             }
 
             var t1 = h + (RotateRight(e, 6) ^ RotateRight(e, 11) ^ RotateRight(e, 25)) + ((e & f) ^ (~e & g))
@@ -126,10 +127,10 @@ internal static class DigestBatch
             (h, g, f, e, d, c, b, a) = (g, f, e, d + t1, c, b, a, t1 + t2);
         }
 
-        ReadOnlySpan<Vector512<uint>> added = [a, b, c, d, e, f, g, h];
+        ReadOnlySpan<Vector512<uint>> workingVariables = [a, b, c, d, e, f, g, h];
         for (var i = 0; i < state.Length; i++)
         {
-            state[i] += added[i];
+            state[i] += workingVariables[i];
         }
     }
 

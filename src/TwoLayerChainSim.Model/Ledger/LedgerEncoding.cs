@@ -112,8 +112,7 @@ internal static class LedgerEncoding
 
         public BlockHeader ReadHeader()
         {
-            // Take returns an empty span if the data has ended.
-            var nameLength = Take(1) is [var first] ? first : (byte)0;
+            var nameLength = ReadByte();
             IsValid &= nameLength is > 0 and <= BlockHeader.MaxChainNameLength;
             var name = Encoding.ASCII.GetString(Take(nameLength));
             return new BlockHeader(
@@ -169,12 +168,15 @@ internal static class LedgerEncoding
             return IsValid ? count : 0;
         }
 
+        private byte ReadByte() => Take(1) is { IsEmpty: false } bytes ? bytes[0] : (byte)0;
+
         private int ReadInt32() =>
             Take(sizeof(int)) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt32BigEndian(bytes) : 0;
 
         private long ReadInt64() =>
             Take(sizeof(long)) is { IsEmpty: false } bytes ? BinaryPrimitives.ReadInt64BigEndian(bytes) : 0;
 
+        /// <summary>Consumes the next bytes. Returns an empty span if too few remain or the data is invalid.</summary>
         private ReadOnlySpan<byte> Take(int count)
         {
             IsValid &= count <= _source.Length - Position;

@@ -13,6 +13,9 @@ internal static class MerkleTree
     /// <summary>Number of leaves of a subtree, small enough for one core's cache.</summary>
     private const int SubtreeLeaves = 1024;
 
+    /// <summary>Maximum number of subtrees that are hashed on the calling thread alone.</summary>
+    private const int MaxSequentialSubtrees = 10;
+
     /// <summary>Computes the root digest; for no transactions, the digest of empty input.</summary>
     public static Digest ComputeRoot(ImmutableArray<Transaction> transactions) =>
         transactions.IsEmpty ? Digest.Of([]) : ReduceToRoot(HashSubtrees(transactions));
@@ -42,13 +45,10 @@ internal static class MerkleTree
         return Digest.Of(bytes);
     }
 
-    /// <summary>
-    /// Computes the roots of all subtrees, which form one level of the tree. More than 10 subtrees are hashed in
-    /// parallel.
-    /// </summary>
+    /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
     private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
         (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
-        subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: 10);
+        subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: MaxSequentialSubtrees);
 
     /// <summary>Computes the leaf digests of one subtree.</summary>
     private static Digest[] HashLeaves(ImmutableArray<Transaction> transactions, int subtree)
@@ -65,13 +65,16 @@ internal static class MerkleTree
     private static Digest ReduceToRoot(
         Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
     {
-        for (; level.Length > 1; level = HashNextLevel(level), position /= 2)
+        while (level.Length > 1)
         {
-            // Flipping the lowest bit of an index gives its sibling.
-            if ((position ^ 1) < level.Length)
+            var siblingPosition = position % 2 == 0 ? position + 1 : position - 1;
+            if (siblingPosition < level.Length)
             {
-                siblings?.Add(level[position ^ 1]);
+                siblings?.Add(level[siblingPosition]);
             }
+
+            level = HashNextLevel(level);
+            position /= 2;
         }
 
         return level[0];
@@ -117,24 +120,25 @@ internal sealed record MerkleProof(int Index, int Count, ImmutableArray<Digest> 
 
         var hash = MerkleTree.HashLeaf(transaction);
         var position = Index;
-        var used = 0;
-        for (var count = Count; count > 1; count = (count + 1) / 2, position /= 2)
+        var siblingsUsed = 0;
+        for (var levelSize = Count; levelSize > 1; levelSize = (levelSize + 1) / 2, position /= 2)
         {
-            if ((position ^ 1) >= count)
+            var isLeftChild = position % 2 == 0;
+            if (isLeftChild && position == levelSize - 1)
             {
                 // The last node of an odd level has no sibling and moves up unchanged.
                 continue;
             }
 
-            if (used == Siblings.Length)
+            if (siblingsUsed == Siblings.Length)
             {
                 return false;
             }
 
-            var sibling = Siblings[used++];
-            hash = position % 2 == 0 ? MerkleTree.HashNode(hash, sibling) : MerkleTree.HashNode(sibling, hash);
+            var sibling = Siblings[siblingsUsed++];
+            hash = isLeftChild ? MerkleTree.HashNode(hash, sibling) : MerkleTree.HashNode(sibling, hash);
         }
 
-        return used == Siblings.Length && hash == root;
+        return siblingsUsed == Siblings.Length && hash == root;
     }
 }
