@@ -46,7 +46,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
         var match = Parts().Match(cell);
         var heading =
             new ColumnHeading(match.Groups["name"].Value, match.Groups["unit"].Value.Trim().ToLowerInvariant());
-        var hasBrackets = match.Success && cell[^1] is ')' or ']';
+        var hasBrackets = match.Success && (cell.EndsWith(')') || cell.EndsWith(']'));
         var isKnownUnit = (heading.Seconds ?? heading.Metres) is not null || heading.IsDegrees;
         return hasBrackets || isKnownUnit ? heading : new ColumnHeading(cell, "");
     }

@@ -78,8 +78,9 @@ public sealed class BackboneGraph
         for (var index = 0; index < links.Length; index++)
         {
             var link = links[index];
+            var hasValidEnds = link.From >= 0 && link.From < nodes.Length && link.To >= 0 && link.To < nodes.Length;
             Require.That(
-                (uint)link.From < (uint)nodes.Length && (uint)link.To < (uint)nodes.Length && link.From != link.To,
+                hasValidEnds && link.From != link.To,
                 $"link {index} joins {link.From} and {link.To} of {nodes.Length} nodes");
             Require.That(link.RateBitsPerSecond > 0, $"link {index} has rate {link.RateBitsPerSecond} bit/s");
             edges.AddEdge(new TaggedEdge<int, int>(link.From, link.To, index));
@@ -120,7 +121,7 @@ public sealed class BackboneGraph
         IsFullMesh = true,
     };
 
-    /// <summary>Creates a graph with a link between every two of the given sites.</summary>
+    /// <summary>Creates a graph with a link between every two sites, the places from a user's list.</summary>
     internal static BackboneGraph LinkSites(ImmutableArray<BackboneNode> sites, BackboneOptions options) =>
         new(sites, LinkAllPairs(sites.Length, options)) { IsMeshOfSites = true };
 

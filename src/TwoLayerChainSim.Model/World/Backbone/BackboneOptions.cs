@@ -24,16 +24,22 @@ public sealed record BackboneOptions
     /// <summary>The source of the default delay, a normal distribution with mean 2t and deviation 1.1t.</summary>
     private const string Feng = "Feng 2022, Simulation setting: N(2t, 1.1t)";
 
-    // In When, "or" binds more tightly than "and". The delay applies to the full mesh, also between listed sites, and
-    // to links of backbone.file with an end of unknown position; it never applies with measured round trips.
+    /// <summary>
+    /// The condition under which links have the normally distributed delay. It applies to a full mesh (no file, or a
+    /// list of sites), and to a file's links with an end of unknown position. It never applies with measured round
+    /// trips.
+    /// </summary>
+    /// <remarks>In such a condition, "or" binds more tightly than "and".</remarks>
+    private const string WhenDelayIsNormal =
+        "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
+        + "backbone.round-trips=none";
+
     [Setting("Mean propagation delay between MEC nodes (before truncation at 0)", Feng, "0 t", "10000 t",
-        When = "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
-            + "backbone.round-trips=none")]
+        When = WhenDelayIsNormal)]
     public double DelayMeanUnits { get; init; } = 2;
 
     [Setting("Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t",
-        When = "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
-            + "backbone.round-trips=none")]
+        When = WhenDelayIsNormal)]
     public double DelayDeviationUnits { get; init; } = 1.1;
 
     [Setting("How to treat a negative delay, here and for D2D", "[P] not stated by Feng 2022")]
@@ -50,7 +56,8 @@ public sealed record BackboneOptions
         "[P]", Form = TextForm.Line)]
     public ImmutableArray<string> Regions { get; init; } = [];
 
-    // The source names the built-in matrix: cloudping's measurements, as copied in the repository libp2p/jvm-libp2p.
+    // The built-in matrix holds the measurements of the service cloudping between AWS regions, copied from the
+    // repository libp2p/jvm-libp2p.
     [Setting(
         "CSV matrix of round-trip times in ms, with place names in its first row and column; none uses the AWS regions",
         "cloudping, by libp2p/jvm-libp2p", Form = TextForm.File, Name = "round-trips")]

@@ -69,10 +69,11 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         Array.Fill(tree, None);
 
         // Shortcut for a uniform mesh: a direct link of minimum cost is always the best route. If every other node has
-        // one, no search is needed. An edge's Tag is its link index. The loop runs backwards, so that the lowest of
-        // several parallel links is written last and wins.
+        // one, no search is needed.
         _minimumCost ??= _costs.DefaultIfEmpty().Min();
         var cheapestEdges = graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
+
+        // An edge's Tag is its link index. Going backwards, the lowest of parallel links is written last and wins.
         foreach (var edge in cheapestEdges.Reverse())
         {
             tree[edge.GetOtherVertex(destination)] = edge.Tag;
@@ -95,7 +96,7 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
             if (node != destination)
             {
                 tree[node] = graph.Edges.AdjacentEdges(node)
-                    .Where(edge => IsShortest(edge, node, edge.GetOtherVertex(node)))
+                    .Where(edge => BeginsShortestRoute(edge, node, edge.GetOtherVertex(node)))
                     .Select(edge => edge.Tag)
                     .MinBy(link => GetLinksDescending(tree, node, link), ByHighestLink);
             }
@@ -103,7 +104,7 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         search.Compute(destination);
         return tree;
 
-        bool IsShortest(TaggedEdge<int, int> edge, int node, int next) =>
+        bool BeginsShortestRoute(TaggedEdge<int, int> edge, int node, int next) =>
             (next == destination || tree[next] != None)
             && search.GetDistance(next) + Weight(edge) == search.GetDistance(node);
     }

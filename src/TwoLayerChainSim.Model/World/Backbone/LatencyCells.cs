@@ -60,9 +60,9 @@ internal sealed class LatencyCells
             rows = rows.ConvertAll(row => new LatencyRow(row.Line, Array.ConvertAll(columns, column => row[column])));
         }
 
-        var rowsByIsNote = rows.Skip(1).ToLookup(IsNote);
-        Notes = [.. rowsByIsNote[true]];
-        Rows = [rows[0], .. rowsByIsNote[false]];
+        var laterRows = rows.Skip(1);
+        Notes = [.. laterRows.Where(IsNote)];
+        Rows = [rows[0], .. laterRows.Where(row => !IsNote(row))];
         Width = Rows.Max(row => row.Length);
     }
 
@@ -99,14 +99,13 @@ internal sealed class LatencyCells
 
     public static string ToLabel(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private bool IsNote(LatencyRow row) =>
-        (row[0] is "" or "-") && !row.Cells.Any(IsNumber) && !row.Cells.All(IsDash);
-
-    /// <summary>
-    /// A row of only dashes is data, not a note: it is the last row of a matrix that has no names and fills only its
-    /// upper triangle.
-    /// </summary>
-    private static bool IsDash(string cell) => cell == "-";
+    /// <summary>Returns true for a row that has neither a first cell nor a number, such as a row of units.</summary>
+    private bool IsNote(LatencyRow row)
+    {
+        // A row of only dashes is data: it ends a matrix that has no names and fills only its upper triangle.
+        var hasOnlyDashes = row.Cells.All(cell => cell == "-");
+        return (row[0] is "" or "-") && !row.Cells.Any(IsNumber) && !hasOnlyDashes;
+    }
 
     /// <summary>
     /// Returns true for a row with a single filled cell. A lone 0 is data, not a title: it is the first row of a matrix
@@ -175,6 +174,8 @@ internal sealed class LatencyCells
     {
         var compact =
             rows.ConvertAll(row => new LatencyRow(row.Line, Array.FindAll(row.Cells, cell => cell.Length > 0)));
+
+        // The first row may be shorter than the others, because the top left cell of a matrix is often empty.
         var isRectangle =
             compact.Skip(1).All(row => row.Length == compact[^1].Length && row.Length >= compact[0].Length);
         return isRectangle ? compact : rows;

@@ -33,13 +33,15 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             .. Enumerable.Range(0, cells.Width).Select(index => new Column(index, first[index], sample, cells)),
         ];
         var places = FindByHeadings(columns) ?? FindNamedPlaces(columns) ?? FindNumberedPlaces(columns, cells);
-        if (places is not var (from, to))
+        if (places is null)
         {
             return null;
         }
 
-        // A column with a few invalid cells remains a candidate for the delays, so that the user gets an error about
-        // those cells and not about the layout.
+        var (from, to) = places.Value;
+
+        // The candidates for the delays are the remaining columns with numbers. A few invalid cells do not rule a
+        // column out, so that the user gets an error about those cells and not about the layout.
         Column[] others = [.. columns.Where(column => column != from && column != to)];
         Column[] candidates = others.Length == 1 ? others : [.. others.Where(column => column.HasNumbers)];
 
@@ -81,7 +83,12 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             where left.Index < right.Index && left.Values.Overlaps(right.Values)
             orderby left.Values.Count + right.Values.Count descending
             select ((Column, Column)?)(left, right);
-        return sharing.FirstOrDefault() ?? (texts is [var one, { Index: < 3 } other, ..] ? (one, other) : null);
+        if (sharing.FirstOrDefault() is { } pair)
+        {
+            return pair;
+        }
+
+        return texts.Length >= 2 && texts[1].Index < 3 ? (texts[0], texts[1]) : null;
     }
 
     /// <summary>
@@ -120,11 +127,9 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         // names another quantity, such as distance or bandwidth.
         Column[] possible =
             [.. candidates.Where(column => column.FirstCell.Length > 0 && !column.Heading.IsOtherQuantity)];
-        var best = possible
-            .Where(column => possible.Length == 1 || IsStatisticOrDelay(column.Heading))
-            .GroupBy(column => Rank(column.Heading))
-            .MinBy(sameRank => sameRank.Key);
-        if (hasHeader && best?.ToArray() is [var chosen])
+        var delayColumns = possible.Where(column => possible.Length == 1 || IsStatisticOrDelay(column.Heading));
+        var bestRanked = delayColumns.GroupBy(column => Rank(column.Heading)).MinBy(sameRank => sameRank.Key);
+        if (hasHeader && bestRanked?.ToArray() is [var chosen])
         {
             return chosen;
         }
@@ -146,12 +151,13 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     private static bool IsStatisticOrDelay(LatencyHeading heading) =>
         (heading.IsDelay && !heading.MayBeClock) || heading.IsMean || heading.IsMedian || heading.IsExtreme;
 
-    /// <summary>
-    /// Returns a sort key that is lowest for the best heading; false sorts before true. Minima, maxima and percentiles
-    /// (extremes) come last. Then headings that name a delay are preferred, then round trips, means and medians.
-    /// </summary>
-    private static (bool, bool, bool, bool, bool) Rank(LatencyHeading heading) =>
-        (heading.IsExtreme, !heading.IsDelay, !heading.IsRoundTrip, !heading.IsMean, !heading.IsMedian);
+    /// <summary>Returns a sort key that is lowest for the best heading. Earlier parts take precedence.</summary>
+    private static (int, int, int, int, int) Rank(LatencyHeading heading) => (
+        heading.IsExtreme ? 1 : 0, // Minima, maxima and percentiles come last.
+        heading.IsDelay ? 0 : 1,
+        heading.IsRoundTrip ? 0 : 1,
+        heading.IsMean ? 0 : 1,
+        heading.IsMedian ? 0 : 1);
 
     /// <summary>A column with the kinds of values below its first cell.</summary>
     private sealed class Column

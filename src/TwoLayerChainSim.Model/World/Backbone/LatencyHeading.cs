@@ -19,7 +19,8 @@ internal sealed partial class LatencyHeading
         _hasLengthUnit = heading.Metres is not null;
 
         // A last word "US" in capitals is the country, not microseconds.
-        var isCountry = text.TrimEnd(')', ']').Split(' ', '(', '[')[^1] == "US";
+        var lastWord = text.TrimEnd(')', ']').Split(' ', '(', '[')[^1];
+        var isCountry = lastWord == "US";
 
         // Units above a second are ignored, because the "min" of rtt_min means minimum, not minutes.
         var unitSeconds = heading.Seconds;
@@ -77,7 +78,9 @@ internal sealed partial class LatencyHeading
     [GeneratedRegex(@"\b(to|dst|dest|destination|target|receiver)\b")]
     private static partial Regex TargetWords();
 
-    /// <summary>Matches "one way", "owd" (one-way delay), "half the rtt", and "rtt 2", which was RTT/2.</summary>
+    /// <summary>
+    /// Matches "one way", "owd" (one-way delay), "half the rtt", and "rtt 2", the words of the heading RTT/2.
+    /// </summary>
     [GeneratedRegex(@"\b((one|1) ?way|owd|unidirectional|half (of )?(the |a )?(rtt|round ?trip))|\Artt 2\b")]
     private static partial Regex OneWayWords();
 

@@ -86,7 +86,8 @@ public sealed class LatencyMatrix
     {
         var there = _table.GetRoundTripMs(a, b);
         var back = _table.GetRoundTripMs(b, a);
-        return ((there ?? back ?? 0) + (back ?? there ?? 0)) / 4;
+        var meanRoundTripMs = ((there ?? back ?? 0) + (back ?? there ?? 0)) / 2;
+        return meanRoundTripMs / 2;
     }
 
     private static LatencyMatrix ReadAws()

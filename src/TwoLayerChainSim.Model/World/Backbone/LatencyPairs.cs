@@ -29,7 +29,7 @@ internal static class LatencyPairs
             RequireOneQuantity(header, rows);
         }
 
-        // Notes are rows without numbers inside the table, such as a row of units.
+        // Notes are rows without numbers inside the table. Like a title, a note in the delay column may name the unit.
         foreach (var note in cells.Notes)
         {
             scale.AddTitle(note[columns.Delay], note.Line);
@@ -102,7 +102,8 @@ internal static class LatencyPairs
     /// <summary>Returns the length in ms of the unit in a row's unit column; null if there is no such entry.</summary>
     private static double? ReadUnitMs(LatencyRow row, int? column)
     {
-        if (column is null || row[column.Value] is not { Length: > 0 } unit)
+        var unit = column is null ? "" : row[column.Value];
+        if (unit.Length == 0)
         {
             return null;
         }

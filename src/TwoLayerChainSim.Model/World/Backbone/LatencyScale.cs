@@ -66,15 +66,15 @@ internal sealed class LatencyScale(CellNumbers numbers)
         // The cell is like 1,234, and the table does not show whether the comma is a decimal separator.
         if (numbers.IsAmbiguous(cell))
         {
-            throw LatencyError.Expected(
-                // Echo shortens a cell's text for the message, which reads "<line>: expected a number without ...".
-                line, $"a number without thousands separators, found '{LatencyError.Echo(cell)}'");
+            var shortenedCell = LatencyError.Echo(cell);
+            throw LatencyError.Expected(line, $"a number without thousands separators, found '{shortenedCell}'");
         }
 
         var endsWithMs = cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase);
         var msPerUnit = endsWithMs ? 1 : (unitMs ?? _unitMs ?? 1);
         var delayMs = numbers.Read(cell) * msPerUnit;
-        if (delayMs is not (>= 0 and <= MaximumMs))
+        var isValid = delayMs >= 0 && delayMs <= MaximumMs; // False for null, which means that the cell is no number.
+        if (!isValid)
         {
             throw LatencyError.Expected(
                 line,
@@ -84,6 +84,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
         return _isOneWay == true ? 2 * delayMs : delayMs;
     }
 
+    /// <summary>Records the unit and the kind of delay that a heading names, and rejects contradictions.</summary>
     private void Add(LatencyHeading heading, string text, int line)
     {
         _anyTextNamesDelay |= heading.IsDelay;
@@ -109,7 +110,8 @@ internal sealed class LatencyScale(CellNumbers numbers)
         }
     }
 
-    // The message ends with a hint for users who gave positions or link speeds: these belong in backbone.file.
+    // The message ends with a hint for users who gave positions or link speeds: these belong in the file that the
+    // setting backbone.file names.
     private static FormatException OtherQuantityError(string text, int line) => LatencyError.Expected(
         line,
         $"round trips or one-way delays, but '{LatencyError.Echo(text)}' names another quantity; if the values are "

@@ -24,7 +24,7 @@ internal static class LatencySquare
         }
         else if (cells.IsNumber(header[0]))
         {
-            // The table has no header, and AddMissingNames did not recognise it as a square.
+            // The table has no header. Had it been a valid square, AddMissingNames would have given it one.
             throw LatencyError.Expected(
                 header.Line,
                 $"a square with zeros on its diagonal, or three columns (from, to, round trip), found {rows.Length} "
@@ -43,6 +43,7 @@ internal static class LatencySquare
         int[] columns =
             [.. Enumerable.Range(1, Math.Max(header.Length, cells.Width) - 1).Where(column => !IsRemarks(column))];
         int[] placeColumns = [.. columns.Where(column => column < header.Length)];
+        int[] columnsWithoutHeading = [.. columns.Where(column => column >= header.Length)];
         var places =
             placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
         ValidatePlaces(places, header.Line);
@@ -61,8 +62,7 @@ internal static class LatencySquare
                         + $"other values");
             }
 
-            // The row has a value in a column without a heading.
-            if (columns.Skip(places.Length).Any(column => row[column].Length > 0))
+            if (columnsWithoutHeading.Any(column => row[column].Length > 0))
             {
                 throw LatencyError.Expected(row.Line, $"{places.Length} round trips");
             }
@@ -126,8 +126,8 @@ internal static class LatencySquare
 
     /// <summary>
     /// Returns true if each diagonal cell looks like the delay from a place to itself: it is empty, 0, or the smallest
-    /// value of a complete row. This fails for a list of numbered pairs that happens to be square, and for a triangular
-    /// matrix without its diagonal.
+    /// value of a complete row. The test rules out a list of numbered pairs that happens to be square, and a triangular
+    /// matrix that omits its diagonal.
     /// </summary>
     private static bool IsSquareOfDelays(ImmutableArray<LatencyRow> rows, LatencyCells cells)
     {
@@ -164,17 +164,23 @@ internal static class LatencySquare
             && ids.All(id => id.Length > 0 && id.All(char.IsAsciiDigit))
             && ids.Distinct().Count() == ids.Length
             && ids.ToHashSet().SetEquals(rows.Skip(1).Select(row => row[0]));
-        var areConsecutive = LatencyCells.AreConsecutiveLabels(ids);
-
-        // With a filled corner, only 0, 1, 2, ... or 1, 2, 3, ... raise the suspicion that the numbers are ids.
-        if (!couldBeIds || (corner.Length > 0 && !areConsecutive))
+        if (!couldBeIds)
         {
             return false;
         }
 
-        // An empty corner indicates ids if they are consecutive, or if the next diagonal cell is filled. In a square
-        // without names, the corner would be part of the diagonal, and the whole diagonal would be empty.
-        if (corner.Length == 0 && (areConsecutive || rows[1][1].Length > 0))
+        var hasEmptyCorner = corner.Length == 0;
+        var areConsecutive = LatencyCells.AreConsecutiveLabels(ids);
+        if (!hasEmptyCorner && !areConsecutive)
+        {
+            // Arbitrary numbers beside a filled corner are round trips.
+            return false;
+        }
+
+        // Without names, the corner would begin the diagonal. If it is empty but the next diagonal cell is filled,
+        // it is no part of the diagonal, so the first row and column are names.
+        var isNextDiagonalCellFilled = rows[1][1].Length > 0;
+        if (hasEmptyCorner && (areConsecutive || isNextDiagonalCellFilled))
         {
             return true;
         }
@@ -192,9 +198,8 @@ internal static class LatencySquare
     private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
     {
         var heading = ColumnHeading.Parse(cell);
-
-        // Seconds is the length of the unit. Only units up to a second are plausible for a round trip.
-        var endsWithUnit = heading.Seconds <= 1 && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
+        var isUnitOfRoundTrip = heading.Seconds <= 1; // The unit is a second or shorter.
+        var endsWithUnit = isUnitOfRoundTrip && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
         if (rowNames.Contains(cell) || !endsWithUnit)
         {
             return cell;

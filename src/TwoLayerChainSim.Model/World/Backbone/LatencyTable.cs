@@ -57,9 +57,9 @@ internal sealed class LatencyTable
     public void Add(int from, int to, double? roundTripMs, int line)
     {
         var samples = _samples.GetValueOrDefault((from, to)) with { Line = line };
-        if (roundTripMs is > 0 and var positiveMs)
+        if (roundTripMs > 0)
         {
-            samples = samples with { SumMs = samples.SumMs + positiveMs, Count = samples.Count + 1 };
+            samples = samples with { SumMs = samples.SumMs + roundTripMs.Value, Count = samples.Count + 1 };
             _hasPositiveValue |= from != to;
         }
 
@@ -89,7 +89,9 @@ internal sealed class LatencyTable
         var there = _samples.GetValueOrDefault((from, to));
         var back = _samples.GetValueOrDefault((to, from));
         var hasZero = there.HasZero || back.HasZero;
-        if (there.Count + back.Count > 0 || (hasZero && !_hasPositiveValue))
+        var isMeasured = there.Count + back.Count > 0;
+        var isRealZero = hasZero && !_hasPositiveValue;
+        if (isMeasured || isRealZero)
         {
             return;
         }

@@ -21,7 +21,8 @@ public enum SiteRule
     [Choice("Drawn uniformly in each replication", "[P]")]
     Random,
 
-    // Nearby sites get consecutive MEC node numbers, so that the members of a shard are geographically close.
+    // Nearby sites get consecutive MEC node numbers. A shard is a committee of consecutive MEC nodes, so its members
+    // are then geographically close.
     [Choice("Spread evenly over the network and numbered region by region, so that a shard is a region", "[P]")]
     Spread,
 }

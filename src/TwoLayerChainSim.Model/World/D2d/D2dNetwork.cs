@@ -31,8 +31,8 @@ public sealed class D2dNetwork : IEventHandler
     private readonly Func<int, int, RandomStream> _createDelayStream;
 
     /// <summary>
-    /// The messages that are waiting for their channel or being transmitted. A broadcast takes only one slot here,
-    /// because a large committee can queue a number of them that grows with the square of its size.
+    /// The messages that are waiting for their channel or being transmitted. A broadcast takes one slot here, not one
+    /// per receiver, to save memory in large committees.
     /// </summary>
     private readonly SlotPool<Delivery> _unsent = new();
 
@@ -42,7 +42,7 @@ public sealed class D2dNetwork : IEventHandler
 
     /// <summary>Creates an idle network.</summary>
     /// <param name="radio">Fading, and the bandwidth of the uplink.</param>
-    /// <param name="streams">The streams of the replication; "d2d-propagation" by (pair, episode) is used.</param>
+    /// <param name="streams">The random streams of the replication, for the propagation delays.</param>
     /// <param name="uplink">The uplink whose spectrum is used; null if D2D has its own band.</param>
     public D2dNetwork(
         Simulator simulator,
@@ -61,23 +61,25 @@ public sealed class D2dNetwork : IEventHandler
         _members = members;
         _hearers = schedule.Group.Hearers;
         _broadcastPaths = schedule.BroadcastPaths;
+
+        // Busy D2D channels borrow their bandwidth from the uplink.
         var spectrum = uplink is null
             ? null
             : new D2dSpectrum(options.Channels, options.ChannelBandwidthHz / radio.UplinkBandwidthHz, uplink);
-        var channel = radio.Channel(options.ChannelBandwidthHz, Contention.Fifo);
+        var channelOptions = radio.Channel(options.ChannelBandwidthHz, Contention.Fifo);
         _channels = new RadioChannel[members.Length];
         _airtimes = new SimDuration[members.Length];
         for (var member = 0; member < members.Length; member++)
         {
             _memberOf.Add(members[member], member);
 
-            // Members that take turns share the channel object of the first of them.
-            var firstInTurnSet = schedule.Turns[member];
-            _channels[member] = firstInTurnSet < member
-                ? _channels[firstInTurnSet]
+            // Members that must take turns share one RadioChannel, which is created for the first of them.
+            var firstSharingMember = schedule.Turns[member];
+            _channels[member] = firstSharingMember < member
+                ? _channels[firstSharingMember]
                 : new RadioChannel(
                     simulator,
-                    channel,
+                    channelOptions,
                     spectrum?.CreateListener(schedule.Channels[member]),
                     sent: (sender, airtime) => _airtimes[sender] += airtime)
                 {
@@ -159,7 +161,8 @@ public sealed class D2dNetwork : IEventHandler
             return;
         }
 
-        // Arrivals at the same instant happen in the order of scheduling, so results depend on this order.
+        // Schedule the arrivals from the last hearer to the first. Keep this order: it decides which of two
+        // simultaneous arrivals happens first, and so affects the results.
         var hearers = _hearers[sent.From];
         for (var i = hearers.Length - 1; i >= 0; i--)
         {
@@ -170,7 +173,7 @@ public sealed class D2dNetwork : IEventHandler
     /// <summary>Schedules the arrival at one receiver, after the propagation delay of its link.</summary>
     private void Propagate(in Delivery delivery)
     {
-        // The delay is drawn even if the receiver does not listen, so that later draws do not depend on the addressees.
+        // Draw the delay even for a device that ignores the message, so that later draws do not depend on who listens.
         var stream = _delayStreams[delivery.From][delivery.To] ??= _createDelayStream(delivery.From, delivery.To);
         var delay = _propagation.Sample(stream);
         if (delivery.Receiver.Listens(_members[delivery.To]))
@@ -181,6 +184,9 @@ public sealed class D2dNetwork : IEventHandler
         }
     }
 
+    /// <summary>
+    /// Returns the label of a propagation delay for reports: a text, the two devices, and the link's name.
+    /// </summary>
     private Cause DescribeHop(in Delivery delivery) => new(
         "a message travelled from device {0} to device {1}",
         _members[delivery.From], _members[delivery.To],

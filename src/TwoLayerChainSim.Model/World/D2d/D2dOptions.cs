@@ -108,7 +108,8 @@ public sealed record D2dOptions
     internal bool HasUnlimitedSpectrum { get; init; }
 
     /// <summary>
-    /// Returns a copy whose channels fit into a band: fewer of them, and narrowed to fill it exactly.
+    /// Returns options whose channels fit into a band. If they do not fit yet, it keeps just enough channels to cover
+    /// the band, and narrows them to fill it exactly.
     /// </summary>
     internal D2dOptions FitInto(double bandHz)
     {

@@ -25,20 +25,21 @@ public sealed class D2dSchedule
             .Where(member => !group.Hearers[member].IsEmpty)
             .GroupBy(member => channels[member])
             .Select(members => members.ToArray());
-        foreach (var coChannel in transmittersByChannel)
+        foreach (var transmitters in transmittersByChannel)
         {
-            // coChannel holds the transmitters of one channel. labels[i] becomes the index in coChannel of the first
-            // member of the turn set that coChannel[i] belongs to.
-            var labels = new int[coChannel.Length];
-            D2dChannelLoad.AssignTurnSets(group, coChannel, labels);
-            SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(coChannel));
-            for (var i = 0; i < coChannel.Length; i++)
+            // Label each transmitter with its turn set. A label is the index, in this array of transmitters, of the
+            // set's first member.
+            var labels = new int[transmitters.Length];
+            D2dChannelLoad.AssignTurnSets(group, transmitters, labels);
+            SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(transmitters));
+            for (var i = 0; i < transmitters.Length; i++)
             {
-                var member = coChannel[i];
-                turns[member] = coChannel[labels[i]];
+                var member = transmitters[i];
+                turns[member] = transmitters[labels[i]];
                 var links = group.Hearers[member].Select(hearer => group.Link(member, hearer) with
                 {
-                    InterferenceToNoiseHz = D2dChannelLoad.InterferenceHz(group, hearer, coChannel, labels, labels[i]),
+                    InterferenceToNoiseHz =
+                        D2dChannelLoad.InterferenceHz(group, hearer, transmitters, labels, labels[i]),
                 });
                 paths[member] = new RadioPath([.. links]);
             }

@@ -63,7 +63,7 @@ public sealed class D2dScheduler(D2dOptions options)
     {
         private const int NoMember = -1;
         private const int MaximumSteps = 1000;
-        private const double MinimumRelativeGain = 1e-12;
+        private const double MinimumRelativeImprovement = 1e-12;
         private readonly List<int>[] _members = [.. Enumerable.Range(0, channels).Select(_ => new List<int>())];
         private readonly double[] _seconds = new double[channels];
 
@@ -89,36 +89,13 @@ public sealed class D2dScheduler(D2dOptions options)
             for (var step = 0; step < MaximumSteps; step++)
             {
                 var slowest = Array.IndexOf(_seconds, _seconds.Max());
-                var threshold = _seconds[slowest] * (1 - MinimumRelativeGain);
-
-                // The best change so far: Leaving goes from the slowest channel to Channel, and Joining comes back in
-                // exchange. Seconds is the larger of the two channels' times afterwards.
-                var best = (Seconds: threshold, Leaving: NoMember, Joining: NoMember, Channel: slowest);
-                foreach (var leaving in _members[slowest])
+                if (FindBestSwap(slowest) is not { } swap)
                 {
-                    for (var channel = 0; channel < channels; channel++)
-                    {
-                        // Index -1 is a plain move; the other indices swap with a member of the channel.
-                        for (var i = -1; channel != slowest && i < _members[channel].Count; i++)
-                        {
-                            var joining = i < 0 ? NoMember : _members[channel][i];
-                            var seconds = SecondsAfter(slowest, leaving, joining);
-                            if (seconds < best.Seconds)
-                            {
-                                seconds = Math.Max(seconds, SecondsAfter(channel, joining, leaving));
-                                best = seconds < best.Seconds ? (seconds, leaving, joining, channel) : best;
-                            }
-                        }
-                    }
+                    return;
                 }
 
-                if (best.Channel == slowest)
-                {
-                    return; // No change helps.
-                }
-
-                Replace(slowest, best.Leaving, best.Joining);
-                Replace(best.Channel, best.Joining, best.Leaving);
+                Replace(slowest, swap.Leaving, swap.Joining);
+                Replace(swap.OtherChannel, leaving: swap.Joining, joining: swap.Leaving);
             }
         }
 
@@ -134,6 +111,48 @@ public sealed class D2dScheduler(D2dOptions options)
             }
 
             return result;
+        }
+
+        /// <summary>
+        /// Returns the swap after which the slower of the two channels is fastest; null if no swap improves on the
+        /// slowest channel's time.
+        /// </summary>
+        private Swap? FindBestSwap(int slowest)
+        {
+            Swap? best = null;
+            var bestSeconds = _seconds[slowest] * (1 - MinimumRelativeImprovement);
+            foreach (var leaving in _members[slowest])
+            {
+                for (var channel = 0; channel < channels; channel++)
+                {
+                    if (channel == slowest)
+                    {
+                        continue;
+                    }
+
+                    Consider(channel, leaving, joining: NoMember);
+                    foreach (var joining in _members[channel])
+                    {
+                        Consider(channel, leaving, joining);
+                    }
+                }
+            }
+
+            return best;
+
+            void Consider(int otherChannel, int leaving, int joining)
+            {
+                var seconds = SecondsAfter(slowest, leaving, joining);
+                if (seconds < bestSeconds)
+                {
+                    seconds = Math.Max(seconds, SecondsAfter(otherChannel, leaving: joining, joining: leaving));
+                    if (seconds < bestSeconds)
+                    {
+                        bestSeconds = seconds;
+                        best = new Swap(otherChannel, leaving, joining);
+                    }
+                }
+            }
         }
 
         private void Replace(int channel, int leaving, int joining)
@@ -168,5 +187,10 @@ public sealed class D2dScheduler(D2dOptions options)
 
             return load.SlowestSecondsPerBit(_candidate.AsSpan(0, count));
         }
+
+        /// <summary>An exchange of transmitters between the slowest channel and another.</summary>
+        /// <param name="Leaving">The member that leaves the slowest channel.</param>
+        /// <param name="Joining">The member that joins it in return; <see cref="NoMember"/> for a plain move.</param>
+        private readonly record struct Swap(int OtherChannel, int Leaving, int Joining);
     }
 }

@@ -8,21 +8,24 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="channelShare">The bandwidth of one D2D channel, as a fraction of the uplink's.</param>
 internal sealed class D2dSpectrum(int channels, double channelShare, RadioChannel uplink)
 {
-    /// <summary>For each D2D channel, the number of users that are transmitting on it.</summary>
-    private readonly int[] _users = new int[channels];
+    /// <summary>
+    /// For each D2D channel, the number of transmissions in progress. Distant devices may send at once.
+    /// </summary>
+    private readonly int[] _transmissions = new int[channels];
 
     /// <summary>
-    /// Creates the listener through which one user of a D2D channel, a set of nearby devices that take turns, reports
-    /// that it starts or stops transmitting. Distant users may occupy a channel simultaneously.
+    /// Creates a listener that must be told whenever a transmission on a D2D channel starts or stops. Nearby devices
+    /// that take turns on the channel share one listener.
     /// </summary>
     /// <param name="channel">Number of the D2D channel.</param>
     public IOccupancyListener CreateListener(int channel) => new Listener(this, channel);
 
     private void Change(int channel, bool busy)
     {
-        _users[channel] += busy ? 1 : -1;
-        var isFirstOrLastUser = _users[channel] == (busy ? 1 : 0);
-        if (isFirstOrLastUser)
+        _transmissions[channel] += busy ? 1 : -1;
+        var becameBusy = busy && _transmissions[channel] == 1;
+        var becameIdle = !busy && _transmissions[channel] == 0;
+        if (becameBusy || becameIdle)
         {
             // A negative share gives the bandwidth back to the uplink.
             uplink.Lend(busy ? channelShare : -channelShare);

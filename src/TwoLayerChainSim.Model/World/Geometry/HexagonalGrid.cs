@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// Base stations at the centres of a hexagonal tiling, numbered in a spiral from the origin outwards, so that adding a
-/// cell moves none of the others. A cell of radius R (centre to corner) has its neighbours at √3·R.
+/// cell moves none of the others. The centres of neighbouring cells are √3 cell radii (centre to corner) apart.
 /// </summary>
 public static class HexagonalGrid
 {

@@ -82,13 +82,10 @@ public static class Placement
         return centre.Towards(distance, Math.Tau * stream.NextDouble());
     }
 
-    /// <summary>
-    /// Returns the key of the grid square that contains a position: column × 2³² + row. A square's side is the device
-    /// spacing (at least 1 mm) divided by 1.5. That exceeds √2, so the diagonal is shorter than the spacing, and a
-    /// square holds at most one device.
-    /// </summary>
+    /// <summary>Returns the key of the grid square that contains a position: column × 2³² + row.</summary>
     private static long GetSquareKey(PlacementOptions options, Position position)
     {
+        // With this side, the diagonal (√2 sides) is shorter than the spacing, so a square holds at most one device.
         var side = Math.Max(options.DeviceSpacingMetres, 1e-3) / 1.5;
         return ((long)Math.Floor(position.XMetres / side) << 32) + (long)Math.Floor(position.YMetres / side);
     }

@@ -49,14 +49,14 @@ public sealed class Topology
         for (var id = 0; id < cells.Length; id++)
         {
             Require.That(cells[id].Id == id, $"cell {cells[id].Id} is at place {id}");
-            Require.That(
-                (uint)cells[id].BackboneNode < (uint)backbone.Nodes.Length, $"cell {id} is at no node of the backbone");
+            var node = cells[id].BackboneNode;
+            Require.That(node >= 0 && node < backbone.Nodes.Length, $"cell {id} is at no node of the backbone");
         }
 
         for (var id = 0; id < devices.Length; id++)
         {
             Require.That(devices[id].Id == id, $"device {devices[id].Id} is at place {id}");
-            Require.That((uint)devices[id].Cell < (uint)cells.Length, $"device {id} is in no cell");
+            Require.That(devices[id].Cell >= 0 && devices[id].Cell < cells.Length, $"device {id} is in no cell");
         }
 
         var byCell = devices.ToLookup(device => device.Cell, device => device.Id);
@@ -71,7 +71,7 @@ public sealed class Topology
     public ImmutableArray<Device> Devices { get; }
 
     /// <summary>True if some of the devices are extra identities in a sybil attack.</summary>
-    internal bool HasSybils => Devices is [.., { SybilOwner: not null }];
+    internal bool HasSybils => Devices.Length > 0 && Devices[^1].SybilOwner is not null;
 
     /// <summary>The number of devices without the extra identities of a sybil attack.</summary>
     internal int PhysicalDeviceCount => HasSybils ? Devices.Count(device => device.SybilOwner is null) : Devices.Length;
@@ -89,7 +89,8 @@ public sealed class Topology
         PlacementOptions placement, IReadOnlyList<int> devicesPerCell, BackboneGraph backbone, RandomStreams streams,
         MecSites? sites = null)
     {
-        var backboneNodeOfCell = (sites ?? new MecSites()).In(backbone, mecNodes: devicesPerCell.Count, streams);
+        var selection = sites ?? new MecSites();
+        var backboneNodeOfCell = selection.In(backbone, mecNodes: devicesPerCell.Count, streams);
         var cells = backboneNodeOfCell.Select(
             (node, cell) => new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node));
         return Create(placement, [.. cells], devicesPerCell, backbone, streams);

@@ -42,10 +42,10 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         FileLink[] unmerged = [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))];
         FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged, errors)];
 
-        // Read the node positions, then estimate or reject the missing ones. With DelayMean they may stay unknown, and
-        // the links of such nodes get the default delay.
+        // Read the node positions. The option MissingPosition says whether missing ones are estimated, rejected, or
+        // left unknown (DelayMean), in which case the links of such nodes get the default delay.
         var locations = nodes.Select(attributes.ReadLocation).ToArray();
-        var estimated = options.MissingPosition == MissingPosition.MedianOfNeighbours
+        var estimatedPositions = options.MissingPosition == MissingPosition.MedianOfNeighbours
             ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
             : 0;
         if (options.MissingPosition != MissingPosition.DelayMean)
@@ -69,7 +69,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             .Count();
         var notes = new BackboneImportNotes(
             DefaultedRates: edges.Count(edge => edge.Rate is null),
-            EstimatedPositions: estimated,
+            EstimatedPositions: estimatedPositions,
             FlooredLatencies: flooredLatencies,
             DroppedNodes: document.Nodes.Length - nodes.Length)
         {
@@ -101,7 +101,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
                 $"{components.Length} components, largest {components[0].Length} (sizes {string.Join(", ", sizes)}"
                     + (components.Length > 10 ? ", ...)" : ")");
             const string Help = "connect them, or set backbone.largest-component to true";
-            var outside = document.Nodes[components[1][0]];
+            var outside = document.Nodes[components[1][0]]; // The first node of the second largest component.
             errors.Add(
                 outside.Line,
                 $"the network is disconnected: {summary}, node {outside.Id} is outside the largest; {Help}");
@@ -144,7 +144,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         const string Attributes = "the attributes Latitude and Longitude, or lat and lon";
         if (missing.Length > 0 && locations.All(place => place is null))
         {
-            // The advice: with this setting, links get the delay of backbone.delay-mean and need no positions.
             const string Advice = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
             errors.Add(document.Line, $"no node has a position ({Attributes}); {Advice}");
             return;

@@ -42,17 +42,18 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
     /// <remarks>
-    /// A file may have several such keys, because networkx declares one per value type. Cytoscape declares even edge
-    /// attributes for nodes, so keys of the wrong domain are accepted too, but without their default value. The order
-    /// is by precedence of the name; then come keys of this domain, keys for "all", and keys of another domain.
+    /// A file may have several such keys, because the graph library networkx declares one per value type. Keys for
+    /// another domain are accepted last and without their default value, because the tool Cytoscape declares even edge
+    /// attributes for nodes.
     /// </remarks>
     internal GraphMlKey[] FindKeys(GraphMlDocument document) =>
     [
         .. from name in Names
            from key in document.Keys
            where key.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
-           let appliesToDomain = key.Domain == Domain || key.Domain == "all"
-           orderby Names.IndexOf(name), key.Domain == Domain descending, appliesToDomain descending
+           let isOwnDomain = key.Domain == Domain
+           let appliesToDomain = isOwnDomain || key.Domain == "all"
+           orderby Names.IndexOf(name), isOwnDomain descending, appliesToDomain descending
            select appliesToDomain ? key : key with { Default = null },
     ];
 }
@@ -164,8 +165,9 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= minimum && number <= maximum))
         {
-            var shown = LatencyError.Echo(text);
-            errors.Add(line, $"{attribute.Names[0]} is '{shown}', which is not a number from {minimum} to {maximum}");
+            var shortenedText = LatencyError.Echo(text);
+            errors.Add(
+                line, $"{attribute.Names[0]} is '{shortenedText}', which is not a number from {minimum} to {maximum}");
             return null;
         }
 

@@ -16,7 +16,7 @@ public sealed class GraphMlReader
     private readonly List<GraphMlKey> _keys = [];
     private readonly List<GraphMlNode> _nodes = [];
     private readonly List<GraphMlEdge> _edges = [];
-    private readonly Dictionary<string, int> _nodeLines = [];
+    private readonly Dictionary<string, int> _lineByNodeId = [];
     private readonly HashSet<string> _groupNodeIds = [];
     private readonly HashSet<string> _keyIds = [];
 
@@ -55,8 +55,8 @@ public sealed class GraphMlReader
     private void ReadRoot(XElement root)
     {
         // Read the keys in a first pass, because Cytoscape and others declare them after their use.
-        Visit(root, ("key", ReadKey), ("graph", Ignore), ("data", Ignore));
-        Visit(root, ("key", Ignore), ("graph", ReadTopLevelGraph), ("data", Ignore));
+        ReadChildren(root, ("key", ReadKey), ("graph", Ignore), ("data", Ignore));
+        ReadChildren(root, ("key", Ignore), ("graph", ReadTopLevelGraph), ("data", Ignore));
         if (_graphLine == 0)
         {
             _errors.Add(root.Line(), $"there is no <graph>");
@@ -64,7 +64,7 @@ public sealed class GraphMlReader
 
         foreach (var edge in _edges)
         {
-            foreach (var end in new[] { edge.Source, edge.Target }.Where(end => !_nodeLines.ContainsKey(end)))
+            foreach (var end in new[] { edge.Source, edge.Target }.Where(end => !_lineByNodeId.ContainsKey(end)))
             {
                 _errors.Add(
                     edge.Line, $"the edge {edge.Source}-{edge.Target} ends at node {end}, which does not exist");
@@ -83,12 +83,12 @@ public sealed class GraphMlReader
 
         // The editor yEd stores a node's label inside the node's graphics, so the key for graphics stands for the
         // label.
-        var isDrawing = element.Attributes()
+        var isNodeGraphics = element.Attributes()
             .Any(attribute => attribute is { Name.LocalName: "yfiles.type", Value: "nodegraphics" });
         _keyIds.Add(id);
         string? defaultValue = null;
-        Visit(element, ("default", inner => defaultValue = ReadText(inner)));
-        var name = (string?)element.Attribute("attr.name") ?? (isDrawing ? "label" : id);
+        ReadChildren(element, ("default", inner => defaultValue = ReadText(inner)));
+        var name = (string?)element.Attribute("attr.name") ?? (isNodeGraphics ? "label" : id);
         var type = (string?)element.Attribute("attr.type") ?? "string";
         _keys.Add(new GraphMlKey(id, domain, name, type, defaultValue));
     }
@@ -107,7 +107,7 @@ public sealed class GraphMlReader
     private void ReadGraph(XElement graph)
     {
         var isDirected = (string?)graph.Attribute("edgedefault") == "directed";
-        Visit(
+        ReadChildren(
             graph, ("key", ReadKey), ("node", ReadNode), ("edge", edge => ReadEdge(edge, isDirected)),
             ("data", Ignore));
     }
@@ -116,9 +116,9 @@ public sealed class GraphMlReader
     {
         var line = node.Line();
         var id = RequireAttribute(node, "id");
-        if (!_nodeLines.TryAdd(id, line))
+        if (!_lineByNodeId.TryAdd(id, line))
         {
-            _errors.Add(line, $"node {id} is already in line {_nodeLines[id]}");
+            _errors.Add(line, $"node {id} is already in line {_lineByNodeId[id]}");
         }
 
         var data = ReadData(node, ("port", Ignore), ("graph", ReadGroup));
@@ -151,13 +151,14 @@ public sealed class GraphMlReader
     private Dictionary<string, string> ReadData(XElement element, params (string Name, Action<XElement> Read)[] others)
     {
         var values = new Dictionary<string, string>();
-        Visit(element, [("data", Read), .. others]);
+        ReadChildren(element, [("data", Read), .. others]);
         return values;
 
         void Read(XElement data)
         {
             var id = RequireAttribute(data, "key");
-            if (_keyIds.Add(id))
+            var isUndeclared = _keyIds.Add(id);
+            if (isUndeclared)
             {
                 // Neo4j and hand-written files omit key declarations; use the id as the name.
                 _keys.Add(new GraphMlKey(id, Domain: element.Name.LocalName, Name: id, Type: "string", Default: null));
@@ -174,19 +175,26 @@ public sealed class GraphMlReader
     /// Calls the handler of each child element, chosen by the child's name. Descriptions (<c>desc</c>) and elements of
     /// other XML namespaces are skipped. Any other child without a handler, and stray text, are errors.
     /// </summary>
-    private void Visit(XElement parent, params (string Name, Action<XElement> Read)[] known)
+    private void ReadChildren(XElement parent, params (string Name, Action<XElement> Read)[] handlers)
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
         {
-            _errors.Add(parent.Line(), $"text '{LatencyError.Echo(text.Value.Trim())}' where elements are expected");
+            var shortenedText = LatencyError.Echo(text.Value.Trim());
+            _errors.Add(parent.Line(), $"text '{shortenedText}' where elements are expected");
         }
 
         foreach (var element in parent.Elements()
             .Where(element => element.IsGraphMl() && element.Name.LocalName != "desc"))
         {
-            var read = Array.Find(known, one => one.Name == element.Name.LocalName).Read
-                ?? (_ => _errors.Add(element.Line(), $"<{element.Name.LocalName}> is not supported here"));
-            read(element);
+            var handler = Array.Find(handlers, candidate => candidate.Name == element.Name.LocalName).Read;
+            if (handler is null)
+            {
+                _errors.Add(element.Line(), $"<{element.Name.LocalName}> is not supported here");
+            }
+            else
+            {
+                handler(element);
+            }
         }
     }
 

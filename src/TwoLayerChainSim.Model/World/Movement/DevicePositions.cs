@@ -11,8 +11,8 @@ public class DevicePositions
     private readonly Simulator? _simulator;
 
     /// <summary>
-    /// True if the placement need not keep the minimum distances: positions come from the user's list, or sybil
-    /// identities share the position of their owner.
+    /// True if even stationary devices may be closer than the minimum distances: their positions come from the user's
+    /// list of devices, or sybil identities share the position of their owner.
     /// </summary>
     private readonly bool _mayBeTooClose;
 
@@ -49,7 +49,8 @@ public class DevicePositions
         _tracks = options.Moves
             ? [.. topology.Devices.Select(device => new Track(Walk(topology.GetPhysicalDevice(device.Id))))]
             : [];
-        _mayBeTooClose = topology.Devices is [{ Listed: not null }, ..] || topology.HasSybils;
+        var areFromUsersList = topology.Devices.Length > 0 && topology.Devices[0].Listed is not null;
+        _mayBeTooClose = areFromUsersList || topology.HasSybils;
 
         IEnumerable<Waypoint> Walk(Device device) => options.Model == MovementModel.Trace
             ? trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds)

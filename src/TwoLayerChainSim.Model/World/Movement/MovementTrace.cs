@@ -92,9 +92,9 @@ public sealed class MovementTrace
     {
         // A leg joins two consecutive waypoints of a node.
         var legs = _nodes.Take(devices).SelectMany(node => node.Zip(node.Skip(1), (from, to) => (From: from, To: to)));
-        return legs
-            .Where(leg => leg.From.Position != leg.To.Position && leg.To.Seconds - _startSeconds > offsetSeconds)
-            .Min(leg => (double?)Math.Max(0, leg.From.Seconds - _startSeconds - offsetSeconds));
+        var movesDuringRun = legs
+            .Where(leg => leg.From.Position != leg.To.Position && leg.To.Seconds - _startSeconds > offsetSeconds);
+        return movesDuringRun.Min(leg => (double?)Math.Max(0, leg.From.Seconds - _startSeconds - offsetSeconds));
     }
 
     /// <summary>

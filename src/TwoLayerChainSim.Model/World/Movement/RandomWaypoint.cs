@@ -18,35 +18,35 @@ internal static class RandomWaypoint
     public static IEnumerable<Waypoint> Walk(
         Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {
-        var pause = options.Pause.TotalSeconds;
+        var pauseSeconds = options.Pause.TotalSeconds;
         var minimumSpeed = options.SpeedMetresPerSecond * (1 - options.SpeedSpread);
-        var maximumLegSeconds = pause + (double.Hypot(area.WidthMetres, area.HeightMetres) / minimumSpeed);
+        var maximumLegSeconds = pauseSeconds + (double.Hypot(area.WidthMetres, area.HeightMetres) / minimumSpeed);
 
         // Draw the first leg by rejection sampling, weighted by its duration.
         Position from, to;
-        double travel;
+        double travelSeconds;
         do
         {
             from = origin ?? area.Draw(stream);
             to = area.Draw(stream);
-            travel = DrawTravelSeconds(from, to);
+            travelSeconds = DrawTravelSeconds(from, to);
         }
-        while (origin is null && stream.NextDouble() * maximumLegSeconds >= travel + pause);
+        while (origin is null && stream.NextDouble() * maximumLegSeconds >= travelSeconds + pauseSeconds);
 
-        var start = origin is null ? -stream.NextDouble() * (travel + pause) : 0;
-        yield return new Waypoint(start, from);
+        var legStart = origin is null ? -stream.NextDouble() * (travelSeconds + pauseSeconds) : 0;
+        yield return new Waypoint(legStart, from);
         while (true)
         {
-            yield return new Waypoint(start + travel, to);
-            if (pause > 0)
+            yield return new Waypoint(legStart + travelSeconds, to);
+            if (pauseSeconds > 0)
             {
-                yield return new Waypoint(start + travel + pause, to);
+                yield return new Waypoint(legStart + travelSeconds + pauseSeconds, to);
             }
 
-            start += travel + pause;
+            legStart += travelSeconds + pauseSeconds;
             from = to;
             to = area.Draw(stream);
-            travel = DrawTravelSeconds(from, to);
+            travelSeconds = DrawTravelSeconds(from, to);
         }
 
         double DrawTravelSeconds(Position from, Position to)

@@ -21,15 +21,15 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
         string[] names = [.. headings.Select(heading => heading.Name.ToLowerInvariant().Replace(' ', '_'))];
         var time = FindColumn(prefix: "", "time", "timestep_time", "timestamp", "datetime", "date_time", "t");
 
-        // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing. The
-        // empty prefix gets no id here, because a plain "id" is not always the best choice; see FindIdColumn.
+        // Each prefix, such as "vehicle_" or none, with an x and a y column is a candidate. Index -1 means missing.
         TraceColumns[] candidates =
         [
             .. from prefix in names.Select(name => name[..(name.LastIndexOf('_') + 1)]).Distinct()
                let x = FindColumn(prefix, "x", "lon", "lng", "longitude")
                let y = FindColumn(prefix, "y", "lat", "latitude")
                where time >= 0 && x >= 0 && y >= 0 && !FixedObjects.Contains(prefix.TrimEnd('_'))
-               select new TraceColumns(time, prefix.Length == 0 ? -1 : FindColumn(prefix, "id"), x, y),
+               let ownId = prefix.Length == 0 ? -1 : FindColumn(prefix, "id") // A plain "id" is considered below.
+               select new TraceColumns(time, ownId, x, y),
         ];
         TraceColumns[] kinds = [.. candidates.Where(kind => kind.Id >= 0)];
         if (kinds.Length > 0 || candidates.Length == 0)
@@ -39,7 +39,8 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
 
         // No candidate has its own id column. Use the best id of the table, preferably with unprefixed coordinates.
         var id = FindIdColumn(names, fileAndLine);
-        var preferred = candidates.MinBy(kind => names[kind.X].Contains('_', StringComparison.Ordinal))!;
+        var preferred = Array.Find(candidates, kind => !names[kind.X].Contains('_', StringComparison.Ordinal))
+            ?? candidates[0];
         return id >= 0 ? [preferred with { Id = id }] : [];
 
         // Returns the index of the first of the known names that occurs with the prefix; -1 if none does.

@@ -65,7 +65,8 @@ internal sealed class TraceNode
         }
 
         // Dates may come in any order. Other times may not: a step back could also be midnight or a new recording.
-        if (seconds < _latestSeconds && seconds < MinimumDateSeconds)
+        var isDate = seconds >= MinimumDateSeconds;
+        if (seconds < _latestSeconds && !isDate)
         {
             throw new TraceException(
                 $"{fileAndLine}: time {time} comes after {_previousTime}; a node's times must increase, so sort the "
@@ -91,13 +92,14 @@ internal sealed class TraceNode
     /// </summary>
     private static double? ParseClockTime(string? text)
     {
-        if (text?.Split(':') is not { Length: 3 or 4 } parts)
+        var parts = text?.Split(':') ?? [];
+        if (parts.Length != 3 && parts.Length != 4)
         {
             return null;
         }
 
-        // Each radix converts the total so far to the unit of the next part: days to hours, hours to minutes, and so
-        // on.
+        // The parts are the digits of a mixed-radix number: a day has 24 hours, an hour 60 minutes, a minute 60
+        // seconds.
         int[] radices = parts.Length == 4 ? [1, 24, 60, 60] : [1, 60, 60];
         var seconds = 0.0;
         foreach (var (part, radix) in parts.Zip(radices))
@@ -117,10 +119,14 @@ internal sealed class TraceNode
     /// Parses a date that begins with the year, such as 2024-01-31 or 2024/01/31, to Unix seconds. Returns null for any
     /// other text, because the order of day and month in 01/02/2024 is ambiguous.
     /// </summary>
-    public static double? ParseDate(string? text) => text is [_, _, _, _, '-' or '/', _, _, '-' or '/', ..]
-        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
-            ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
-            : null;
+    public static double? ParseDate(string? text)
+    {
+        var beginsWithYear = text is { Length: >= 8 } && (text[4] is '-' or '/') && (text[7] is '-' or '/');
+        return beginsWithYear
+            && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
+                ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
+                : null;
+    }
 
     private static double ParseNumber(
         string fileAndLine, string name, string? text, double factor, string unit, double maximum = MaximumMetres)
@@ -131,13 +137,12 @@ internal sealed class TraceNode
             return number * factor;
         }
 
-        // For example: "a.csv:7: time is 'noon'; allowed is a number from <min> to <max> s, 07:30:00 or 2024-01-31
-        // 07:30:00; a table may ...". For x and y, the range is followed by ", without thousands separators".
-        var found = text is null ? "missing" : $"'{LatencyError.Echo(text)}'";
-        var hint = name == "time"
-            ? ", 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"
-            : ", without thousands separators";
-        throw new TraceException(FormattableString.Invariant(
-            $"{fileAndLine}: {name} is {found}; allowed is a number from {-maximum} to {maximum} {unit}{hint}"));
+        var shortenedText = text is null ? null : LatencyError.Echo(text);
+        var found = shortenedText is null ? "missing" : $"'{shortenedText}'";
+        var range = FormattableString.Invariant($"a number from {-maximum} to {maximum} {unit}");
+        var allowed = name == "time"
+            ? $"{range}, 07:30:00 or 2024-01-31 07:30:00; a table may name another unit, as in 'time (ms)'"
+            : $"{range}, without thousands separators";
+        throw new TraceException($"{fileAndLine}: {name} is {found}; allowed is {allowed}");
     }
 }

@@ -37,10 +37,10 @@ internal static class TraceTable
             TrackLineNumbers = true,
             TrimWhitespace = true,
         });
-        var (headings, kinds, isAtData) = FindColumns(csv, fileName);
+        var (headings, kinds, isFirstRowData) = FindColumns(csv, fileName);
         var headerLocation = FormatLocation(csv, fileName);
         var nodes = new OrderedDictionary<(int IdColumn, string Id), TraceNode>();
-        for (var hasRow = isAtData || csv.Read(); hasRow; hasRow = csv.Read())
+        for (var hasRow = isFirstRowData || csv.Read(); hasRow; hasRow = csv.Read())
         {
             // A row of units below the header has no id, and text without digits in the x column.
             var isUnitRow =
@@ -51,32 +51,34 @@ internal static class TraceTable
                 continue;
             }
 
-            // A row may hold a position for each kind of node. The four variables are column indices.
+            // A row may hold a position for each kind of node.
             var kindsInRow = kinds.Where(kind => ReadCell(kind.Id) is not null || ReadCell(kind.X) is not null);
-            foreach (var (time, id, x, y) in kindsInRow)
+            foreach (var (timeColumn, idColumn, xColumn, yColumn) in kindsInRow)
             {
                 // A GPS receiver without a signal may leave both coordinates empty.
-                var isGps = TraceColumns.IsLongitude(headings[x]);
-                if (isGps && ReadCell(x) is null && ReadCell(y) is null)
+                var isGps = TraceColumns.IsLongitude(headings[xColumn]);
+                if (isGps && ReadCell(xColumn) is null && ReadCell(yColumn) is null)
                 {
                     continue;
                 }
 
                 var location = FormatLocation(csv, fileName);
-                var key = (id, ReadCell(id)
-                    ?? throw new TraceException(
-                        $"{location}: {headings[id].Name} is missing; every position needs one"));
-                if (!nodes.TryGetValue(key, out var node))
+                var id = ReadCell(idColumn) ?? throw new TraceException(
+                    $"{location}: {headings[idColumn].Name} is missing; every position needs one");
+                if (!nodes.TryGetValue((idColumn, id), out var node))
                 {
                     node = new TraceNode
                     {
-                        Units = (Seconds(headings[time]), Metres(headings[x]), Metres(headings[y])),
+                        Units = (
+                            SecondsPerUnit(headings[timeColumn]),
+                            MetresPerUnit(headings[xColumn]),
+                            MetresPerUnit(headings[yColumn])),
                         IsGps = isGps,
                     };
-                    nodes.Add(key, node);
+                    nodes.Add((idColumn, id), node);
                 }
 
-                node.Add(location, ReadNumberText(time), ReadNumberText(x), ReadNumberText(y));
+                node.Add(location, ReadNumberText(timeColumn), ReadNumberText(xColumn), ReadNumberText(yColumn));
             }
         }
 
@@ -104,11 +106,11 @@ internal static class TraceTable
         string? ReadNumberText(int index) =>
             (csv.Separator == ',' ? ReadCell(index) : ReadCell(index)?.Replace(',', '.'))?.Replace('\u2212', '-');
 
-        // These two return the factor from a column's unit to seconds or metres. Degrees are converted later.
-        double Seconds(ColumnHeading heading) => heading.Unit is "" or "utc" ? 1
+        double SecondsPerUnit(ColumnHeading heading) => heading.Unit is "" or "utc" ? 1
             : heading.Seconds ?? throw UnknownUnitError(heading, "ns, us, ms, s, min, h, d");
 
-        double Metres(ColumnHeading heading) => heading.Unit.Length == 0 || heading.IsDegrees ? 1
+        // Degrees are kept as they are, and converted once the whole trace has been read.
+        double MetresPerUnit(ColumnHeading heading) => heading.Unit.Length == 0 || heading.IsDegrees ? 1
             : heading.Metres ?? throw UnknownUnitError(heading, "mm, cm, m, km, ft, deg");
 
         TraceException UnknownUnitError(ColumnHeading heading, string allowed) =>
@@ -117,7 +119,7 @@ internal static class TraceTable
 
     /// <summary>Reads up to and including the header row, skipping titles above it.</summary>
     /// <returns>The columns, and whether the table has no header, so that the current row already holds data.</returns>
-    private static (ColumnHeading[] Headings, TraceColumns[] Kinds, bool IsAtData) FindColumns(
+    private static (ColumnHeading[] Headings, TraceColumns[] Kinds, bool IsFirstRowData) FindColumns(
         CsvReader csv, string fileName)
     {
         string[] first = [];
@@ -125,11 +127,13 @@ internal static class TraceTable
         {
             var cells = csv.Current.ToArray();
             first = first.Length == 0 ? cells : first;
+
+            // A GPS log without a header is recognised by its first row, whose values imply the headings.
             var inferred = row == 0 ? UnheadedLog.InferHeadings(cells, FormatLocation(csv, fileName)) : null;
             ColumnHeading[] headings = [.. (inferred ?? cells).Select(ColumnHeading.Parse)];
             if (TraceColumns.Find(headings, FormatLocation(csv, fileName)) is { Length: > 0 } kinds)
             {
-                return (headings, kinds, IsAtData: inferred is not null);
+                return (headings, kinds, IsFirstRowData: inferred is not null);
             }
         }
 

@@ -16,8 +16,13 @@ internal static partial class UnheadedLog
     /// <exception cref="TraceException">Either coordinate could be the latitude.</exception>
     public static string[]? InferHeadings(string[] cells, string fileAndLine)
     {
-        if (cells is not [var first, var second, var third, var fourth, ..]
-            || IsDate(first) == IsDate(second)
+        if (cells is not [var first, var second, var third, var fourth, ..])
+        {
+            return null;
+        }
+
+        var hasExactlyOneDate = IsDate(first) != IsDate(second);
+        if (!hasExactlyOneDate
             || ParseDegrees(third) is not { } firstDegrees
             || ParseDegrees(fourth) is not { } secondDegrees)
         {
@@ -39,10 +44,12 @@ internal static partial class UnheadedLog
 
     private static bool IsDate(string cell) => TraceNode.ParseDate(cell) is not null;
 
-    private static double? ParseDegrees(string cell) =>
-        DecimalFraction().IsMatch(cell) && PositionTable.ParseNumber(cell) is >= -180 and <= 180 and var degrees
-            ? degrees
-            : null;
+    /// <summary>Parses a decimal fraction from -180 to 180; returns null for any other text.</summary>
+    private static double? ParseDegrees(string cell)
+    {
+        var degrees = DecimalFraction().IsMatch(cell) ? PositionTable.ParseNumber(cell) : null;
+        return degrees >= -180 && degrees <= 180 ? degrees : null;
+    }
 
     [GeneratedRegex(@"\A-?[0-9]+[.,][0-9]+\z")]
     private static partial Regex DecimalFraction();

@@ -35,9 +35,14 @@ internal sealed class Track(IEnumerable<Waypoint> waypoints)
             _next++;
         }
 
-        if (_next == 0 || _next == _known.Count)
+        if (_next == 0)
         {
-            return _known[Math.Max(0, _next - 1)].Position;
+            return _known[0].Position;
+        }
+
+        if (_next == _known.Count)
+        {
+            return _known[^1].Position;
         }
 
         var from = _known[_next - 1];

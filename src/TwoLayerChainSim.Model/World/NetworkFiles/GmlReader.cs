@@ -59,8 +59,9 @@ internal static partial class GmlReader
             }
             else
             {
+                var shortenedToken = LatencyError.Echo(token);
                 var expected = pending is null ? "a key" : $"the value of {LatencyError.Echo(pending.Key)}";
-                throw errors.ToException(line, $"invalid GML: found '{LatencyError.Echo(token)}', expected {expected}");
+                throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");
             }
 
             if (openEntries.Count > GraphEntry.MaximumDepth)

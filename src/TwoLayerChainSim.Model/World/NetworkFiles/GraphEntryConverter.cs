@@ -14,20 +14,24 @@ internal static class GraphEntryConverter
         var errors = new GraphMlErrors(fileName);
         var nodeAttributes = nodes.Select(ReadAttributes).ToArray();
         var edgeAttributes = edges.Select(ReadAttributes).ToArray();
+
+        // Files from the network collection TopoHub give positions and link lengths under their own names.
         TopoHubGeometry.Translate(nodes, nodeAttributes, edgeAttributes);
 
-        // D3 omits the ids. A node is then known by its index in the list.
+        // Files for the JavaScript library D3.js omit the ids. A node is then known by its index in the list.
         var nodeById = new OrderedDictionary<string, GraphMlNode>();
         foreach (var (index, node) in nodes.Index())
         {
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
-                errors.Add(node.Line, $"node {LatencyError.Echo(id)} is already in line {nodeById[id].Line}");
+                var shortenedId = LatencyError.Echo(id);
+                errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
         }
 
-        // Old versions of networkx give the nodes ids, but write the nodes' indices as the ends of edges.
+        // Old versions of the Python library networkx give the nodes ids, but write the nodes' indices as the ends of
+        // edges.
         var endsAreIndices = !edges.Any(edge => IsNodeId(edge.Find("source")) || IsNodeId(edge.Find("target")));
         var isDirected = graph.Find("directed")?.Value is "1" or "true";
         var links = new List<GraphMlEdge>();

@@ -74,6 +74,7 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         }
 
         var firstLine = beginning.Split('\r', '\n')[0];
-        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{LatencyError.Echo(firstLine)}'";
+        var shortenedLine = LatencyError.Echo(firstLine);
+        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{shortenedLine}'";
     }
 }

@@ -5,7 +5,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for networks in node-link JSON, as networkx, TopoHub and D3 write it:
+/// The reader for networks in node-link JSON, as the graph libraries networkx and D3.js and the network collection
+/// TopoHub write it:
 /// <c>{"nodes": [{"id": 0}, {"id": 1}], "links": [{"source": 0, "target": 1}]}</c>.
 /// </summary>
 internal static partial class NodeLinkReader

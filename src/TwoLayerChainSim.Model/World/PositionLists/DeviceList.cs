@@ -65,9 +65,10 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
             }
             else if (!row.Cells.SequenceEqual(rowById[id].Cells))
             {
+                var shortenedId = LatencyError.Echo(id);
                 throw table.CreateError(
                     row.Line,
-                    $"device {LatencyError.Echo(id)} is already in line {rowById[id].Line}; keep one row for each "
+                    $"device {shortenedId} is already in line {rowById[id].Line}; keep one row for each "
                     + "device, or give a log of positions as movement.trace-file");
             }
         }

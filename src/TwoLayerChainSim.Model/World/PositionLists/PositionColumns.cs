@@ -30,9 +30,10 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
 
         if (latitudes.Length > 1 || longitudes.Length > 1)
         {
-            var names = latitudes.Union(longitudes).Order().Select(column => LatencyError.Echo(headings[column]));
+            var shortenedHeadings =
+                latitudes.Union(longitudes).Order().Select(column => LatencyError.Echo(headings[column]));
             throw new FormatException(
-                $"{fileAndLine}: the columns {string.Join(", ", names)} give several positions; "
+                $"{fileAndLine}: the columns {string.Join(", ", shortenedHeadings)} give several positions; "
                 + "keep one latitude and one longitude");
         }
 
@@ -44,12 +45,17 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
 
         // A shared heading must have the form "latitude/longitude" or the reverse. Any other text with both words is a
         // title, or a row that was split at the wrong separator.
-        return headings[columns.Latitude].Split('/') is [var first, var second]
-            && FindCandidates([first, second], LatitudeWords) is [var latitudePart]
-            && FindCandidates([first, second], LongitudeWords) is [var longitudePart]
-            && latitudePart != longitudePart
-                ? columns with { IsLongitudeFirst = longitudePart == 0 }
-                : null;
+        var parts = headings[columns.Latitude].Split('/');
+        if (parts.Length != 2)
+        {
+            return null;
+        }
+
+        var latitudeParts = FindCandidates(parts, LatitudeWords);
+        var longitudeParts = FindCandidates(parts, LongitudeWords);
+        var namesEachOnce =
+            latitudeParts.Length == 1 && longitudeParts.Length == 1 && latitudeParts[0] != longitudeParts[0];
+        return namesEachOnce ? columns with { IsLongitudeFirst = longitudeParts[0] == 0 } : null;
     }
 
     /// <summary>Splits a heading into lower-case words: "SITE_ID" and "siteId" both give "site" and "id".</summary>

@@ -51,7 +51,8 @@ internal sealed class PositionTable
     /// <exception cref="FormatException">A row is invalid. The message names the file and the line.</exception>
     public static PositionTable? Read(string text, string fileName)
     {
-        // The right separator is the one that splits a row into the two headings. Titles above it are skipped.
+        // Try each separator until one splits a row into headings that name a latitude and a longitude. Rows above that
+        // one are titles and are skipped.
         foreach (var separator in ",;\t| ")
         {
             foreach (var (index, row) in ReadRows(text, separator).Take(MaximumTitleRows).Index())
@@ -117,7 +118,7 @@ internal sealed class PositionTable
 
     private void AddRows(IEnumerable<(int Line, string[] Cells)> rows, int headingLine)
     {
-        // Files that were joined repeat their headings.
+        // Skip repeated headings, which occur where several files were concatenated.
         foreach (var (line, cells) in rows.Where(row => !row.Cells.SequenceEqual(Headings)))
         {
             if (_rows.Count == MaximumRows)
@@ -167,9 +168,11 @@ internal sealed class PositionTable
         }
 
         var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
+        var shortenedLatitude = LatencyError.Echo(latitude);
+        var shortenedLongitude = LatencyError.Echo(longitude);
         throw CreateError(
             line,
-            $"found latitude '{LatencyError.Echo(latitude)}' and longitude '{LatencyError.Echo(longitude)}'; "
+            $"found latitude '{shortenedLatitude}' and longitude '{shortenedLongitude}'; "
             + "expected decimal degrees from -90 to 90 and from -180 to 180, such as 48.2 and 16.37"
             + (exchanged.IsValid ? "; the two columns may be exchanged" : ""));
     }

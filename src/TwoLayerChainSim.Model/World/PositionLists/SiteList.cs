@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="Warning">A warning about skipped rows; null if there are none.</param>
 internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
 {
-    /// <summary>The maximum number of sites in a full mesh. Its number of links grows with their square.</summary>
+    /// <summary>The maximum number of sites in a full mesh, because the number of links grows quadratically.</summary>
     public const int MaximumLinkedSites = 1000;
 
     /// <summary>Creates the list from a table. Rows with the same position are one site.</summary>
@@ -54,11 +54,12 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
     /// <param name="links">The rate and delay of each link.</param>
     public BackboneGraph Link(MecSites selection, int mecNodes, BackboneOptions links)
     {
-        // A random selection differs in each replication, so it needs all sites. The other rules draw nothing, so the
-        // seed of their streams does not matter.
+        // The graph is shared by all replications, and a random selection differs in each, so it needs all sites. The
+        // other rules draw nothing, so any streams will do for them.
+        var unusedStreams = new RandomStreams(0, 0);
         var sites = selection.Rule == SiteRule.Random
             ? Unlinked.Places
-            : selection.In(Unlinked, mecNodes, new RandomStreams(0, 0)).Distinct().Order();
+            : selection.In(Unlinked, mecNodes, unusedStreams).Distinct().Order();
         return BackboneGraph.LinkSites([.. sites.Select(site => Unlinked.Nodes[site])], links);
     }
 }

@@ -25,7 +25,8 @@ internal sealed class SpeedColumns(PositionTable table)
         .. from heading in table.Headings.Index()
            from name in Names
            from unit in HertzPerUnit.Keys.Concat(MetresPerSecondPerUnit.Keys).Append("")
-           where KeepLetters(heading.Item) == name + unit || KeepLetters(heading.Item) == $"{name}in{unit}"
+           let letters = KeepLetters(heading.Item)
+           where letters == name + unit || letters == name + "in" + unit // "speed (km/h)" or "speed in km/h"
            select (heading.Index, unit),
     ];
 
@@ -53,7 +54,9 @@ internal sealed class SpeedColumns(PositionTable table)
             // A unit after the number takes precedence over the heading's.
             var numberLength = cell.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
             var unit = numberLength < cell.Length ? KeepLetters(cell[numberLength..]) : headingUnit;
-            var found = $"{LatencyError.Echo(table.Headings[index])} is '{LatencyError.Echo(cell)}'";
+            var shortenedHeading = LatencyError.Echo(table.Headings[index]);
+            var shortenedCell = LatencyError.Echo(cell);
+            var found = $"{shortenedHeading} is '{shortenedCell}'";
             if (!HertzPerUnit.ContainsKey(unit) && !MetresPerSecondPerUnit.ContainsKey(unit))
             {
                 throw table.CreateError(

@@ -10,11 +10,14 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 public sealed class CellularNetwork
 {
+    /// <summary>The sender number of the base station on its downlink.</summary>
+    private const int BaseStation = 0;
+
     private readonly Simulator _simulator;
     private readonly RadioOptions _options;
     private readonly Topology _topology;
     private readonly LinkBudget _budget;
-    private readonly bool _areFixed;
+    private readonly bool _arePositionsFixed;
     private readonly ImmutableArray<RadioChannel> _uplinks;
     private readonly ImmutableArray<RadioChannel> _downlinks;
     private readonly ImmutableArray<Occupancy> _uplinkUse;
@@ -37,7 +40,7 @@ public sealed class CellularNetwork
         _options = options;
         _topology = topology;
         _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);
-        _areFixed = whereabouts?.AreFixed ?? true;
+        _arePositionsFixed = whereabouts?.AreFixed ?? true;
         var downlink = options.Channel(options.DownlinkBandwidthHz, Contention.Fifo);
         _uplinkUse = [.. topology.Cells.Select(_ => new Occupancy(simulator))];
         _uplinks =
@@ -114,7 +117,10 @@ public sealed class CellularNetwork
     /// <summary>Returns the uplink of a cell. Its sender numbers are device numbers.</summary>
     public RadioChannel Uplink(int cell) => _uplinks[cell];
 
-    /// <summary>Creates a copy of a cell's uplink on a separate simulator. Its airtime still counts here.</summary>
+    /// <summary>
+    /// Creates an idle channel like a cell's uplink, for simulating uploads on a separate simulator. Its transfers
+    /// count towards <see cref="Airtime"/>.
+    /// </summary>
     internal RadioChannel CreateSeparateUplink(int cell, Simulator simulator) =>
         new(simulator, CreateUplinkOptions(cell), sent: AddAirtime);
 
@@ -133,7 +139,7 @@ public sealed class CellularNetwork
     /// <summary>
     /// Returns the path from a device's current position to the base station to which it is attached.
     /// </summary>
-    public RadioPath UplinkPath(int device) => _areFixed
+    public RadioPath UplinkPath(int device) => _arePositionsFixed
         ? _uplinkPaths[device] ??= UplinkPath(device, _cellOfDevice[device])
         : UplinkPath(device, _cellOfDevice[device]);
 
@@ -143,7 +149,7 @@ public sealed class CellularNetwork
     /// <summary>
     /// Returns the path to a device's current position from the base station to which it is attached.
     /// </summary>
-    public RadioPath DownlinkPath(int device) => _areFixed
+    public RadioPath DownlinkPath(int device) => _arePositionsFixed
         ? _downlinkPaths[device] ??= new RadioPath(_budget.Downlink(_cellOfDevice[device], device))
         : new RadioPath(_budget.Downlink(_cellOfDevice[device], device));
 
@@ -166,7 +172,7 @@ public sealed class CellularNetwork
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Download(int device, long sizeBits, IEventHandler done, long token) =>
         _downlinks[_cellOfDevice[device]].Start(
-            0, DownlinkPath(device), sizeBits, WithAccessDelay(device, done), token);
+            BaseStation, DownlinkPath(device), sizeBits, WithAccessDelay(device, done), token);
 
     /// <summary>Transfers data from a device to its base station; the task completes on arrival.</summary>
     /// <param name="sizeBits">Size in bit.</param>
@@ -188,7 +194,7 @@ public sealed class CellularNetwork
     /// <param name="sizeBits">Size in bit.</param>
     public async Task Download(int device, long sizeBits)
     {
-        await _downlinks[_cellOfDevice[device]].Transfer(0, DownlinkPath(device), sizeBits);
+        await _downlinks[_cellOfDevice[device]].Transfer(BaseStation, DownlinkPath(device), sizeBits);
         await WaitForAccess(device);
     }
 
@@ -204,7 +210,7 @@ public sealed class CellularNetwork
         if (_options.Downlink == DownlinkMode.Multicast)
         {
             _downlinks[cell].Start(
-                0, MulticastPath(cell, devices), sizeBits, new Arrival(this, devices, receiver), token);
+                BaseStation, MulticastPath(cell, devices), sizeBits, new Arrival(this, devices, receiver), token);
             return;
         }
 
@@ -213,7 +219,7 @@ public sealed class CellularNetwork
             // A device may have left the cell while the content was on its way to the base station.
             var path =
                 _cellOfDevice[device] == cell ? DownlinkPath(device) : new RadioPath(_budget.Downlink(cell, device));
-            _downlinks[cell].Start(0, path, sizeBits, new Arrival(this, [device], receiver), token);
+            _downlinks[cell].Start(BaseStation, path, sizeBits, new Arrival(this, [device], receiver), token);
         }
     }
 
@@ -224,7 +230,7 @@ public sealed class CellularNetwork
         if (_options.Downlink == DownlinkMode.Multicast)
         {
             _downlinks[cell].Start(
-                0, MulticastPath(cell, devices), sizeBits, new LastArrival(this, devices, done), token);
+                BaseStation, MulticastPath(cell, devices), sizeBits, new LastArrival(this, devices, done), token);
         }
         else
         {
@@ -241,7 +247,9 @@ public sealed class CellularNetwork
     internal long AbortUploads(int cell, IReadOnlySet<int> devices) =>
         _uplinks[cell].Abort(transfer => devices.Contains(transfer.Sender));
 
-    /// <summary>Aborts a cell's unfinished calls of <see cref="Distribute"/> for some receivers.</summary>
+    /// <summary>
+    /// Aborts a cell's unfinished <see cref="Distribute"/> transfers that would notify one of these callbacks.
+    /// </summary>
     /// <returns>The bits that were not sent.</returns>
     internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
         _downlinks[cell].Abort(transfer => transfer.Done is Arrival arrival && receivers.Contains(arrival.Receiver));
@@ -253,6 +261,9 @@ public sealed class CellularNetwork
     private DelayAwaitable WaitForAccess(int device) =>
         _simulator.Delay(DrawAccessDelay(device), DescribeAccess(device));
 
+    /// <summary>
+    /// Returns the label of an access delay for reports: a text, the device, and the resource's name.
+    /// </summary>
     private static Cause DescribeAccess(int device) =>
         new("a message passed the access network of device {0}", device, With: "the access network of device {0}");
 
@@ -307,7 +318,8 @@ public sealed class CellularNetwork
             {
                 var delay = network.DrawAccessDelay(device);
 
-                // When causes are recorded, apply any what-if scaling and note the arrival as a possible cause.
+                // Causes is set in runs that trace delays. A what-if run may scale this delay. The trace also needs
+                // each device's own arrival time, although only the latest is scheduled.
                 delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
                 causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
                 latest = SimDuration.Max(latest, delay);

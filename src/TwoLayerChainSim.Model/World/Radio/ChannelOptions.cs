@@ -54,7 +54,8 @@ public sealed record ChannelOptions
         // The mean signal-to-noise ratio (SNR) of the receiver that is worst on average.
         FadingMode.None => ShannonRate.BitsPerSecond(shareHz, path.WorstMeanSnr(shareHz)),
 
-        // The rate averaged over the fading. It needs the mean of the SNR of whichever receiver is worst at each time.
+        // The rate averaged over the fading. At each instant the worst receiver counts, and MeanWorstSnr is the mean of
+        // that SNR.
         FadingMode.Ergodic => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
 
         // The SNR of the receiver that is worst during this block.
@@ -70,7 +71,7 @@ public sealed record ChannelOptions
         if (count >= FadingSum.MinimumBlocks)
         {
             // For many blocks, draw the sum of their bit/s per Hz at once from its approximate distribution. The random
-            // stream is derived from the link and the range of blocks, so the same question gets the same answer.
+            // stream is derived from the link and the range of blocks, so repeated calls give the same result.
             var key = StableHash.Combine(StableHash.Combine(path.Links[0].Key, (ulong)first), (ulong)count);
             var spectralEfficiencySum = FadingSum.Draw(new RandomStream(key), path.MeanWorstSnr(shareHz), count);
             return shareHz * spectralEfficiencySum * CoherenceTime.TotalSeconds;

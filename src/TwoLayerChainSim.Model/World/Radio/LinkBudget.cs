@@ -8,7 +8,6 @@ namespace TwoLayerChainSim.Model.World;
 /// current distance, shadowing and line of sight. Random values derive from a link's two ends, so links are
 /// independent.
 /// </summary>
-/// <remarks>Where an end may be a device or a base station, the base station of cell c has the number -1 - c.</remarks>
 /// <param name="streams">
 /// The random streams of the replication. A link's shadowing, line of sight and fading each derive from a name and the
 /// two ends. A device is identified by its <c>StableId</c>, which does not change when other cells get more devices.
@@ -52,7 +51,7 @@ public sealed class LinkBudget(
         CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb))
     {
         From = device,
-        To = -1 - cell,
+        To = GetStationNumber(cell),
     };
 
     /// <summary>Returns the link from a base station to a device.</summary>
@@ -61,7 +60,7 @@ public sealed class LinkBudget(
         streams.Key("fading-downlink", topology.Devices[device].StableId, cell),
         CarrierToNoiseHz(options.BsPowerDbm - CellularLossDb(device, cell), options.DeviceNoiseFigureDb))
     {
-        From = -1 - cell,
+        From = GetStationNumber(cell),
         To = device,
     };
 
@@ -70,6 +69,7 @@ public sealed class LinkBudget(
     /// </summary>
     public RadioLink DeviceToDevice(int from, int to)
     {
+        // Order the ends, so that both directions draw the same shadowing and line of sight.
         var first = topology.Devices[Math.Min(from, to)];
         var second = topology.Devices[Math.Max(from, to)];
         var loss = LossDb(_d2d, DistanceMetres(from, to), first.StableId, second.StableId);
@@ -82,19 +82,25 @@ public sealed class LinkBudget(
     /// <summary>Returns the current distance between two devices.</summary>
     public double DistanceMetres(int device, int other) => _positions.Between(device, other);
 
+    /// <summary>Returns the number of a base station as a link's end; negative, to differ from any device.</summary>
+    private static int GetStationNumber(int cell) => -1 - cell;
+
     /// <summary>
     /// Returns the received power divided by the noise power in 1 Hz, so that the ratio has the unit Hz.
     /// </summary>
     private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) => Decibel.ToRatio(
         receivedDbm - ShannonRate.NoiseDbm(bandwidthHz: 1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
 
-    private double CellularLossDb(int device, int cell) =>
-        device < _homeLossDb.Length && topology.Devices[device].Cell == cell
+    private double CellularLossDb(int device, int cell)
+    {
+        var canCache = _homeLossDb.Length > 0 && topology.Devices[device].Cell == cell;
+        return canCache
             ? _homeLossDb[device] ??= ComputeCellularLossDb(device, cell)
             : ComputeCellularLossDb(device, cell);
+    }
 
-    private double ComputeCellularLossDb(int device, int cell) =>
-        LossDb(_cellular, _positions.ToStation(device, cell), topology.Devices[device].StableId, -1 - cell);
+    private double ComputeCellularLossDb(int device, int cell) => LossDb(
+        _cellular, _positions.ToStation(device, cell), topology.Devices[device].StableId, GetStationNumber(cell));
 
     private double LossDb(PathLoss model, double distanceMetres, long oneEnd, long otherEnd)
     {

@@ -30,14 +30,14 @@ public sealed class RadioChannel(
     /// <summary>The current transmissions, in the order in which their senders became active.</summary>
     private readonly List<Transmission> _active = [];
 
-    /// <summary>Queues that were idle and received a transfer at the current instant.</summary>
+    /// <summary>The numbers of the queues that were idle and received a transfer at the current instant.</summary>
     private readonly List<int> _woken = [];
     private double _lentFraction;
     private bool _sharesChanged;
     private bool _isNotifying;
 
     /// <summary>The token of the latest scheduled event; events with older tokens are stale.</summary>
-    private long _generation;
+    private long _latestToken;
     private SimTime _scheduledAt = SimTime.MaxValue;
 
     /// <summary>The earliest time at which a current transmission ends or changes its rate.</summary>
@@ -72,16 +72,16 @@ public sealed class RadioChannel(
         if (_active.Count + _woken.Count > 0)
         {
             _sharesChanged = true;
-            Wake();
+            RequestUpdate();
         }
     }
 
     /// <inheritdoc/>
     void IEventHandler.Handle(long token)
     {
-        if (token != _generation)
+        if (token != _latestToken)
         {
-            // This event was superseded by an earlier one.
+            // Another update was scheduled after this one, for an earlier time, and has replaced it.
             return;
         }
 
@@ -107,12 +107,14 @@ public sealed class RadioChannel(
     internal void Enqueue(in Transfer transfer)
     {
         Require.That(transfer.SizeBits >= 0, $"transfer of {transfer.SizeBits} bit");
-        var queue = options.Contention == Contention.Fifo ? 0 : transfer.Sender;
+
         // With FIFO contention all senders share queue 0; otherwise each has its own.
-        if (_waiting.Enqueue(queue, transfer with { RequestedBy = simulator.Causes?.Current }))
+        var queue = options.Contention == Contention.Fifo ? 0 : transfer.Sender;
+        var wasIdle = _waiting.Enqueue(queue, transfer with { RequestedBy = simulator.Causes?.Current });
+        if (wasIdle)
         {
             _woken.Add(queue);
-            Wake();
+            RequestUpdate();
         }
     }
 
@@ -131,7 +133,7 @@ public sealed class RadioChannel(
             {
                 unsentBits += transmission.Abort(simulator.Now);
                 _nextChange = simulator.Now;
-                Wake();
+                RequestUpdate();
             }
         }
 
@@ -139,7 +141,7 @@ public sealed class RadioChannel(
     }
 
     /// <summary>Schedules an update now, unless the running update will handle the change.</summary>
-    private void Wake()
+    private void RequestUpdate()
     {
         if (!_isNotifying)
         {
@@ -152,7 +154,7 @@ public sealed class RadioChannel(
         if (at < _scheduledAt)
         {
             _scheduledAt = at;
-            simulator.After(at - simulator.Now, this, ++_generation);
+            simulator.After(at - simulator.Now, this, ++_latestToken);
         }
     }
 
@@ -161,7 +163,7 @@ public sealed class RadioChannel(
     {
         var now = simulator.Now;
         var causes = simulator.Causes;
-        var current = causes?.Current;
+        var causeBeforeCallbacks = causes?.Current;
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
             if (!transmission.HasEnded(now))
@@ -172,6 +174,8 @@ public sealed class RadioChannel(
             var transfer = transmission.Transfer;
             sent?.Invoke(transfer.Sender, now - transmission.StartedAt);
             Received?.Invoke(transfer.Path, now - transmission.StartedAt);
+
+            // Record the end of the transfer as the cause of whatever its callback does.
             transmission.CausedBy =
                 causes?.Ended(transmission.CausedBy!, transfer.Path.Name, transmission.GetContentionDelay(now));
             if (transfer.Done is IEventHandler handler)
@@ -180,11 +184,12 @@ public sealed class RadioChannel(
             }
             else
             {
-                simulator.After(SimDuration.Zero, (Action)transfer.Done);
+                var resumeAwait = (Action)transfer.Done;
+                simulator.After(SimDuration.Zero, resumeAwait);
             }
         }
 
-        causes?.Return(current!);
+        causes?.Return(causeBeforeCallbacks!);
     }
 
     /// <summary>
@@ -195,6 +200,8 @@ public sealed class RadioChannel(
     {
         var now = simulator.Now;
         var active = CollectionsMarshal.AsSpan(_active);
+
+        // Compact the list in place: the transmissions that remain move to its front.
         var kept = 0;
         for (var i = 0; i < active.Length; i++)
         {
@@ -202,7 +209,8 @@ public sealed class RadioChannel(
             if (transmission.HasEnded(now))
             {
                 var queue = transmission.Queue;
-                if (_waiting.TryClose(queue))
+                var wasEmpty = _waiting.TryClose(queue);
+                if (wasEmpty)
                 {
                     _sharesChanged = true;
                     continue;
@@ -242,6 +250,8 @@ public sealed class RadioChannel(
     private Transmission Begin(int queue, CausalStep? previousEnd = null)
     {
         var transfer = _waiting.Dequeue(queue);
+
+        // The factor by which a what-if run stretches the transfers on this link; otherwise 1.
         var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
         var hadToWait = previousEnd is not null && transfer.RequestedBy!.At < simulator.Now;
         return new Transmission(queue, transfer, options, simulator.Now, slowness)
@@ -273,6 +283,7 @@ public sealed class RadioChannel(
         _nextChange = next;
         if (_active.Count > 0)
         {
+            // A transmission that would take more than about three years has no event time.
             Require.That(next < SimTime.MaxValue, "no link of a busy channel can carry its transfer in three years");
             ScheduleAt(next);
         }

@@ -18,13 +18,25 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
     /// The label of a transfer on this link in reports that explain delays. A <see cref="Cause"/> holds a text
     /// template, the numbers for {0} and {1}, and a template that names the resource used.
     /// </summary>
-    public Cause Name => (From, To) switch
+    public Cause Name
     {
-        // Downlink, uplink, and device to device. A base station has the number of its MEC node.
-        ( < 0, _) => new Cause("MEC node {1} sent to device {0}", To, -1 - From, CellularLink),
-        (_, < 0) => new Cause("device {0} sent to MEC node {1}", From, -1 - To, CellularLink),
-        _ => new Cause("device {0} sent over D2D", From, With: "the D2D radio of device {0}"),
-    };
+        get
+        {
+            if (From < 0)
+            {
+                var sendingMecNode = -1 - From;
+                return new Cause("MEC node {1} sent to device {0}", To, sendingMecNode, CellularLink);
+            }
+
+            if (To < 0)
+            {
+                var receivingMecNode = -1 - To;
+                return new Cause("device {0} sent to MEC node {1}", From, receivingMecNode, CellularLink);
+            }
+
+            return new Cause("device {0} sent over D2D", From, With: "the D2D radio of device {0}");
+        }
+    }
 
     private const string CellularLink = "the radio link between device {0} and MEC node {1}";
 
@@ -111,8 +123,11 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         if (Links.Length == 1)
         {
             // Cache the gain, because this is called again whenever the sender's bandwidth changes within the block.
-            _cachedGain =
-                block == _cachedGain.Block ? _cachedGain : (block, BlockFading.PowerGain(Links[0].Key, block));
+            if (block != _cachedGain.Block)
+            {
+                _cachedGain = (block, BlockFading.PowerGain(Links[0].Key, block));
+            }
+
             return Links[0].MeanSnr(bandwidthHz) * _cachedGain.Gain;
         }
 

@@ -17,7 +17,7 @@ internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBi
     /// </summary>
     public CausalStep? RequestedBy { get; init; }
 
-    /// <summary>Returns a copy that has nothing left to send and whose end nobody is told about.</summary>
+    /// <summary>Returns a copy with a size of 0 and a callback that does nothing.</summary>
     public Transfer AsAborted() => this with { SizeBits = 0, Done = SilentHandler.Instance };
 
     private sealed class SilentHandler : IEventHandler

@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Model.World;
 /// The progress of a transfer that is being transmitted on a radio channel, or waits in outage (gain too low to start).
 /// </summary>
 /// <remarks>
-/// A <em>coherence block</em> is a period of constant fading gain. The <em>share</em> is the sender's current part of
-/// the channel bandwidth. <em>Causes are recorded</em> in runs that trace which event led to which, to explain delays.
+/// The <em>share</em> is the sender's current part of the channel bandwidth. The rate changes with the share, and with
+/// the fading gain, which is constant during a <em>coherence block</em>.
 /// </remarks>
 internal struct Transmission
 {
@@ -25,7 +25,8 @@ internal struct Transmission
     private bool _endsAtEvent;
 
     /// <summary>
-    /// The time that the bits sent so far would have taken with the whole band, if causes are recorded.
+    /// The time that the bits sent so far would have taken with the whole band. It is kept only if
+    /// <see cref="CausedBy"/> is set.
     /// </summary>
     private double _secondsAlone;
 
@@ -42,7 +43,7 @@ internal struct Transmission
 
     /// <summary>
     /// The event that allowed the transfer to start or, once the transfer has ended, the event of its end. Null unless
-    /// causes are recorded.
+    /// the run traces which event led to which, to explain delays.
     /// </summary>
     public CausalStep? CausedBy { get; set; }
 
@@ -62,7 +63,7 @@ internal struct Transmission
     public bool InOutage { get; private set; }
 
     /// <summary>The time at which the current gain expires.</summary>
-    private readonly SimTime GainEnds =>
+    private readonly SimTime GainEndsAt =>
         _options.Fading == FadingMode.Block ? _options.BlockStart(_gainBlock + 1) : SimTime.MaxValue;
 
     /// <summary>Returns true if the transfer is complete.</summary>
@@ -96,7 +97,11 @@ internal struct Transmission
     /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
-        _secondsAlone += CausedBy is null ? 0 : SecondsAlone(now);
+        if (CausedBy is not null)
+        {
+            _secondsAlone += SecondsAlone(now);
+        }
+
         _remainingBits = Math.Max(0, _remainingBits - SentBits(now, _shareHz));
         _shareHz = shareHz;
         _updatedAt = now;
@@ -108,10 +113,10 @@ internal struct Transmission
         _bitsPerSecond = _options.BitsPerSecond(Transfer.Path, shareHz, _gainBlock);
         var seconds = _remainingBits / _bitsPerSecond;
         EventAt = seconds < LongestTransferSeconds ? now + SimDuration.FromSeconds(seconds) : SimTime.MaxValue;
-        _endsAtEvent = EventAt <= GainEnds;
+        _endsAtEvent = EventAt <= GainEndsAt;
         if (!_endsAtEvent)
         {
-            var bitsAfterBlock = _remainingBits - (_bitsPerSecond * (GainEnds - now).TotalSeconds);
+            var bitsAfterBlock = _remainingBits - (_bitsPerSecond * (GainEndsAt - now).TotalSeconds);
             EventAt = NextUpdateTime(bitsAfterBlock);
         }
     }
@@ -124,12 +129,12 @@ internal struct Transmission
     {
         var coherence = _options.CoherenceTime;
 
-        // A safe lower bound on the number of blocks needed, given the sum of bit/s per Hz that they must reach. It is
-        // 0 if only a few blocks are needed.
-        var blocks = FadingSum.BlocksBelow(
-            Transfer.Path.MeanWorstSnr(_shareHz), bits / (_shareHz * coherence.TotalSeconds));
-        return blocks * coherence.TotalSeconds < LongestTransferSeconds
-            ? GainEnds + (coherence * (long)blocks)
+        // The remaining blocks must carry this sum of bit/s per Hz. BlocksBelow returns a number of blocks that almost
+        // certainly carry less, or 0 if there are too few to be worth skipping.
+        var spectralEfficiencySum = bits / (_shareHz * coherence.TotalSeconds);
+        var skippedBlocks = FadingSum.BlocksBelow(Transfer.Path.MeanWorstSnr(_shareHz), spectralEfficiencySum);
+        return skippedBlocks * coherence.TotalSeconds < LongestTransferSeconds
+            ? GainEndsAt + (coherence * (long)skippedBlocks)
             : SimTime.MaxValue;
     }
 
@@ -149,14 +154,14 @@ internal struct Transmission
     {
         var path = Transfer.Path;
         var bitsPerSecond = shareHz == _shareHz ? _bitsPerSecond : _options.BitsPerSecond(path, shareHz, _gainBlock);
-        if (now <= GainEnds)
+        if (now <= GainEndsAt)
         {
             return bitsPerSecond * (now - _updatedAt).TotalSeconds;
         }
 
         // The rest of the first block, the whole blocks in between, and the start of the current block.
         var block = _options.BlockAt(now);
-        return (bitsPerSecond * (GainEnds - _updatedAt).TotalSeconds)
+        return (bitsPerSecond * (GainEndsAt - _updatedAt).TotalSeconds)
             + _options.Bits(path, shareHz, _gainBlock + 1, block - _gainBlock - 1)
             + (_options.BitsPerSecond(path, shareHz, block) * (now - _options.BlockStart(block)).TotalSeconds);
     }

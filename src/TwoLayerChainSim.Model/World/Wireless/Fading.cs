@@ -9,7 +9,6 @@ public enum FadingMode
     [Choice("A new gain every coherence time", "[P] a long transfer sees many gains")]
     Block,
 
-    // The source says that this is the literal reading of the model in Feng et al. 2022.
     [Choice("One gain per transfer", "Feng 2022 read literally")]
     PerTransfer,
 
@@ -35,6 +34,7 @@ public static class BlockFading
         var bits = StableHash.Combine(linkKey, unchecked((ulong)block));
 
         // Map the top 52 bits to a uniform number in (0, 1). It is never 0, so the logarithm is finite.
-        return -Math.Log(((bits >> 12) + 0.5) * (1.0 / (1UL << 52)));
+        var uniform = ((bits >> 12) + 0.5) * (1.0 / (1UL << 52));
+        return -Math.Log(uniform);
     }
 }

@@ -22,10 +22,12 @@ internal static class FadingSum
     private const double LogGainStep = 0.25;
 
     /// <summary>
-    /// Quadrature nodes for an expectation over g: the trapezoidal rule in ln g from −36 to 4, which is 161 nodes from
-    /// index −144. A weight is the step times the density of ln g, g·e^(−g). The omitted tails are below double
-    /// precision.
+    /// The nodes and weights for computing an expectation over g by the trapezoidal rule in ln g. A weight is the step
+    /// times the density of ln g, which is g·e^(−g).
     /// </summary>
+    /// <remarks>
+    /// The 161 nodes cover ln g from −36 (−144 steps) to 4 (16 steps). The omitted tails are below double precision.
+    /// </remarks>
     private static readonly ImmutableArray<(double Gain, double Weight)> Nodes =
     [
         .. Enumerable.Range(-144, 161)
@@ -62,10 +64,11 @@ internal static class FadingSum
             thirdMoment += weight * deviation * deviation * deviation;
         }
 
-        // The sum's skewness times its deviation; the number of blocks cancels. On an extremely weak link, all rates
-        // and the variance round to 0.
-        var skew = variance > 0 ? thirdMoment / variance : 0;
+        // The correction needs the sum's skewness times its standard deviation. This equals the third central moment of
+        // one block over its variance. On an extremely weak link, all rates and the variance round to 0.
+        var scaledSkewness = variance > 0 ? thirdMoment / variance : 0;
         var normal = stream.NextNormal();
-        return (blocks * mean) + (Math.Sqrt(blocks * variance) * normal) + (skew * ((normal * normal) - 1) / 6);
+        return (blocks * mean) + (Math.Sqrt(blocks * variance) * normal)
+            + (scaledSkewness * ((normal * normal) - 1) / 6);
     }
 }
