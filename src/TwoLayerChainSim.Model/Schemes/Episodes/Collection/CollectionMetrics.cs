@@ -7,7 +7,7 @@ internal static class CollectionMetrics
 
     /// <summary>The share of episodes that are abandoned.</summary>
     public static Metric<EpisodeReport> Abandoned { get; } = DefineShare(
-        "abandoned", "Set to 1 if fewer updates than collection.minimum arrived, so that none was used.",
+        "abandoned", "Set to 1 if fewer than the minimum share of updates arrived, so none was used.",
         collection => collection.IsAbandoned ? 1 : 0);
 
     /// <summary>The metrics for the slowest, middle and fastest third of the devices.</summary>
