@@ -36,7 +36,7 @@ public enum PartitionKind
 /// <summary>The architecture of the built-in model.</summary>
 public enum ModelKind
 {
-    // The 784 inputs are the pixels of a 28 × 28 image.
+    // A multilayer perceptron. Its 784 inputs are the pixels of a 28 × 28 image.
     [Choice("784, hidden units with ReLU, 10 outputs", "[P] 25,450 parameters at 32 units")]
     Mlp,
 
@@ -60,8 +60,7 @@ public enum LearningMode
 /// <summary>Settings of the data, the model and its training.</summary>
 /// <remarks>
 /// An episode is one round of federated learning. A user's <see cref="Program"/> can replace the built-in model. The
-/// source "[P]" marks a choice of this project. "Results hold no path" means that a result folder stores no local
-/// file paths, so it identifies data and programs by a name and a SHA-256 hash. A hash of "any" accepts all files.
+/// source "[P]" marks a choice of this project.
 /// </remarks>
 public sealed record LearningOptions
 {
@@ -78,10 +77,12 @@ public sealed record LearningOptions
         When = "learning.data=idx")]
     public string Split { get; init; } = "none";
 
+    // A result folder stores no local file paths, so it identifies the data by this name and the hash below.
     [Setting("Name of the data set in results; none uses the folder name", "[P] results hold no path",
         When = "learning.data=idx")]
     public string DataName { get; init; } = "none";
 
+    // The value "any" accepts all files.
     [Setting("SHA-256 of the data files, as recorded in results; other files are refused", "[P] results hold no path",
         When = "learning.data=idx")]
     public string DataSha256 { get; init; } = "any";
@@ -140,6 +141,7 @@ public sealed record LearningOptions
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
+    // The value "any" accepts all files.
     [Setting(
         "SHA-256 of the files in learning.program, as recorded in results; other files are refused",
         "[P] results hold no path")]

@@ -27,11 +27,13 @@ internal static class ColumnSorter
             // A merge compares rows at ever smaller distances.
             for (var distance = runLength; distance >= 1; distance /= 2)
             {
-                // Groups of "distance" rows are compared with the group that follows. The first step starts at row 0.
-                // Later steps skip the first group, which is already in order.
+                // Each group of "distance" rows is compared, row by row, with the next group. In the first step of a
+                // merge, the groups are the two runs. Later steps start one group further on, because the first group
+                // of a merge needs no comparison at that distance.
                 var firstGroup = distance == runLength ? 0 : distance;
                 for (var group = firstGroup; group + distance < rowCount; group += 2 * distance)
                 {
+                    // If the next group begins another pair of runs, the two groups belong to different merges.
                     var crossesIntoNextMerge = (group + distance) % (2 * runLength) == 0;
                     if (!crossesIntoNextMerge)
                     {

@@ -63,13 +63,16 @@ public sealed class FoolsGold : IAggregationRule
             : similarities[i][j];
         double[] dissimilarities = [.. devices.Select(i => 1 - devices.Max(j => Pardon(i, j)))];
 
-        // Rescale so that the least similar device has 1. If all histories point the same way, all keep full weight.
         var largest = dissimilarities.Max();
-        return
-        [
-            .. dissimilarities.Select(dissimilarity =>
-                largest <= 0 ? 1 : ClampedLogit(Math.Min(MaximumDissimilarity, dissimilarity / largest))),
-        ];
+        if (largest <= 0)
+        {
+            // All histories point the same way, so no device stands out and all keep their full weight.
+            return [.. devices.Select(_ => 1.0)];
+        }
+
+        // Rescale so that the least similar device has 1.
+        var rescaled = dissimilarities.Select(dissimilarity => dissimilarity / largest);
+        return [.. rescaled.Select(dissimilarity => ClampedLogit(Math.Min(MaximumDissimilarity, dissimilarity)))];
     }
 
     /// <summary>Returns logit(x) + 0.5, clamped to [0, 1]. This pushes weights towards either 0 or 1.</summary>

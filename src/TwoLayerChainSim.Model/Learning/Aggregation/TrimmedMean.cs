@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
 {
     /// <summary>
-    /// The coordinate-wise median. It asks to trim all updates, which is capped so that the middle one or two remain.
+    /// The coordinate-wise median: the mean that trims as much as possible, leaving the middle one or two values.
     /// </summary>
     public static TrimmedMean Median { get; } = new(trimmed: updateCount => updateCount);
 
@@ -16,7 +16,8 @@ public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)
     {
         const int Width = ColumnSorter.Width;
-        var cut = Math.Min(trimmed(updates.Length), (updates.Length - 1) / 2);
+        var mostThatLeavesAValue = (updates.Length - 1) / 2;
+        var cut = Math.Min(trimmed(updates.Length), mostThatLeavesAValue);
         var keptCount = updates.Length - (2 * cut);
 
         // Process the parameters in blocks. A block is a table with one row per update and one column per parameter.

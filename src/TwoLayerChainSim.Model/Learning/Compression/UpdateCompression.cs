@@ -56,14 +56,21 @@ public sealed class UpdateCompression(CompressionOptions options)
         TensorPrimitives.Abs(values, magnitudes);
         var sorted = (float[])magnitudes.Clone();
         Array.Sort(sorted);
+
+        // The smallest magnitude that is kept, and how many of the kept values have exactly that magnitude.
         var threshold = sorted[^count];
         var tiesToKeep = sorted.AsSpan()[^count..].Count(threshold);
         var largest = new float[values.Length];
         for (var i = 0; i < values.Length; i++)
         {
-            if (magnitudes[i] > threshold || (magnitudes[i] == threshold && tiesToKeep-- > 0))
+            if (magnitudes[i] > threshold)
             {
                 largest[i] = values[i];
+            }
+            else if (magnitudes[i] == threshold && tiesToKeep > 0)
+            {
+                largest[i] = values[i];
+                tiesToKeep--;
             }
         }
 

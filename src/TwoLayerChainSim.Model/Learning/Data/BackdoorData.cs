@@ -121,7 +121,7 @@ internal sealed class BackdoorData
         stream.Shuffle<int>(positions);
         foreach (var position in positions.Take(Rounding.Nearest(share * samples.Length)))
         {
-            indices[position] += _originalCount;
+            indices[position] += _originalCount; // The index of the image's stamped copy.
             labels[position] = _target;
         }
 

@@ -35,9 +35,9 @@ public static class CifarReader
             return folder;
         }
 
-        // The files of the Python version have no extension. The message says that only the binary one is supported.
-        if (File.Exists(Path.Combine(directory, "data_batch_1"))
-            || Directory.Exists(Path.Combine(directory, PythonFolder)))
+        var isPythonVersion = File.Exists(Path.Combine(directory, "data_batch_1")) // Its files have no extension.
+            || Directory.Exists(Path.Combine(directory, PythonFolder));
+        if (isPythonVersion)
         {
             throw new DataFormatException(
                 $"{directory}: these are CIFAR-10 files for Python; the binary version is read here");

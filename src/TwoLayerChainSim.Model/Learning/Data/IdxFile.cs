@@ -55,7 +55,8 @@ internal sealed class IdxFile
         var maximumContent = Math.Max(SmallContent, MaximumExpansion * new FileInfo(path).Length);
         if (stream is GZipStream && file.ContentLength > maximumContent)
         {
-            // The message advises to unpack the file if it really has that many values: plain files skip this check.
+            // A suspected gzip bomb. If the declared values are real, the user can unpack the file, because plain files
+            // skip this check.
             throw CreateException(
                 path,
                 $"{file.Declaration}, expected at most {maximumContent} in a gzip file of this size; unpack it if "
@@ -90,7 +91,7 @@ internal sealed class IdxFile
     });
 
     /// <summary>Creates an exception whose message begins with this file's path.</summary>
-    public DataFormatException CreateError(string what) => CreateException(_path, what);
+    public DataFormatException CreateError(string problem) => CreateException(_path, problem);
 
     private string Declaration => $"the header declares {string.Join(" x ", Sizes)} values";
 
@@ -166,5 +167,5 @@ internal sealed class IdxFile
         }
     }
 
-    private static DataFormatException CreateException(string path, string what) => new($"{path}: {what}");
+    private static DataFormatException CreateException(string path, string problem) => new($"{path}: {problem}");
 }

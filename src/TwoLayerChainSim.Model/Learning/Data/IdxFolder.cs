@@ -40,13 +40,7 @@ internal sealed partial class IdxFolder
         var isMissing = split is not null && !splits.Contains(split);
         if (isAmbiguous || isMissing)
         {
-            // For example: "<folder>: there are the sets digits, letters, mnist; set learning.split to one of them, to
-            // digits or mnist for ten classes". The hint is for EMNIST, whose other splits have more classes.
-            var subject = splits.Length == 1 ? "is the set" : "are the sets";
-            var names = string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name));
-            var hint = splits.Contains("digits") ? ", to digits or mnist for ten classes" : "";
-            throw new DataFormatException(
-                $"{folders[0]}: there {subject} {names}; set learning.split to one of them{hint}");
+            throw new DataFormatException($"{folders[0]}: {AskForSplit(splits)}");
         }
 
         _files = [.. files.Where(file => split is null || file.Split == split)];
@@ -82,6 +76,20 @@ internal sealed partial class IdxFolder
         ];
         throw new DataFormatException($"{_directory}: no file for {stem}, expected one of {string.Join(", ", names)}"
             + (others.Length > 0 ? $"; there are {string.Join(", ", others)}" : ""));
+    }
+
+    /// <summary>Returns a message that lists the available splits and asks the user to choose one.</summary>
+    private static string AskForSplit(string[] splits)
+    {
+        var names = string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name));
+        var available = splits.Length == 1 ? $"there is the set {names}" : $"there are the sets {names}";
+
+        // Of EMNIST's splits, only "digits" and "mnist" have the ten classes that the built-in models expect.
+        var isEmnist = splits.Contains("digits");
+        var advice = isEmnist
+            ? "set learning.split to one of them, to digits or mnist for ten classes"
+            : "set learning.split to one of them";
+        return $"{available}; {advice}";
     }
 
     private static string[] ListCandidates(string directory)

@@ -45,8 +45,8 @@ public static class IdxReader
 
     /// <summary>Loads the images and labels of one set: "train", or "t10k" for the test set.</summary>
     /// <remarks>
-    /// The messages give byte offsets in the file. Its header is a magic number and the size of each dimension, with
-    /// 4 bytes each, so the count of items is at offset 4. The image height, or else the first label, is at offset 8.
+    /// The messages give byte offsets. Every file has its number of items at offset 4. At offset 8, an image file has
+    /// the size of its images, and a label file has its first label.
     /// </remarks>
     private static (LabelledImages Images, string Shape) Load(IdxFolder folder, string set, int classCount)
     {

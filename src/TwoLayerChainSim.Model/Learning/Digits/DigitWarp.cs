@@ -25,9 +25,9 @@ internal sealed class DigitWarp
     private Vector2 _centre;
 
     /// <summary>Picks the random distortion for the next image, on a canvas with the given side in pixels.</summary>
-    /// <remarks><c>NextSigned(b)</c> is a uniform random number between -b and b.</remarks>
     public void Draw(RandomStream stream, int canvas)
     {
+        // NextSigned(b) is a uniform random number between -b and b.
         for (var i = 0; i < _field.Length; i++)
         {
             _field[i] = new Vector2(stream.NextSigned(LargestDisplacement), stream.NextSigned(LargestDisplacement));

@@ -50,12 +50,13 @@ internal sealed class DigitWriter(int size)
         }
     }
 
-    /// <remarks><c>NextSigned(b)</c> is a uniform random number between -b and b.</remarks>
+    /// <summary>Draws a stroke with randomly displaced points and a pen radius that varies along it.</summary>
     private void DrawStroke(ImmutableArray<Vector2> stroke, float radius, RandomStream stream)
     {
         Span<Vector2> points = stackalloc Vector2[stroke.Length];
         for (var i = 0; i < stroke.Length; i++)
         {
+            // NextSigned(b) is a uniform random number between -b and b.
             points[i] = _warp.Apply(
                 stroke[i] + new Vector2(stream.NextSigned(LargestJitter), stream.NextSigned(LargestJitter)));
         }

@@ -27,18 +27,18 @@ public sealed class ConvolutionalNetwork : IModel
                     + $"with 1 or 3 channels");
         }
 
-        // A convolution is a dense layer (its Patch) applied to each of its Patches, the windows of the image. That
-        // layer has kernel × kernel × input channels inputs. Offset is its first index in the flat parameter vector.
-        First = new Convolution(side, kernel: 5, stride: 2, new LayerShape(5 * 5 * channels, Outputs: 8, Offset: 0));
-        Second = new Convolution(
-            First.OutputSide, kernel: 3, stride: 2,
-            new LayerShape(3 * 3 * 8, Outputs: 16, Offset: GetEndOffset(First.Patch)));
+        // A convolution applies one dense layer to every patch (window) of its input. That layer has kernel × kernel ×
+        // channels inputs and one output per filter. Offset is its first index in the flat parameter vector.
+        var firstLayer = new LayerShape(Inputs: 5 * 5 * channels, Outputs: 8, Offset: 0);
+        var secondLayer = new LayerShape(Inputs: 3 * 3 * 8, Outputs: 16, Offset: GetEndOffset(firstLayer));
+        First = new Convolution(side, kernel: 5, stride: 2, firstLayer);
+        Second = new Convolution(First.OutputSide, kernel: 3, stride: 2, secondLayer);
         Head = new DenseNetwork(Second.Outputs, HiddenUnits, classCount);
         FeatureCount = featureCount;
-        HeadOffset = GetEndOffset(Second.Patch);
+        HeadOffset = GetEndOffset(secondLayer);
         Layers =
         [
-            First.Patch, Second.Patch,
+            firstLayer, secondLayer,
             .. Head.Layers.Select(layer => layer with { Offset = layer.Offset + HeadOffset }),
         ];
     }
@@ -53,9 +53,7 @@ public sealed class ConvolutionalNetwork : IModel
     public int ParameterCount => HeadOffset + Head.ParameterCount;
 
     /// <inheritdoc/>
-    public double OperationCount =>
-        (First.Patches * (double)First.Patch.WeightCount) + (Second.Patches * (double)Second.Patch.WeightCount)
-            + Head.OperationCount;
+    public double OperationCount => CountMultiplyAdds(First) + CountMultiplyAdds(Second) + Head.OperationCount;
 
     /// <inheritdoc/>
     public ImmutableArray<LayerShape> Layers { get; }
@@ -82,5 +80,13 @@ public sealed class ConvolutionalNetwork : IModel
     /// <summary>Returns the index after a layer's last parameter; the biases follow the weights.</summary>
     private static int GetEndOffset(LayerShape layer) => layer.Biases.End.Value;
 
-    private static bool IsSquare(int count) => Math.Round(Math.Sqrt(count)) is var root && root * root == count;
+    /// <summary>Returns the multiply-adds per image: the number of patches times the weights applied to each.</summary>
+    private static double CountMultiplyAdds(Convolution convolution) =>
+        convolution.Patches * (double)convolution.Patch.WeightCount;
+
+    private static bool IsSquare(int count)
+    {
+        var root = Math.Round(Math.Sqrt(count));
+        return root * root == count;
+    }
 }

@@ -57,11 +57,12 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     /// <summary>A convolution with its ReLU and the buffers for a batch.</summary>
     /// <remarks>
     /// The images are unfolded into a matrix with one row per patch, a window of the image (im2col). The convolution is
-    /// then one dense layer, <c>convolution.Patch</c>, applied to all rows. <c>Patches</c> counts them per image.
+    /// then one dense layer applied to all rows.
     /// </remarks>
     private sealed class Stage(Convolution convolution, int capacity)
     {
-        private readonly LayerShape _layer = convolution.Patch;
+        private readonly LayerShape _layer = convolution.Patch; // the dense layer that is applied to each patch
+        private readonly int _patchesPerImage = convolution.Patches;
         private readonly float[] _patches = new float[capacity * convolution.Patches * convolution.Patch.Inputs];
         private readonly float[] _outputs = new float[capacity * convolution.Outputs];
         private readonly float[] _transposed = new float[convolution.Patch.WeightCount];
@@ -70,7 +71,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         public ReadOnlySpan<float> Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images)
         {
             var imageCount = images.Length / convolution.Inputs;
-            var rows = imageCount * convolution.Patches;
+            var rows = imageCount * _patchesPerImage;
             var patches = _patches.AsSpan(0, rows * _layer.Inputs);
             var outputs = _outputs.AsSpan(0, rows * _layer.Outputs);
             convolution.Unfold(images, patches);
@@ -106,7 +107,8 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
             DenseWorkspace.Transpose(parameters[_layer.Weights], _transposed, _layer.Inputs, _layer.Outputs);
             // Reuse the patch buffer for the deltas of the patches.
             MatrixProduct.Multiply(delta, _transposed, bias: [], patches, rows, _layer.Outputs, _layer.Inputs);
-            var inputDelta = _inputDelta.AsSpan(0, rows / convolution.Patches * convolution.Inputs);
+            var imageCount = rows / _patchesPerImage;
+            var inputDelta = _inputDelta.AsSpan(0, imageCount * convolution.Inputs);
             convolution.Fold(patches, inputDelta); // Adds each patch value to the pixel that it came from.
             return inputDelta;
         }

@@ -53,7 +53,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
             gradient.Length == _network.ParameterCount, $"a gradient of {gradient.Length} values is too short");
         Forward(parameters, inputs, labels.Length);
         var delta = _outputs[^1].AsSpan(0, labels.Length * _network.ClassCount);
-        var loss = ApplySoftmaxAndSumLoss(delta, labels);
+        var loss = ApplySoftmaxAndSumLoss(delta, labels); // The buffer holds logits before this, probabilities after.
         ProbabilitiesToDelta(delta, labels);
         for (var i = layers.Length - 1; i >= 0; i--)
         {
@@ -151,6 +151,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         for (; i + Vector256<float>.Count <= gradient.Length; i += Vector256<float>.Count)
         {
             var isActive = Vector256.GreaterThan(Vector256.Create(activations[i..]), Vector256<float>.Zero);
+            // Active lanes of the mask have all bits set, so the bitwise AND keeps their gradients and zeroes the rest.
             (Vector256.Create<float>(gradient[i..]) & isActive).CopyTo(gradient[i..]);
         }
 
@@ -165,8 +166,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
     {
         var classes = _network.ClassCount;
         var loss = 0.0;
-        // A sample's loss is ln(sum of e^logit) minus the logit of its label. The first loop handles the second term,
-        // and the second loop the first. Each row's maximum is subtracted so that the exponentials cannot overflow.
+        // A sample's loss is ln(sum of e^logit) minus the logit of its label. This loop subtracts the label's logit,
+        // after shifting each row by its maximum so that the exponentials cannot overflow.
         for (var sample = 0; sample < labels.Length; sample++)
         {
             var row = rows.Slice(sample * classes, classes);
@@ -174,6 +175,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
             loss -= row[labels[sample]];
         }
 
+        // Exponentiate, normalise each row, and add the logarithm of its sum to the loss.
         PortableMath.Exp(rows);
         for (var sample = 0; sample < labels.Length; sample++)
         {

@@ -42,7 +42,7 @@ public interface IModel : IModelSize
 }
 
 /// <summary>
-/// Scratch memory of one thread and the computations that need it; nothing is allocated after construction.
+/// The computations of a model on a batch, with the scratch memory that they reuse; for one thread only.
 /// </summary>
 public interface IModelWorkspace
 {

@@ -64,13 +64,14 @@ internal static unsafe class MatrixProduct
 
         // Compute the remaining columns two 256-bit vectors at a time. Near the right edge, the vectors are moved left
         // to stay inside the row. They then overlap earlier columns, whose sums are written again unchanged.
+        var lastVectorColumn = columns - Vector256<float>.Count;
         for (; column < columns; column += 2 * Vector256<float>.Count)
         {
-            var start = Math.Min(column, columns - Vector256<float>.Count);
-            var offset = Math.Min(Vector256<float>.Count, columns - Vector256<float>.Count - start);
+            var leftColumn = Math.Min(column, lastVectorColumn);
+            var rightColumn = Math.Min(leftColumn + Vector256<float>.Count, lastVectorColumn);
             for (var row = 0; row < product.Rows; row += 4)
             {
-                MultiplyFourRows(product, row, start, offset);
+                MultiplyFourRows(product, row, leftColumn, offset: rightColumn - leftColumn);
             }
         }
     }
@@ -86,22 +87,23 @@ internal static unsafe class MatrixProduct
     {
         unchecked
         {
-            // In these names a digit is a row of the block, or for c a row and a vector. For example, r2 is the index
-            // of the block's row 2, a2 is its offset in A from row 0, and c21 holds the sums of row 2 and vector 1.
+            // r0 to r3 are the indices of the block's rows. a1 to a3 are the offsets in A of rows 1 to 3 from row 0.
             var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
             var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride);
             var bias = product.Bias + column;
 
-            // Left and right are the two vectors: first of the bias, where all sums start, then of each row of B.
+            // All sums start at the bias. cRV holds the sums of row R in the left (V = 0) or right (V = 1) vector.
             var left = product.Bias == null ? default : Vector256.Load(bias);
             var right = product.Bias == null ? default : Vector256.Load(bias + offset);
             Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right;
             Vector256<float> c20 = left, c21 = right, c30 = left, c31 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
-            for (var p = product.Depth; p > 0; p--)
+
+            // Each step loads two vectors from one row of B and multiplies them by one value of A for each row of C.
+            for (var remaining = product.Depth; remaining > 0; remaining--)
             {
                 (left, right) = (Vector256.Load(b), Vector256.Load(b + offset));
                 var x = Vector256.Create(*a);
@@ -153,7 +155,7 @@ internal static unsafe class MatrixProduct
             Vector512<float> c60 = left, c61 = right, c70 = left, c71 = right;
             var a = product.A + r0 * stride;
             var b = product.B + column;
-            for (var p = product.Depth; p > 0; p--)
+            for (var remaining = product.Depth; remaining > 0; remaining--)
             {
                 (left, right) = (Vector512.Load(b), Vector512.Load(b + Vector512<float>.Count));
                 var x = Vector512.Create(*a);

@@ -15,6 +15,7 @@ public sealed record DataPartition(
     public static DataPartition Create(
         LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
     {
+        // In the natural partition, each device gets all samples of one owner, such as a writer.
         var natural = law as NaturalPartition;
         if (natural is not null)
         {
@@ -41,7 +42,11 @@ public sealed record DataPartition(
         }
 
         stream.Shuffle<int>(indices);
-        indices = natural?.DrawOwnersAndReorder(indices, options.Devices, stream) ?? indices;
+        if (natural is not null)
+        {
+            // Pick the devices' owners and move their samples to the front, away from the validation sets.
+            indices = natural.DrawOwnersAndReorder(indices, options.Devices, stream);
+        }
 
         // Take the validation sets from the end of the shuffled indices. The devices' pool then begins with the same
         // samples however many validation sets there are.

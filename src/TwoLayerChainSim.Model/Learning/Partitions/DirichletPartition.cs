@@ -7,10 +7,13 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Dirichlet distribution, then draws its samples from that mixture. Device sizes differ by at most one.
 /// </summary>
 /// <remarks>
-/// The concentration of a class is alpha · C · p, for C classes and the class's share p of the training set. The paper
-/// has no factor C. With it, every class of a balanced data set has the concentration alpha, which is how most papers
-/// quote alpha. Devices draw in turn without replacement and skip classes that have run out. If all samples are
-/// assigned, the last draws therefore follow the devices' mixtures less closely.
+/// The concentration of a class is alpha · C · p, for C classes and the class's share p of the training set. Hsu et al.
+/// have no factor C. It is added so that every class of a balanced data set has the concentration alpha, as in most
+/// other papers.
+/// <para>
+/// Devices draw in turn without replacement and skip classes that have run out. When few samples remain, the draws
+/// therefore follow the devices' mixtures less closely.
+/// </para>
 /// </remarks>
 public sealed partial record DirichletPartition : IDataPartitioner
 {

@@ -22,8 +22,8 @@ internal static class GammaDistribution
         while (true)
         {
             var normal = stream.NextNormal();
-            var v = 1 + c * normal;
-            v *= v * v;
+            var cubeRoot = 1 + c * normal;
+            var v = cubeRoot * (cubeRoot * cubeRoot);
             if (v > 0 && Math.Log(stream.NextOpenDouble()) < 0.5 * normal * normal + d - d * v + d * Math.Log(v))
             {
                 return Math.Log(d * v);

@@ -41,14 +41,15 @@ public static class Composition
     /// delta of 0 (pure differential privacy).
     /// </summary>
     /// <remarks>
-    /// The worst case is randomised response. Each term is the binomial probability that exactly <c>term</c> releases
-    /// answer falsely, times 1 - e^(total epsilon - privacy loss of that outcome).
+    /// The worst case is randomised response, in which each release lies with probability 1 / (1 + e^epsilon). Each
+    /// number of lies contributes its binomial probability times 1 - e^(total epsilon - privacy loss of that outcome).
     /// </remarks>
-    private static double ComputePureDelta(double epsilon, int releases, int i) => Enumerable.Range(0, i).Sum(term =>
+    private static double ComputePureDelta(double epsilon, int releases, int i) => Enumerable.Range(0, i).Sum(lies =>
     {
-        var logProbability = SpecialFunctions.BinomialLn(releases, term)
-            + ((releases - term) * epsilon)
+        var logProbability = SpecialFunctions.BinomialLn(releases, lies)
+            + ((releases - lies) * epsilon)
             - (releases * Math.Log(1 + Math.Exp(epsilon)));
-        return Math.Exp(logProbability) * (1 - Math.Exp(2 * (term - i) * epsilon));
+        var totalEpsilonMinusLoss = 2 * (lies - i) * epsilon;
+        return Math.Exp(logProbability) * (1 - Math.Exp(totalEpsilonMinusLoss));
     });
 }

@@ -37,31 +37,46 @@ public static class GaussianMechanism
                 Delta(epsilon, noise, rate, Neighbours.Add), Delta(epsilon, noise, rate, Neighbours.Remove));
         }
 
-        // In units of the sensitivity, the output is N(0, noise²) without the record. With the record, it is N(1,
-        // noise²) with probability rate, and N(0, noise²) otherwise. Find the output (threshold) at which the privacy
-        // loss equals epsilon. Delta is the probability of an output beyond it, minus e^epsilon times that probability
-        // for the neighbour. Without sampling, adding and removing a record give the same delta.
-        if (neighbours == Neighbours.Remove || rate == 1)
-        {
-            var lossWithoutSampling = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
-            var threshold = (noise * noise * lossWithoutSampling) + 0.5;
-            return (rate * NormalCdf((1 - threshold) / noise))
-                + ((1 - rate) * NormalCdf(-threshold / noise))
-                - ExpTimesCdf(epsilon, -threshold / noise);
-        }
+        // Without sampling, adding and removing a record give the same delta.
+        return neighbours == Neighbours.Remove || rate == 1
+            ? DeltaForRemoval(epsilon, noise, rate)
+            : DeltaForAddition(epsilon, noise, rate);
+    }
 
-        // For an added record, the loss exceeds epsilon below the threshold. The ratio is that of the densities of
-        // N(1, noise²) and N(0, noise²) at the threshold.
+    /// <summary>Returns delta for a neighbour that lacks the record.</summary>
+    /// <remarks>
+    /// In units of the sensitivity, the output without the record is N(0, noise²). With the record it is N(1, noise²)
+    /// if the record is sampled, and N(0, noise²) otherwise. The privacy loss, the log-likelihood ratio of an output
+    /// between the two data sets, exceeds epsilon above some threshold. Delta is the probability of such an output,
+    /// minus e^epsilon times that probability for the neighbour.
+    /// </remarks>
+    private static double DeltaForRemoval(double epsilon, double noise, double rate)
+    {
+        // The log-ratio of the densities of N(1, noise²) and N(0, noise²) at the threshold.
+        var logDensityRatio = epsilon + LogOf1Plus((rate - 1) * Math.Exp(-epsilon)) - Math.Log(rate);
+        var threshold = (noise * noise * logDensityRatio) + 0.5;
+        return (rate * NormalCdf((1 - threshold) / noise))
+            + ((1 - rate) * NormalCdf(-threshold / noise))
+            - ExpTimesCdf(epsilon, -threshold / noise);
+    }
+
+    /// <summary>
+    /// Returns delta for a neighbour that adds the record. The two distributions of <see cref="DeltaForRemoval"/> swap
+    /// roles, so the privacy loss exceeds epsilon below the threshold.
+    /// </summary>
+    private static double DeltaForAddition(double epsilon, double noise, double rate)
+    {
+        // The ratio of the densities of N(1, noise²) and N(0, noise²) at the threshold.
         var densityRatio = (Math.Exp(-epsilon) - 1 + rate) / rate;
         if (densityRatio <= 0)
         {
             return 0; // The privacy loss never reaches epsilon.
         }
 
-        var addThreshold = (noise * noise * Math.Log(densityRatio)) + 0.5;
-        return NormalCdf(addThreshold / noise)
-            - ((1 - rate) * ExpTimesCdf(epsilon, addThreshold / noise))
-            - (rate * ExpTimesCdf(epsilon, (addThreshold - 1) / noise));
+        var threshold = (noise * noise * Math.Log(densityRatio)) + 0.5;
+        return NormalCdf(threshold / noise)
+            - ((1 - rate) * ExpTimesCdf(epsilon, threshold / noise))
+            - (rate * ExpTimesCdf(epsilon, (threshold - 1) / noise));
     }
 
     /// <summary>Returns the smallest epsilon for a given noise and delta.</summary>

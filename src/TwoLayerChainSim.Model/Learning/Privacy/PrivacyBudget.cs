@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// each device's spending.
 /// </summary>
 /// <remarks>
-/// <em>Noise</em> is the noise scale divided by the sensitivity. The budget is counted as a <em>cost</em> that adds up
-/// exactly over releases: 1 / noise² for Gaussian noise, 1 / noise for Laplace noise.
+/// <em>Noise</em> is the noise scale divided by the sensitivity, the largest effect that the protected data can have on
+/// an update. The budget is counted as a <em>cost</em> that adds up exactly over a device's updates: 1 / noise² for
+/// Gaussian noise, and 1 / noise, which is epsilon, for Laplace noise.
 /// </remarks>
 /// <param name="episodes">Episodes for which the budget must last, at least 1.</param>
 public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
@@ -53,8 +54,12 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
         var hasPlannedEpisodesLeft = _plannedEpisodes - _endedEpisodes > 1;
         _spent = hasPlannedEpisodesLeft ? _spent + EpisodeCost : _totalCost;
         _endedEpisodes++;
-        _plannedEpisodes =
-            options.Decay && loss >= _previousLoss ? Math.Floor(DecayFactor * _plannedEpisodes) : _plannedEpisodes;
+        var hasStoppedImproving = loss >= _previousLoss; // False for a null loss.
+        if (options.Decay && hasStoppedImproving)
+        {
+            _plannedEpisodes = Math.Floor(DecayFactor * _plannedEpisodes);
+        }
+
         _previousLoss = loss ?? _previousLoss;
     }
 
@@ -125,8 +130,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
             return epsilon;
         }
 
-        // The noise of a single release that costs as much as all episodes together. T releases with noise s cost as
-        // much as one with s / sqrt(T).
+        // Find the noise of a single update that costs as much as all episodes together. T updates with noise s cost as
+        // much as one with noise s / sqrt(T).
         var noise = options.Formula switch
         {
             // The formula in the released code of Ma et al. 2022.

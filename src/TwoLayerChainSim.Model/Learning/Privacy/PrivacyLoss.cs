@@ -9,10 +9,8 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// </summary>
 /// <remarks>
 /// A release is one noisy output, and its privacy loss is the log-likelihood ratio of that output between two data sets
-/// that differ in one record. Two techniques keep the result accurate. First, the distribution is <em>tilted</em>, that
-/// is weighted by e^(tilt · loss), so that the rare large losses that determine epsilon become likely (Alghamdi et al.
-/// 2022). Second, each loss is spread over four grid points, which preserves three moments; rounding it to one point
-/// would cause an error that grows with the releases. Below, q is the sampling rate and u the loss without sampling.
+/// that differ in one record. For accuracy, the distribution is <em>tilted</em>, that is weighted by e^(tilt · loss),
+/// so that the rare large losses that determine epsilon become likely (Alghamdi et al. 2022).
 /// </remarks>
 /// <param name="neighbours">
 /// Whether the record is added or removed; <see cref="Neighbours.Either"/> is not allowed.
@@ -37,7 +35,8 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     {
         var remove = new PrivacyLoss(mechanism, Neighbours.Remove, releases).Epsilon(delta);
 
-        // For an added record, the loss of a release is at most -ln(1 - q), so that case can often be skipped.
+        // For an added record, the loss of a release is at most -ln(1 - sampling rate). If the epsilon for a removed
+        // record already reaches the sum of these maxima, the other case need not be computed.
         return remove >= -releases * GaussianMechanism.LogOf1Plus(-mechanism.Rate)
             ? remove
             : Math.Max(remove, new PrivacyLoss(mechanism, Neighbours.Add, releases).Epsilon(delta));
@@ -63,7 +62,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
             (ComputeLogMoment(tilt - extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
         var high = UpperBound(FindMinimiser(UpperBound, start: 1));
         var low = -NegatedLowerBound(FindMinimiser(NegatedLowerBound, start: 1));
-        var step = (high - low) / (Points - 4); // Leaves room for spreading a loss over four points.
+        var step = (high - low) / (Points - 4); // DiscretiseRelease spreads each loss over four grid points.
 
         // Convolve the distribution with itself, once per release.
         var weights = DiscretiseRelease(tilt, step);
@@ -89,8 +88,8 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     private static double SolveForEpsilon(
         Complex[] weights, long highest, double step, Func<double, double> untilt, double delta)
     {
-        // scaledExpectation is the equation's expectation times e^(current loss). The plain one would underflow,
-        // because e^-loss is 0 in double precision for a loss above 745.
+        // scaledExpectation is E[e^-loss; loss > epsilon] times e^(the loss at the current grid point). Without this
+        // factor it would underflow, because e^-loss is 0 in double precision for a loss above 745.
         var tailProbability = 0.0;
         var scaledExpectation = 0.0;
         var decay = Math.Exp(-step);
@@ -118,10 +117,13 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     private double ComputeLogMoment(double tilt) => releases * mechanism.LogMoment(Power(tilt));
 
     /// <summary>
-    /// Returns the exponent k for which E[(1 - q + q e^u)^k] equals E[e^(tilt · loss)] of one release. The base is the
-    /// likelihood ratio with sampling, and the first expectation is over the outputs for the data set without the
-    /// record. <see cref="SampledGaussian.LogMoment"/> computes its logarithm.
+    /// Converts a tilt to a power k of the likelihood ratio r (with the record over without it), such that E[e^(tilt ·
+    /// loss)] of one release equals E[r^k] over the outputs without the record.
     /// </summary>
+    /// <remarks>
+    /// For an added record, the loss is -ln r, so k = -tilt. For a removed record, the loss is ln r and the outputs
+    /// come from the data set with the record, which contributes one more factor r.
+    /// </remarks>
     private double Power(double tilt) => neighbours == Neighbours.Add ? -tilt : 1 + tilt;
 
     /// <summary>Returns the tilted loss distribution of one release on the grid, normalised to sum to 1.</summary>
@@ -144,7 +146,8 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
                 continue;
             }
 
-            // Spread the weight over the four surrounding grid points by cubic Lagrange interpolation.
+            // Spread the weight over the four surrounding grid points by cubic Lagrange interpolation. This preserves
+            // three moments; rounding to one point would cause an error that grows with the number of releases.
             var gridIndex = (neighbours == Neighbours.Add ? -logRatio : logRatio) / step;
             var below = Math.Floor(gridIndex);
             var t = gridIndex - below;
@@ -170,9 +173,11 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
         // Search upwards and downwards in coarse steps, then in fine steps.
         foreach (var factor in (ReadOnlySpan<double>)[4, 0.25, 1.4, 1 / 1.4])
         {
-            while (function(best * factor) is var next && next < value - (1e-3 * Math.Abs(value)))
+            var next = function(best * factor);
+            while (next < value - (1e-3 * Math.Abs(value)))
             {
                 (best, value) = (best * factor, next);
+                next = function(best * factor);
             }
         }
 

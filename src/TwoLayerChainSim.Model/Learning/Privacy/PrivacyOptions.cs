@@ -51,7 +51,7 @@ public sealed record PrivacyOptions
     [Setting("Noise that devices add to their updates", "Ma 2022, Sec. III-C")]
     public PrivacyNoise Noise { get; init; } = PrivacyNoise.None;
 
-    // The source says that the default is a typical norm of the default model's updates.
+    // The default is a typical norm of the default model's updates.
     [Setting("Norm to which updates are clipped", "[P] a usual length of updates of the default model", 1e-6, 1e6,
         When = "privacy.noise!=none and learning.mode=real")]
     public double Clip { get; init; } = 2;

@@ -40,12 +40,6 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         .. Enumerable.Range(1, 300).Select(power => 63 * Math.Pow(1.1, power)),
     ];
 
-    /// <summary>
-    /// Below this noise, <see cref="LogMoment"/> may use a coarser integration step. The fine step only serves the
-    /// region where q e^u overtakes 1 - q, and with so little noise that region contributes almost nothing.
-    /// </summary>
-    private const double SmallNoise = 0.06;
-
     /// <summary>Returns the epsilon after a number of releases.</summary>
     /// <param name="releases">At least 1.</param>
     /// <param name="delta">In (0, 1).</param>
@@ -79,7 +73,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         var high = accountant == Accountant.Exact ? NoiseFor(epsilon, rate, releases, delta, Accountant.Renyi) : 1;
         var low = 0.8 * high;
 
-        // Positive if the noise is too small. Logarithms and clamping keep the function tame for the root finder.
+        // Positive if the noise is too small. The logarithm and the clamping keep it finite for the root finder.
         double Excess(double noise) => Math.Log(Math.Clamp(
             new SampledGaussian(noise, rate).Epsilon(releases, delta, accountant) / epsilon, 1e-3, 1e3));
         while (Excess(high) > 0)
@@ -134,7 +128,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     public double Renyi(double order) => LogMoment(order) / (order - 1);
 
     /// <summary>
-    /// Returns ln E[(1 - q + q e^u)^power] by the trapezoidal rule, which converges exponentially for such functions.
+    /// Returns ln E[(1 - q + q e^u)^power], a moment of the likelihood ratio, integrated by the trapezoidal rule.
     /// </summary>
     internal double LogMoment(double power)
     {
@@ -144,13 +138,10 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             return power * (power - 1) / (2 * variance);
         }
 
-        // The error of the rule falls exponentially with the ratio of two lengths to the step. One is the width of the
-        // normal density, Noise. The other is pi times the variance: the distance from the real axis to the nearest
-        // complex x at which the integrand is singular.
-        var step = Math.Min(Noise < SmallNoise ? double.PositiveInfinity : 0.25 * variance, 0.35 * Noise);
+        var step = ChooseIntegrationStep();
         var (from, to) = GetIntegrationRange(power);
         var largest = double.NegativeInfinity;
-        var sumAbove1 = 0.0;
+        var momentMinus1Sum = 0.0;
         var exponents = new double[(int)((to - from) / step)];
         for (var i = 0; i < exponents.Length; i++)
         {
@@ -163,15 +154,28 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
 
             // Integrate ratio^power - 1 - power · (ratio - 1) as well. The last term has the expectation 0, so this
             // gives the moment minus 1, and it avoids adding large terms that cancel.
-            sumAbove1 += Math.Exp(logDensity) * (ExpMinus1(power * logRatio) - (power * ratioMinus1));
+            momentMinus1Sum += Math.Exp(logDensity) * (ExpMinus1(power * logRatio) - (power * ratioMinus1));
         }
 
         // For a moment near 1, its difference from 1 is more accurate. Otherwise use log-sum-exp, which cannot
         // overflow. Both sums still lack the step and the normalising constant of the density.
         var scale = step / (Noise * Math.Sqrt(2 * Math.PI));
-        return Math.Abs(sumAbove1 * scale) < 0.5
-            ? GaussianMechanism.LogOf1Plus(sumAbove1 * scale)
+        return Math.Abs(momentMinus1Sum * scale) < 0.5
+            ? GaussianMechanism.LogOf1Plus(momentMinus1Sum * scale)
             : largest + Math.Log(scale * exponents.Sum(exponent => Math.Exp(exponent - largest)));
+    }
+
+    /// <summary>Returns a step that is short enough for both factors of the integrand of the moment.</summary>
+    private double ChooseIntegrationStep()
+    {
+        // The normal density varies over a length of Noise.
+        var stepForDensity = 0.35 * Noise;
+
+        // The likelihood ratio bends over a length of Noise², where q e^u overtakes 1 - q. With very little noise that
+        // region contributes almost nothing, so it need not be resolved.
+        const double SmallNoise = 0.06;
+        var stepForRatio = 0.25 * (Noise * Noise);
+        return Noise < SmallNoise ? stepForDensity : Math.Min(stepForRatio, stepForDensity);
     }
 
     /// <summary>Returns ln(1 - q + q e^u) for one noise value, even if e^u overflows.</summary>
@@ -199,13 +203,19 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     /// <summary>Returns e^x - 1, accurate even for small x (Kahan).</summary>
     private static double ExpMinus1(double x)
     {
-        var power = Math.Exp(x);
-        if (power == 1)
+        var exponential = Math.Exp(x);
+        if (exponential == 1)
         {
             return x;
         }
 
-        // The factor x / ln(power) corrects for the rounding error of e^x. Skip it if e^x is negligible or infinite.
-        return power - 1 == -1 || double.IsInfinity(power) ? power - 1 : (power - 1) * (x / Math.Log(power));
+        var isNegligible = exponential - 1 == -1;
+        if (isNegligible || double.IsInfinity(exponential))
+        {
+            return exponential - 1;
+        }
+
+        // The factor x / ln(e^x) corrects for the rounding error of e^x.
+        return (exponential - 1) * (x / Math.Log(exponential));
     }
 }

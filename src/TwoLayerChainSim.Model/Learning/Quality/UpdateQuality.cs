@@ -21,8 +21,9 @@ public static class UpdateQuality
         // Reject non-finite updates first; they would corrupt the comparisons between updates, such as their median.
         ImmutableArray<ModelUpdate> finite =
             [.. updates.Where(update => TensorPrimitives.IsFiniteAll(update.Delta.Span))];
-        var passedByDevice = finite.Zip(RunCheck(check, options, finite, judge))
-            .ToDictionary(pair => pair.First.Device, pair => pair.Second);
+        var passedByDevice = finite.Select(update => update.Device)
+            .Zip(RunCheck(check, options, finite, judge))
+            .ToDictionary();
         return [.. updates.Select(update => passedByDevice.GetValueOrDefault(update.Device))];
     }
 
@@ -36,7 +37,8 @@ public static class UpdateQuality
                     .Judge(updates, judge.Reference());
             case QualityCheck.Roni:
                 // Reject on negative influence: an update may raise the validation loss only by the tolerance.
-                var limit = judge.LossWith(update: default) + options.RoniTolerance; // The global model alone.
+                var lossWithoutUpdate = judge.LossWith(update: default);
+                var limit = lossWithoutUpdate + options.RoniTolerance;
                 return updates.Select(update => judge.LossWith(update.Delta.Span) <= limit);
             case QualityCheck.Watermark:
                 return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb).Select(isCopy => !isCopy);

@@ -67,18 +67,12 @@ public static class Watermark
     /// <param name="snrDb">As in <see cref="Mark"/>.</param>
     public static bool[] AreCopies(IReadOnlyList<ModelUpdate> updates, int episode, double snrDb)
     {
-        // A copy of update i has the correlation length × amplitude of i's watermark. The power of a marked update is
-        // the watermark's power times 1 + SNR, which gives the amplitude.
-        double[] thresholds =
-        [
-            .. updates.Select(update =>
-                0.5 * update.Delta.Length * Rms(update.Delta.Span) / Math.Sqrt(1 + Math.Pow(10, snrDb / 10))),
-        ];
-        return
-        [
-            .. updates.Select((update, j) => Enumerable.Range(0, updates.Count).Any(i =>
-                i != j && Correlation(update.Delta.Span, updates[i].Device, episode) > thresholds[i])),
-        ];
+        double[] thresholds = [.. updates.Select(update => ComputeCopyThreshold(update.Delta.Span, snrDb))];
+        var indices = Enumerable.Range(0, updates.Count);
+        return [.. indices.Select(suspect => indices.Any(author => IsCopyOf(suspect, author)))];
+
+        bool IsCopyOf(int suspect, int author) => suspect != author
+            && Correlation(updates[suspect].Delta.Span, updates[author].Device, episode) > thresholds[author];
     }
 
     /// <summary>
@@ -96,6 +90,14 @@ public static class Watermark
         return (GaussianMechanism.NormalCdf(threshold), GaussianMechanism.NormalCdf(-threshold / Math.Sqrt(1 + power)));
     }
 
+    /// <summary>Returns half of the expected correlation of a marked update with its own device's sequence.</summary>
+    /// <remarks>
+    /// That correlation is the update's length times the watermark's amplitude. The marked update has 1 + SNR times the
+    /// power of the watermark, so the amplitude is its root mean square divided by sqrt(1 + SNR).
+    /// </remarks>
+    private static double ComputeCopyThreshold(ReadOnlySpan<float> marked, double snrDb) =>
+        0.5 * marked.Length * Rms(marked) / Math.Sqrt(1 + Math.Pow(10, snrDb / 10));
+
     /// <summary>
     /// Returns the dot product of an update with a device's sequence, which repeats for longer updates.
     /// </summary>
@@ -103,9 +105,9 @@ public static class Watermark
     {
         var sequence = Chips.AsSpan(Shift(device, episode), Period);
         var sum = 0.0;
-        for (; !update.IsEmpty; update = update[Math.Min(Period, update.Length)..])
+        for (var start = 0; start < update.Length; start += Period)
         {
-            var piece = update[..Math.Min(Period, update.Length)];
+            var piece = update.Slice(start, Math.Min(Period, update.Length - start));
             sum += PortableMath.Dot(piece, sequence[..piece.Length]);
         }
 
