@@ -16,6 +16,7 @@ public static class Bisection
             high *= 2;
         }
 
+        // Halve the interval until no double lies between its ends.
         for (var middle = 0.5 * (low + high); middle > low && middle < high; middle = 0.5 * (low + high))
         {
             if (holds(middle))

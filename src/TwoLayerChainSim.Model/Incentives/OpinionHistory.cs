@@ -24,7 +24,8 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
     {
         get
         {
-            var (belief, disbelief, uncertainty, weight) = _open.Positive + _open.Negative > 0
+            var hasOpenInteractions = _open.Positive + _open.Negative > 0;
+            var (belief, disbelief, uncertainty, weight) = hasOpenInteractions
                 ? SumWithSlot(_open.Positive, _open.Negative, _open.SuccessProbability)
                 : _closed;
             return weight > 0
@@ -65,7 +66,8 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
             ? default
             : Opinion.FromInteractions(positive, negative, successProbability, options);
 
-        // The slot's weight is the mean weight of its interactions: 1 if positive, RejectionWeight if negative.
+        // The slot's weight is the mean weight of its interactions: 1 if positive, RejectionWeight if negative. An
+        // empty slot has the weight 0, so it only ages the earlier ones.
         var weight = isEmpty ? 0 : (positive + (options.RejectionWeight * negative)) / (positive + negative);
         return (
             (options.Freshness * _closed.Belief) + (weight * slot.Belief),

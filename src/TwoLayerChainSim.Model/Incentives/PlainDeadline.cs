@@ -38,7 +38,8 @@ internal sealed class PlainDeadline(PlainDeadlineOptions options) : IIncentive
 
     private static DeviceTerms CreateTerms(DeviceJob job, double trainingDeadlineSeconds)
     {
-        // The limit in a device's terms covers its consensus work too. Only a device that trains in time does any.
+        // DeadlineSeconds limits training and consensus together. So a device that trains in time is also granted the
+        // time for its consensus work; a slower device is not, and is late.
         var isInTime = GetTrainingSeconds(job) <= trainingDeadlineSeconds;
         var consensusSeconds = isInTime ? job.ConsensusCycles / job.FrequencyMaxHz : 0;
         return new DeviceTerms(job.Device) { DeadlineSeconds = trainingDeadlineSeconds + consensusSeconds };

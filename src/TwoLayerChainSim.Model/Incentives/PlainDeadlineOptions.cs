@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The settings of the plain deadline, the unpaid baseline with which incentives are compared.</summary>
-/// <remarks><c>Before</c> is the value for stored results of model revisions before <c>SinceRevision</c>.</remarks>
 public sealed record PlainDeadlineOptions
 {
+    // Results stored before revision 2 of the simulation model lack this key and are read as if it were 1.
     [Setting(
         "Share of the candidates that can finish training by the deadline; with 1, a comparison of incentives does "
             + "not add this baseline",

@@ -64,17 +64,10 @@ public sealed class ReputationBook
     {
         foreach (var device in devices)
         {
-            var first = Array.FindIndex(_histories[device], known => known.History.HasInteractions);
-            if (first >= 0 && _histories[device][first].Mec is var former && former != mec)
+            var index = Array.FindIndex(_histories[device], known => known.History.HasInteractions);
+            if (index >= 0 && _histories[device][index].Mec != mec)
             {
-                // Give the former node's history to the new node. If the new node already has an entry, the former node
-                // gets it, so that each node still has at most one.
-                int SwapNode(int node) => node == mec ? former : node;
-                _histories[device] = [.. _histories[device]
-                    .Select(known => (Mec: known.Mec == former ? mec : SwapNode(known.Mec), known.History))
-                    .OrderBy(known => known.Mec)];
-                InvalidateCaches(former);
-                InvalidateCaches(mec);
+                SwapHistories(device, _histories[device][index].Mec, mec);
             }
         }
     }
@@ -126,6 +119,26 @@ public sealed class ReputationBook
         }
     }
 
+    /// <summary>Exchanges two MEC nodes' histories of a device. If only one has a history, the other gets it.</summary>
+    private void SwapHistories(int device, int firstMec, int secondMec)
+    {
+        _histories[device] = [.. _histories[device]
+            .Select(known => (Mec: NewHolder(known.Mec), known.History))
+            .OrderBy(known => known.Mec)];
+        InvalidateCaches(firstMec);
+        InvalidateCaches(secondMec);
+
+        int NewHolder(int mec)
+        {
+            if (mec == firstMec)
+            {
+                return secondMec;
+            }
+
+            return mec == secondMec ? firstMec : mec;
+        }
+    }
+
     private OpinionHistory? Find(int mec, int device)
     {
         foreach (var known in _histories[device])
@@ -158,8 +171,8 @@ public sealed class ReputationBook
 
     /// <summary>Returns the weight that a MEC node gives to the recommendations of each MEC node.</summary>
     /// <remarks>
-    /// Deviation: a negative similarity would give an invalid opinion in Eq. (8), so it counts as weight 0. The paper's
-    /// factor δ on these weights is left out, because it is the same for all and cancels in their mean.
+    /// Deviation: a negative similarity would give an invalid opinion in Eq. (8), so it counts as weight 0. The paper
+    /// also multiplies all weights by one constant, which cancels in the weighted mean and is left out.
     /// </remarks>
     private double[] GetTrust(int mec) => _trust[mec] ??=
     [

@@ -34,11 +34,12 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
         var scores = KMeans.ZScores([.. trusted.Select(n => ToVector(devices[n]))]);
         var points = options.Method == ClusteringMethod.Autoencoder ? Encode(scores, stream) : scores;
         var clusters = KMeans.Of(points, options.Types, Restarts, stream);
-        // The devices of each cluster, with the clusters ordered by mean reputation. Members gives the cluster of each
-        // clustered point, so it is indexed by a device's position in "trusted".
+        var clusterOfDevice = trusted.Zip(clusters.Members).ToDictionary();
+
+        // The devices of each cluster, with the clusters ordered by mean reputation.
         int[][] ranked =
         [
-            .. trusted.GroupBy(n => clusters.Members[Array.IndexOf(trusted, n)])
+            .. trusted.GroupBy(device => clusterOfDevice[device])
                 .OrderBy(cluster => cluster.Average(n => devices[n].Reputation))
                 .ThenBy(cluster => cluster.First())
                 .Select(cluster => cluster.ToArray()),

@@ -57,10 +57,16 @@ public static class KMeans
     {
         List<double[]> centres = [points[stream.NextInt(points.Count)]];
         var distances = points.Select(point => SquaredDistance(point, centres[0])).ToArray();
-        // A total of 0 means that every point coincides with a centre, so no further centre can be chosen.
-        while (centres.Count < clusters && distances.Sum() is > 0 and var total)
+        while (centres.Count < clusters)
         {
-            var drawn = Draw(distances, stream.NextDouble() * total);
+            var total = distances.Sum();
+            var hasPointsOffCentres = total > 0;
+            if (!hasPointsOffCentres)
+            {
+                break;
+            }
+
+            var drawn = FindByRunningSum(distances, target: stream.NextDouble() * total);
             centres.Add(points[drawn]);
             for (var n = 0; n < distances.Length; n++)
             {
@@ -72,10 +78,10 @@ public static class KMeans
     }
 
     /// <summary>
-    /// Returns the index at which the running sum of weights exceeds <paramref name="number"/>. An index with weight 0
+    /// Returns the index at which the running sum of weights exceeds <paramref name="target"/>. An index with weight 0
     /// is never returned.
     /// </summary>
-    private static int Draw(double[] weights, double number)
+    private static int FindByRunningSum(double[] weights, double target)
     {
         var last = 0;
         for (var n = 0; n < weights.Length; n++)
@@ -83,8 +89,8 @@ public static class KMeans
             if (weights[n] > 0)
             {
                 last = n;
-                number -= weights[n];
-                if (number < 0)
+                target -= weights[n];
+                if (target < 0)
                 {
                     break;
                 }
@@ -99,32 +105,35 @@ public static class KMeans
     internal static Clusters RunLloyd(IReadOnlyList<double[]> points, List<double[]> centres)
     {
         // The cluster of each point; -1 until the first assignment.
-        var members = new int[points.Count];
-        Array.Fill(members, -1);
-        for (var pass = 0; Assign(points, centres, members) && pass < MaxPasses; pass++)
+        var clusterOf = new int[points.Count];
+        Array.Fill(clusterOf, -1);
+        var hasMoved = Assign(points, centres, clusterOf);
+        for (var pass = 0; hasMoved && pass < MaxPasses; pass++)
         {
-            FillEmptyClusters(points, centres, members);
+            FillEmptyClusters(points, centres, clusterOf);
             for (var cluster = 0; cluster < centres.Count; cluster++)
             {
-                centres[cluster] = Mean(points, members, cluster);
+                centres[cluster] = Mean(points, clusterOf, cluster);
             }
+
+            hasMoved = Assign(points, centres, clusterOf);
         }
 
-        var squaredDistances = points.Select((point, n) => SquaredDistance(point, centres[members[n]])).Sum();
-        return new Clusters(members, centres, squaredDistances);
+        var squaredDistances = points.Select((point, n) => SquaredDistance(point, centres[clusterOf[n]])).Sum();
+        return new Clusters(clusterOf, centres, squaredDistances);
     }
 
     /// <summary>Moves every point to its nearest centre.</summary>
     /// <returns>True when a point moved.</returns>
-    private static bool Assign(IReadOnlyList<double[]> points, List<double[]> centres, int[] members)
+    private static bool Assign(IReadOnlyList<double[]> points, List<double[]> centres, int[] clusterOf)
     {
         var moved = false;
-        for (var n = 0; n < members.Length; n++)
+        for (var n = 0; n < clusterOf.Length; n++)
         {
             var nearest = Enumerable.Range(0, centres.Count)
                 .MinBy(cluster => SquaredDistance(points[n], centres[cluster]));
-            moved |= members[n] != nearest;
-            members[n] = nearest;
+            moved |= clusterOf[n] != nearest;
+            clusterOf[n] = nearest;
         }
 
         return moved;
@@ -134,23 +143,23 @@ public static class KMeans
     /// Moves one point into each empty cluster: the point farthest from its centre, among the clusters with more than
     /// one point.
     /// </summary>
-    private static void FillEmptyClusters(IReadOnlyList<double[]> points, List<double[]> centres, int[] members)
+    private static void FillEmptyClusters(IReadOnlyList<double[]> points, List<double[]> centres, int[] clusterOf)
     {
         for (var cluster = 0; cluster < centres.Count; cluster++)
         {
-            if (Array.IndexOf(members, cluster) < 0)
+            if (Array.IndexOf(clusterOf, cluster) < 0)
             {
-                var farthest = Enumerable.Range(0, members.Length)
-                    .Where(n => members.Count(member => member == members[n]) > 1)
-                    .MaxBy(n => SquaredDistance(points[n], centres[members[n]]));
-                members[farthest] = cluster;
+                var farthest = Enumerable.Range(0, clusterOf.Length)
+                    .Where(n => clusterOf.Count(other => other == clusterOf[n]) > 1)
+                    .MaxBy(n => SquaredDistance(points[n], centres[clusterOf[n]]));
+                clusterOf[farthest] = cluster;
             }
         }
     }
 
-    private static double[] Mean(IReadOnlyList<double[]> points, int[] members, int cluster)
+    private static double[] Mean(IReadOnlyList<double[]> points, int[] clusterOf, int cluster)
     {
-        var clusterPoints = points.Where((_, n) => members[n] == cluster).ToArray();
+        var clusterPoints = points.Where((_, n) => clusterOf[n] == cluster).ToArray();
         return [.. Enumerable.Range(0, clusterPoints[0].Length).Select(i => clusterPoints.Average(point => point[i]))];
     }
 

@@ -15,8 +15,9 @@ public sealed class Contract
     {
         Options = options;
         (Blocks, BudgetMultiplier) = new FrequencyProgram(options).Solve(isIroned);
-        Items = CreateItems(
-            [.. Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1))]);
+        var frequencyOfType =
+            Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1));
+        Items = CreateItems([.. frequencyOfType]);
     }
 
     /// <summary>The parameters of the contract problem.</summary>
@@ -101,8 +102,8 @@ public sealed class Contract
     private double SumOverWorkers(Func<int, double> amountOfType) =>
         Options.Workers * Options.Types.Select((type, n) => type.Share * amountOfType(n)).Sum();
 
-    // Objection is null unless a setting makes every contract infeasible.
-    private static ContractOptions Validate(ContractOptions options) => options.Objection is var (key, allowed)
-        ? throw new ArgumentException($"contract: {key} must be {allowed}", nameof(options))
+    /// <summary>Returns the options, or throws if one of their settings makes every contract infeasible.</summary>
+    private static ContractOptions Validate(ContractOptions options) => options.Objection is { } invalid
+        ? throw new ArgumentException($"contract: {invalid.Key} must be {invalid.Allowed}", nameof(options))
         : options;
 }

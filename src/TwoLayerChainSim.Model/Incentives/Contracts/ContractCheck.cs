@@ -24,11 +24,11 @@ public static class ContractCheck
         var violations = new List<string>();
         for (var n = 0; n < items.Count; n++)
         {
-            var own = options.WorkerUtility(n, items[n]);
+            var ownUtility = options.WorkerUtility(n, items[n]);
             var time = options.Time(n, items[n].Frequency);
             // The time of one local iteration. Both it and the whole global iteration must fit the time limit.
             var iteration = options.IterationCycles / items[n].Frequency;
-            Check(own >= -tolerance, $"IR: type {n + 1} would lose {-own:g6}");
+            Check(ownUtility >= -tolerance, $"IR: type {n + 1} would lose {-ownUtility:g6}");
             Check(time < options.LongestTime, $"type {n + 1} would need {time:g6}, T_max is {options.LongestTime}");
             Check(
                 iteration <= options.LongestTime * (1 + RelativeTolerance),
@@ -41,7 +41,7 @@ public static class ContractCheck
                 $"order: type {n + 1} has frequency {frequency:g6} and reward {reward:g6}, less than type {n}");
             for (var m = 0; m < items.Count; m++)
             {
-                var gain = options.WorkerUtility(n, items[m]) - own;
+                var gain = options.WorkerUtility(n, items[m]) - ownUtility;
                 Check(gain <= tolerance, $"IC: type {n + 1} would gain {gain:g6} by choosing the item of type {m + 1}");
             }
         }

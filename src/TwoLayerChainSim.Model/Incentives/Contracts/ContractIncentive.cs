@@ -49,14 +49,21 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         var types =
             DeviceTypes.Of(
                 _records.GetFeatures(jobs), options.Clustering, streams.Stream("device-types", task, episode));
-        // A device whose reputation is too low has no type. If no device has one, there is no contract.
-        var contract = types.Shares.Count > 0
-            ? Contract.Make(options.ProblemFor(types.Shares, types.TypeOf.Count(type => type is not null)))
-            : null;
-        return [.. jobs.Zip(types.TypeOf, (job, type) => type is { } number
-            ? Choose(job, number, contract!)
-            : Exclude(job, FormattableString.Invariant(
-                $"reputation {job.Reputation:g3} is below {options.Clustering.ReputationMin}")))];
+
+        // A device whose reputation is too low has no type.
+        var devicesWithType = types.TypeOf.Count(type => type is not null);
+        if (devicesWithType == 0)
+        {
+            return [.. jobs.Select(ExcludeForReputation)];
+        }
+
+        var contract = Contract.Make(options.ProblemFor(types.Shares, devicesWithType));
+        return
+        [
+            .. jobs.Zip(
+                types.TypeOf,
+                (job, type) => type is null ? ExcludeForReputation(job) : Choose(job, type.Value, contract)),
+        ];
     }
 
     /// <inheritdoc/>
@@ -91,6 +98,10 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
 
     private static DeviceTerms Exclude(DeviceJob job, string reason) =>
         new(job.Device) { TakesPart = false, Reason = reason };
+
+    private DeviceTerms ExcludeForReputation(DeviceJob job) => Exclude(
+        job,
+        FormattableString.Invariant($"reputation {job.Reputation:g3} is below {options.Clustering.ReputationMin}"));
 
     /// <summary>
     /// Chooses the item with the highest utility for the device's type, among those within its frequency limit.

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// </summary>
 /// <remarks>
 /// A task publisher offers each type of worker an item: a CPU frequency f and a reward R. A type with local accuracy ε
-/// needs log(1/ε) local iterations (ψ/θ in the paper) per global iteration. The paper gives numbers without units, so
-/// any consistent units will do. The source "[P]" marks a choice made by this project.
+/// needs log(1/ε) local iterations per global iteration (one round of federated learning). The paper gives numbers
+/// without units, so any consistent units will do. The source "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record ContractOptions
 {

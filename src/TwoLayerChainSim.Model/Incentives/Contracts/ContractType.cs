@@ -4,8 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>A type of worker in the contract of Kang et al. 2019: all workers with the same data quality.</summary>
 /// <param name="Accuracy">
-/// Local accuracy ε, (0, 1): a worker needs log(1/ε) local iterations, so types with a higher ε have better data
-/// (θ = ψ / log(1/ε) in the paper; ψ cancels from every equation).
+/// Local accuracy ε, (0, 1). A worker needs log(1/ε) local iterations per round, so a higher ε stands for better data.
 /// </param>
 /// <param name="Share">Share p of the workers that are of this type, (0, 1]; all shares sum to 1.</param>
 public readonly record struct ContractType(double Accuracy, double Share);

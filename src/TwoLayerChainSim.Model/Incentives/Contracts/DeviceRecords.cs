@@ -17,8 +17,8 @@ internal sealed class DeviceRecords(int rounds)
         var used = work.Used.ToHashSet();
         var rejected = work.Refused.ToHashSet();
         var late = work.Late.ToHashSet();
-        // Either every update has a parameter change (Delta), or none has, as in timing-only runs. The similarities
-        // therefore have the same indices as the updates.
+        // In timing-only runs no update has a parameter change (Delta), and all similarities are 0. Otherwise every
+        // update has one. In both cases, similarity i belongs to update i.
         ImmutableArray<ModelUpdate> deltas =
         [
             .. from update in work.Updates
@@ -48,8 +48,8 @@ internal sealed class DeviceRecords(int rounds)
     }
 
     /// <summary>
-    /// Returns the clustering features of each candidate. A device without history gets neutral values and is assumed
-    /// to be on time.
+    /// Returns the clustering features of each candidate, averaged over its recorded rounds. A device without any gets
+    /// an accepted rate of 0.5 and a similarity of 0, and is assumed to be on time.
     /// </summary>
     public IReadOnlyList<DeviceFeatures> GetFeatures(IReadOnlyList<DeviceJob> jobs)
     {

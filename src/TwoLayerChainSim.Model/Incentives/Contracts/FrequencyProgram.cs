@@ -33,7 +33,7 @@ internal sealed class FrequencyProgram
 
         // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n its number of
         // local iterations. The second term is the extra reward that keeps higher types from choosing the item of type
-        // n. Erratum: the paper writes I_n as ψ/θ_n, and its conference version omits ψ in I_{n+1}.
+        // n. Erratum: the paper's conference version omits a constant factor (its ψ) from I_{n+1}.
         _weights = new double[types.Count];
         double higherShare = 0;
         for (var n = types.Count - 1; n >= 0; n--)
@@ -55,18 +55,19 @@ internal sealed class FrequencyProgram
             return (blocks, 0);
         }
 
-        // A larger multiplier lowers the rewards. First is the smallest one at which they fit the budget.
-        var multiplier = Bisection.Of(0, 1, trial => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget).First;
+        // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget.
+        bool ExceedsBudget(double trial) => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget;
+        var (_, multiplier) = Bisection.Of(0, 1, ExceedsBudget);
         return (SolveBlocks(multiplier, isIroned), multiplier);
     }
 
     /// <summary>Returns the total reward of all workers: Eq. (37) without the cost per unit of reward.</summary>
     private double TotalReward(FrequencyBlock[] blocks)
     {
-        var energy = blocks.Sum(block =>
+        var weightedSquares = blocks.Sum(block =>
             _weights[block.First..(block.Last + 1)].Sum() * block.Frequency * block.Frequency);
-        return _options.Workers * _options.EnergyCost
-            * (_options.CommunicationEnergy + (_options.EnergyCoefficient * _options.IterationCycles * energy));
+        var trainingEnergy = _options.EnergyCoefficient * _options.IterationCycles * weightedSquares;
+        return _options.Workers * _options.EnergyCost * (_options.CommunicationEnergy + trainingEnergy);
     }
 
     /// <summary>
@@ -108,7 +109,8 @@ internal sealed class FrequencyProgram
             * _options.IterationCycles * _weights[first..(last + 1)].Sum();
         // At this frequency the first type of the range would use up the whole time limit.
         var minimum = _cycles[first] / computingTime;
-        return Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0).First;
+        var (_, root) = Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0);
+        return root;
 
         // The derivative of the Lagrangian. A type's satisfaction is its weight times ln(time left before the limit).
         double Slope(double frequency)

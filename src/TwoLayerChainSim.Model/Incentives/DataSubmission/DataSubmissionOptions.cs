@@ -34,8 +34,8 @@ public sealed record DataSubmissionOptions
     [Setting("Cost of sensing a datum", Hu, 0, 1e6)]
     public double SensingCost { get; init; } = 2;
 
-    // The paper writes this loss as the product ηξ. If it is at most 1, a higher value earns the device at least as
-    // much as it loses, so the device asks for the maximum.
+    // "eta xi" is the paper's symbol for this loss. Each unit of value pays the device 1 and costs it this loss, so
+    // with a loss of at most 1 it never loses by asking for more.
     [Setting("A device's expected loss eta xi from leakage, per unit of value; up to 1 it asks for the highest value",
         "Hu 2021, Fig. 3 (0 to 225)", 0, 1e6)]
     public double LossPerValue { get; init; } = 4;

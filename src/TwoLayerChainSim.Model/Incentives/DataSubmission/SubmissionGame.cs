@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// The server pays v + s: a "profit" s in [0, s̄], which it offers, and a "value" v in [0, v̄], which the device asks.
 /// The device first commits to a rule v(s). The server then makes its best offer, or none if no offer pays.
 /// <para>
-/// Utilities are per period: the integrands of Eqs. (1) and (3) at constant strategies. The paper's text swaps the
-/// names of the two curves of its Fig. 3.
+/// The paper's Eqs. (1) and (3) integrate the utilities over time. The strategies here are constant, so the utilities
+/// are given per period.
 /// </para>
 /// <para>
 /// Deviation: the device declines an offer at which it would lose; the paper gives it no such option. As in the paper,
@@ -95,13 +95,13 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
 
         if (!Rule.IsLinear)
         {
-            // Next to the jump: the last offer answered with 0 and the first one answered with v̄.
+            // The rule jumps from 0 to v̄. Try the last offer answered with 0 and the first one answered with v̄.
             yield return Rule.JumpsAbove;
             yield return Math.BitIncrement(Math.Max(0, Rule.JumpsAbove));
         }
         else if (Rule.Slope > 0)
         {
-            // A falling rule is 0 at every offer; a rising one has two kinks and a parabola between them.
+            // A rising rule has a linear piece between two kinks. (Any other linear rule is 0 at every offer.)
             yield return LinearVertex();
             yield return Rule.Offset / Rule.Slope;
             yield return (options.MaxValue + Rule.Offset) / Rule.Slope;

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// Let ηξ be the device's privacy loss per unit of value, and ε the weight of the value in the probability that the
 /// datum is submitted. For ηξ &gt; 1 and ε &gt; 0 the device's utility is concave in v, and the rule is linear:
 /// v = a s - b, Eq. (4). Otherwise the utility is convex, and the rule jumps from 0 to v̄.
-/// Deviation: the linear rule is clipped to [0, v̄]. The paper does not clip it, so its solution is not the constrained
-/// optimum in 57 % of random instances.
+/// Deviation: the linear rule is clipped to [0, v̄]. The paper does not clip it, so its solution often misses the
+/// optimum within the bounds (in 57 % of games with randomly drawn parameters).
 /// </remarks>
 /// <param name="Greatest">Maximum value v̄.</param>
 /// <param name="Slope">Slope a of the linear rule; NaN if the rule is a jump.</param>
@@ -26,21 +26,25 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
     /// </param>
     public static SubmissionRule Best(DataSubmissionOptions options)
     {
-        var excess = options.LossPerValue - 1;
+        // Each unit of value pays the device 1 and costs it ηξ.
+        var netLossPerValue = options.LossPerValue - 1;
         var weight = options.ValueWeight;
-        if (excess > 0 && weight > 0)
+        if (netLossPerValue > 0 && weight > 0)
         {
-            // Eq. (4) of Hu et al. 2021 in the form a s - b; a1 is the paper's abbreviation A1 = 2 (ηξ - 1).
-            var a1 = 2 * excess;
-            var slope = (1 / a1) - ((1 - weight) * options.MaxValue / (2 * weight * options.MaxProfit));
-            return new SubmissionRule(options.MaxValue, slope, options.SensingCost / a1, JumpsAbove: double.NaN);
+            // Eq. (4) of Hu et al. 2021 in the form a s - b.
+            var denominator = 2 * netLossPerValue;
+            var slope = (1 / denominator) - ((1 - weight) * options.MaxValue / (2 * weight * options.MaxProfit));
+            var offset = options.SensingCost / denominator;
+            return new SubmissionRule(options.MaxValue, slope, offset, JumpsAbove: double.NaN);
         }
 
-        // The device prefers v̄ to 0 when gain (ε + (1-ε) s/s̄) + (s - sensing cost) ε > 0, with gain = v̄ (1 - ηξ).
-        var gain = -excess * options.MaxValue;
-        // That condition is linear in s with this slope; the jump is at its root.
-        var rise = weight + ((1 - weight) * gain / options.MaxProfit);
-        var jump = rise > 0 ? weight * (options.SensingCost - gain) / rise : double.PositiveInfinity;
+        // Asking v̄ instead of 0 changes the device's utility by netIncome (ε + (1-ε) s/s̄) + (s - sensing cost) ε.
+        // This advantage is linear in s, and the rule jumps where it becomes positive.
+        var netIncome = -netLossPerValue * options.MaxValue;
+        var advantageSlope = weight + ((1 - weight) * netIncome / options.MaxProfit);
+        var jump = advantageSlope > 0
+            ? weight * (options.SensingCost - netIncome) / advantageSlope
+            : double.PositiveInfinity;
         return new SubmissionRule(options.MaxValue, Slope: double.NaN, Offset: double.NaN, jump);
     }
 

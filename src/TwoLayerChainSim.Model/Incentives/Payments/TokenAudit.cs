@@ -17,32 +17,36 @@ public sealed class TokenAudit
     {
         for (; _nextEntry < ledger.Journal.Count; _nextEntry++)
         {
-            var (payer, to, amount) = ledger.Journal[_nextEntry];
-            if (amount.Micro <= 0 || payer == to)
+            var (payer, payee, amount) = ledger.Journal[_nextEntry];
+            if (amount.Micro <= 0 || payer == payee)
             {
-                return $"entry {_nextEntry} moves {amount} from {payer} to {to}";
+                return $"entry {_nextEntry} moves {amount} from {payer} to {payee}";
             }
 
-            if (payer is { } from)
+            if (payer is null)
             {
-                _expectedBalances[from] = _expectedBalances.GetValueOrDefault(from) - amount.Micro;
-                if (_expectedBalances[from] < 0)
+                // An entry without a payer mints money.
+                _supply += amount.Micro;
+            }
+            else
+            {
+                var remaining = _expectedBalances.GetValueOrDefault(payer.Value) - amount.Micro;
+                _expectedBalances[payer.Value] = remaining;
+                if (remaining < 0)
                 {
-                    return $"entry {_nextEntry} overdraws {from}";
+                    return $"entry {_nextEntry} overdraws {payer.Value}";
                 }
             }
 
-            // An entry without a payer mints money.
-            _supply += payer is null ? amount.Micro : 0;
-            _expectedBalances[to] = _expectedBalances.GetValueOrDefault(to) + amount.Micro;
+            _expectedBalances[payee] = _expectedBalances.GetValueOrDefault(payee) + amount.Micro;
         }
 
-        return DescribeMismatches(ledger.Balances).FirstOrDefault()
-            ?? (ledger.Supply.Micro == _supply
-                ? null
-                : FormattableString.Invariant(
-                    $"the supply is {ledger.Supply.Micro} micro-tokens; minted is {_supply}"));
+        return DescribeMismatches(ledger.Balances).FirstOrDefault() ?? DescribeWrongSupply(ledger.Supply);
     }
+
+    private string? DescribeWrongSupply(Tokens supply) => supply.Micro == _supply
+        ? null
+        : FormattableString.Invariant($"the supply is {supply.Micro} micro-tokens; minted is {_supply}");
 
     private IEnumerable<string> DescribeMismatches(IReadOnlyDictionary<Account, Tokens> balances) =>
         from account in _expectedBalances.Keys.Union(balances.Keys)

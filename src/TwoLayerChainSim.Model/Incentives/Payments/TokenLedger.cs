@@ -64,9 +64,14 @@ public sealed class TokenLedger : ITokenBooks
     /// <param name="amount">The amount; rejected if it is not positive or the supply would overflow.</param>
     public LedgerReply Mint(Account to, Tokens amount)
     {
-        if (amount.Micro <= 0 || amount.Micro > long.MaxValue - Supply.Micro)
+        if (amount.Micro <= 0)
         {
-            return amount.Micro <= 0 ? LedgerReply.NotPositive : LedgerReply.SupplyExceeded;
+            return LedgerReply.NotPositive;
+        }
+
+        if (amount.Micro > long.MaxValue - Supply.Micro)
+        {
+            return LedgerReply.SupplyExceeded;
         }
 
         Supply += amount;

@@ -1,6 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
-/// <summary>An amount of money: a whole number of micro-tokens, so that sums are exact. Checked arithmetic.</summary>
+/// <summary>An amount of money: a whole number of micro-tokens, so that sums are exact.</summary>
+/// <remarks>An overflow throws, because the project is compiled with checked arithmetic.</remarks>
 /// <param name="Micro">Amount in micro-tokens; may be negative.</param>
 public readonly record struct Tokens(long Micro)
 {

@@ -11,9 +11,10 @@ namespace TwoLayerChainSim.Model.Incentives.ReputationTrials;
 /// </remarks>
 public sealed class ReputationTrial
 {
+    // The numbers of publishers and workers, and GetGroup, are static members of ReputationTrialOptions.
     private const int HonestPublishers = Publishers - CompromisedPublishers;
 
-    private static readonly int Groups = Enum.GetValues<WorkerGroup>().Length;
+    private static readonly int GroupCount = Enum.GetValues<WorkerGroup>().Length;
 
     private readonly ReputationTrialOptions _options;
     private readonly RandomStreams _streams;
@@ -40,9 +41,9 @@ public sealed class ReputationTrial
     private ReputationWeek RunWeek(int week)
     {
         // Totals per worker group, over the honest publishers.
-        var selected = new int[Groups];
-        var paid = new long[Groups];
-        var reputation = new double[Groups];
+        var selected = new int[GroupCount];
+        var paid = new long[GroupCount];
+        var reputation = new double[GroupCount];
         foreach (var (publisher, worker) in SelectPairs())
         {
             var group = GetGroup(worker);
@@ -75,7 +76,9 @@ public sealed class ReputationTrial
             var workers = Enumerable.Range(0, Workers).Count(worker => GetGroup(worker) == group);
             var pairs = (double)workers * HonestPublishers;
             return new GroupWeek(
-                reputation[(int)group] / pairs, selected[(int)group] / pairs, (double)paid[(int)group] / workers);
+                Reputation: reputation[(int)group] / pairs,
+                SelectionRate: selected[(int)group] / pairs,
+                Income: (double)paid[(int)group] / workers);
         }
     }
 

@@ -2,16 +2,17 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
-/// <summary>
-/// The interpretations of Eq. (5) of Wang et al. 2022 (arXiv:2202.10938), which values a set of clients. The source
-/// "[P]" marks a variant proposed by this project.
-/// </summary>
+/// <summary>The way in which a set of clients is valued: by how close its training work comes to a target.</summary>
+/// <remarks>
+/// Each choice is one reading (interpretation) of Eq. (5) of Wang et al. 2022 (arXiv:2202.10938), which cannot be used
+/// as printed. The source "[P]" marks a reading proposed by this project.
+/// </remarks>
 public enum ContributionReading
 {
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
     Mean,
 
-    // That is, the set's total work divided by the number of all clients, not only those in the set.
+    // The set's total work is divided by the number of all clients, including those outside the set.
     [Choice("By the distance of its total training work, divided among all devices", "[P]")]
     Sum,
 
@@ -49,13 +50,17 @@ public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOp
     /// <summary>The target work g in GHz min.</summary>
     public double Target => options.TargetGhzMin;
 
-    /// <summary>The interpretation of Eq. (5) that values a set.</summary>
+    /// <summary>The way in which a set's distance from the target is measured.</summary>
     public ContributionReading Reading => options.Reading;
 
     /// <summary>
-    /// The maximum distance W from the target over all sets. A set's value is W minus its distance, so it is never
-    /// negative. Deviation: the maximum includes the empty set; otherwise identical clients would have shares of 0/0.
+    /// The largest distance from the target that any set has. A set's value is this ceiling minus its own distance, so
+    /// it is never negative.
     /// </summary>
+    /// <remarks>
+    /// Deviation: the empty set, whose work is 0, counts as a set. Otherwise, with identical clients, every set would
+    /// have the value 0 and the budget shares would be undefined.
+    /// </remarks>
     public double Ceiling { get; } = options.Reading switch
     {
         ContributionReading.Sum => Math.Max(options.TargetGhzMin, (works.Sum() / works.Count) - options.TargetGhzMin),
@@ -69,8 +74,8 @@ public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOp
     public double Value(int size, double work)
     {
         var meanWork = size == 0 ? 0 : work / size;
-        var reached = Reading == ContributionReading.Sum ? work / Works.Count : meanWork;
-        var distance = Math.Abs(reached - Target);
+        var comparedWork = Reading == ContributionReading.Sum ? work / Works.Count : meanWork;
+        var distance = Math.Abs(comparedWork - Target);
         return Ceiling - (Reading == ContributionReading.Squared ? distance * distance : distance);
     }
 

@@ -5,9 +5,8 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// </summary>
 /// <remarks>
 /// A set's value depends only on its size and its total work, so it suffices to count the subsets of the other clients
-/// by size and sum. This takes O(K N² S) steps for N clients, K distinct amounts of work and total work S. The counts
-/// are rebuilt for each distinct amount. Removing one client from shared counts would save the factor K, but the
-/// subtractions would need arbitrary-precision integers.
+/// by size and sum. Clients with equal work have equal Shapley values, so the subsets are counted once per distinct
+/// amount of work. This takes O(K N² S) steps for N clients, K distinct amounts and total work S.
 /// </remarks>
 public static class ShapleyBySubsetSums
 {
@@ -72,12 +71,11 @@ public static class ShapleyBySubsetSums
         var total = works.Sum();
         double[][] counts = [.. Enumerable.Range(0, works.Count + 1).Select(_ => new double[total + 1])];
         counts[0][0] = 1;
-        var seen = 0;
         var maxSum = 0;
         // Add one client at a time. Sizes are visited downwards, so that no subset gets the same client twice.
-        foreach (var work in works)
+        foreach (var (clientsBefore, work) in works.Index())
         {
-            for (var size = seen++; size >= 0; size--)
+            for (var size = clientsBefore; size >= 0; size--)
             {
                 for (var sum = 0; sum <= maxSum; sum++)
                 {

@@ -5,9 +5,13 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// of its work from a target.
 /// </summary>
 /// <remarks>
-/// A formula exists for three cases: the distance of the mean when all clients are on one side of the target, O(N); the
-/// squared distance of the mean, O(N²); and the distance of the sum when the sum stays below the target, O(N). The
-/// helpers return N times a client's value, for N clients.
+/// A client's Shapley value is its expected marginal contribution to a random set of other clients, averaged over the N
+/// possible sizes of that set. The game's <c>Reading</c> says how the distance is measured. A formula exists for:
+/// <list type="bullet">
+/// <item>Squared, the squared distance of the set's mean work: always.</item>
+/// <item>Sum, the distance of the set's total work divided by N: if no set exceeds the target.</item>
+/// <item>Mean, the distance of the set's mean work: if all clients are on one side of the target.</item>
+/// </list>
 /// </remarks>
 public static class ShapleyClosedForm
 {
@@ -18,18 +22,23 @@ public static class ShapleyClosedForm
         return game.Reading switch
         {
             ContributionReading.Squared =>
-                MapClients(game, work => ValueForSquared(game, work, MeanOfOthers(game, work, total))),
-            ContributionReading.Sum when total <= game.Works.Count * game.Target => MapClients(game, work => work),
+                AverageOverSizes(game, work => SumForSquared(game, work, MeanOfOthers(game, work, total))),
+            ContributionReading.Sum when total <= game.Works.Count * game.Target =>
+                AverageOverSizes(game, work => work),
             ContributionReading.Mean when game.Works.Max() <= game.Target =>
-                MapClients(game, work => ValueBelowTarget(game, work, MeanOfOthers(game, work, total))),
+                AverageOverSizes(game, work => SumBelowTarget(game, work, MeanOfOthers(game, work, total))),
             ContributionReading.Mean when game.Works.Min() >= game.Target =>
-                MapClients(game, work => ValueAboveTarget(game, work, MeanOfOthers(game, work, total))),
+                AverageOverSizes(game, work => SumAboveTarget(game, work, MeanOfOthers(game, work, total))),
             _ => null,
         };
     }
 
-    private static double[] MapClients(ContributionGame game, Func<double, double> scaledValue) =>
-        [.. game.Works.Select(work => scaledValue(work) / game.Works.Count)];
+    /// <summary>Returns each client's Shapley value.</summary>
+    /// <param name="sumOverSizes">
+    /// Given a client's work, returns the sum of its expected marginal contributions over all set sizes.
+    /// </param>
+    private static double[] AverageOverSizes(ContributionGame game, Func<double, double> sumOverSizes) =>
+        [.. game.Works.Select(work => sumOverSizes(work) / game.Works.Count)];
 
     // The mean work of the other clients. A single client's value does not depend on it, so 0 will do.
     private static double MeanOfOthers(ContributionGame game, double work, double total) =>
@@ -37,20 +46,22 @@ public static class ShapleyClosedForm
 
     // Joining the empty set gains the client's work. Joining s ≥ 1 others raises their mean by (work - mean) / (s+1),
     // where the expected mean is that of all other clients. Summing 1/(s+1) over the sizes gives the harmonic number.
-    private static double ValueBelowTarget(ContributionGame game, double work, double othersMean)
+    private static double SumBelowTarget(ContributionGame game, double work, double othersMean)
     {
         var harmonic = Harmonic(game.Works.Count);
         return (harmonic * work) - ((harmonic - 1) * othersMean);
     }
 
     // Above the target, joining the empty set gains 2 target - work, and raising a mean is a loss.
-    private static double ValueAboveTarget(ContributionGame game, double work, double othersMean) =>
+    private static double SumAboveTarget(ContributionGame game, double work, double othersMean) =>
         (2 * game.Target) - work - ((Harmonic(game.Works.Count) - 1) * (work - othersMean));
 
-    private static double ValueForSquared(ContributionGame game, double work, double othersMean)
+    private static double SumForSquared(ContributionGame game, double work, double othersMean)
     {
         var n = game.Works.Count - 1; // Number of other clients.
         var target = game.Target;
+
+        // The variance of the other clients' work: the squared deviations of all clients, without this client's.
         var variance = n == 0 ? 0 : Math.Max(0, (SumOfSquares(game, othersMean) - Square(work - othersMean)) / n);
 
         // Sum the expected marginal contributions to sets of 0 to n other clients. Each is the expected squared
@@ -58,11 +69,11 @@ public static class ShapleyClosedForm
         var sum = Square(target) - Square(work - target);
         for (var size = 1; size <= n; size++)
         {
-            // Variance of the mean of a sample of s out of n without replacement.
-            var varianceOfMean = n == 1 ? 0 : variance / size * (n - size) / (n - 1);
-            sum += varianceOfMean + Square(othersMean - target)
-                - (Square(size / (size + 1.0)) * varianceOfMean)
-                - Square((((size * othersMean) + work) / (size + 1)) - target);
+            // Variance of the mean of "size" clients drawn from the n others without replacement.
+            var varianceBefore = n == 1 ? 0 : variance / size * (n - size) / (n - 1);
+            var varianceAfter = Square(size / (size + 1.0)) * varianceBefore;
+            var meanAfter = ((size * othersMean) + work) / (size + 1);
+            sum += varianceBefore + Square(othersMean - target) - varianceAfter - Square(meanAfter - target);
         }
 
         return sum;

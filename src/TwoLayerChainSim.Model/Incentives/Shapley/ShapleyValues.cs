@@ -17,7 +17,11 @@ public enum ShapleyMethod
 }
 
 /// <summary>The Shapley values of clients and their resulting shares of the training budget.</summary>
-/// <param name="Values">The value of each client; may be negative, because the game is not monotone.</param>
+/// <remarks>
+/// A <see cref="ContributionGame"/> values a set of clients by how close its training work comes to a target. A
+/// client's Shapley value is its mean marginal contribution to that value.
+/// </remarks>
+/// <param name="Values">The value of each client; negative if it tends to move sets away from the target.</param>
 /// <param name="StandardErrors">Standard errors of the values; 0 when they are exact.</param>
 public sealed record ShapleyValues(
     IReadOnlyList<double> Values, IReadOnlyList<double> StandardErrors, ShapleyMethod Method)
@@ -71,10 +75,10 @@ public sealed record ShapleyValues(
     /// </summary>
     private static ShapleyValues FromExactValues(ContributionGame game, double[] values, ShapleyMethod method)
     {
-        // The rounding error scales with the largest number in the computation: the largest work in the linear closed
-        // forms, and otherwise the largest value that a set can have (Ceiling).
-        var isLinear = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
-        var rounding = 1e-12 * (isLinear ? game.Works.Max() : game.Ceiling);
+        // The rounding error scales with the largest number in the computation. The closed forms without squares only
+        // add up amounts of work. All other methods handle values of sets, which are at most game.Ceiling.
+        var addsOnlyWork = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
+        var rounding = 1e-12 * (addsOnlyWork ? game.Works.Max() : game.Ceiling);
         double[] cleaned = [.. values.Select(value => Math.Abs(value) > rounding ? value : 0)];
         return new ShapleyValues(cleaned, StandardErrors: new double[values.Length], method);
     }

@@ -36,7 +36,7 @@ public sealed record ClientOutcome(
     ClientDecision Decision, string Reason, ClientWork Work, PaymentBounds Bounds, Prices? Prices, ClientReply Reply)
 {
     /// <summary>True if the client works in this round.</summary>
-    public bool TakesPart => Decision < ClientDecision.Abstains;
+    public bool TakesPart => Decision is ClientDecision.AsQuoted or ClientDecision.Requoted or ClientDecision.WorkCut;
 }
 
 /// <summary>The result of a round for all clients and the model owner.</summary>
@@ -47,8 +47,8 @@ public sealed record ClientOutcome(
 public sealed record StackelbergOutcome(IReadOnlyList<ClientOutcome> Clients, double ModelOwnerUtility)
 {
     /// <summary>
-    /// Sum of all payments. It can exceed the budget only if payments are not capped and the prices come from a
-    /// published theorem or a posted price.
+    /// Sum of all payments. It can exceed the budget unless the prices are the optimal ones
+    /// (<see cref="LeaderRule.Exact"/>) or the payments are capped (<see cref="ClientRule.Capped"/>).
     /// </summary>
     public double Payment => Clients.Where(client => client.TakesPart).Sum(client => client.Reply.Payment);
 

@@ -57,10 +57,8 @@ public readonly record struct ClientReply(
     ReplyKind Kind, double TrainingMinutes, double MiningMinutes, double TrainingGhz, double MiningGhz,
     double TrainingPaid, double MiningPaid, double Utility)
 {
-    /// <summary>
-    /// True when the client takes part, which it does in all kinds that are declared before OutOfTime.
-    /// </summary>
-    public bool TakesPart => Kind < ReplyKind.OutOfTime;
+    /// <summary>True when the client takes part.</summary>
+    public bool TakesPart => Kind is not (ReplyKind.OutOfTime or ReplyKind.AtALoss or ReplyKind.TooFast);
 
     /// <summary>Sum of the payments for training and mining.</summary>
     public double Payment => TrainingPaid + MiningPaid;

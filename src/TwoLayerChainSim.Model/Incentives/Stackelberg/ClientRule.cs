@@ -53,9 +53,10 @@ public static class ClientStrategy
     private static ClientReply MaximiseUtility(
         ClientWork work, Prices prices, double shortestTraining, double shortestMining)
     {
-        // The callback is the slope of the payment: a minute moved from mining to training earns the price difference.
+        // A minute moved from mining to training changes the payment by the price difference.
+        var priceDifference = prices.TrainingPerMinute - prices.MiningPerMinute;
         var (kind, training, mining) = DeadlineSplit.FindBest(
-            work, shortestTraining, shortestMining, _ => prices.TrainingPerMinute - prices.MiningPerMinute);
+            work, shortestTraining, shortestMining, paymentSlope: _ => priceDifference);
         return kind == ReplyKind.OutOfTime
             ? ClientReply.Decline(kind)
             : ClientReply.Uncapped(kind, work, prices, training, mining);
@@ -78,16 +79,14 @@ public static class ClientStrategy
     /// </summary>
     private static ClientReply ReplyToCappedPayments(ClientWork work, Prices prices, PaymentBounds bounds)
     {
-        // A capped payment covers the cost only if both the uncapped payment and the bound do.
-        var (kind, training, mining) = DeadlineSplit.FindBest(
-            work,
-            Math.Max(
-                work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
-                work.ShortestAffordableMinutes(work.TrainingGhzMinutes, bounds.Training)),
-            Math.Max(
-                work.ShortestPaidMinutes(work.MiningGhzMinutes, prices.MiningPerMinute),
-                work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining)),
-            PaymentSlope);
+        // A capped payment covers the energy only if both the uncapped payment and the bound do.
+        var shortestTraining = Math.Max(
+            work.ShortestPaidMinutes(work.TrainingGhzMinutes, prices.TrainingPerMinute),
+            work.ShortestAffordableMinutes(work.TrainingGhzMinutes, bounds.Training));
+        var shortestMining = Math.Max(
+            work.ShortestPaidMinutes(work.MiningGhzMinutes, prices.MiningPerMinute),
+            work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining));
+        var (kind, training, mining) = DeadlineSplit.FindBest(work, shortestTraining, shortestMining, PaymentSlope);
         return kind == ReplyKind.OutOfTime
             ? ClientReply.Decline(kind)
             : ClientReply.Paid(

@@ -49,12 +49,12 @@ internal static class DeadlineSplit
             return (ReplyKind.ShortestMining, longestTraining, shortestMining);
         }
 
-        var (last, first) = Bisection.Of(shortestTraining, longestTraining, t => Slope(t) > 0);
-        var training = 0.5 * (last + first);
+        var (lastRising, firstFalling) = Bisection.Of(shortestTraining, longestTraining, t => Slope(t) > 0);
+        var training = 0.5 * (lastRising + firstFalling);
         return (ReplyKind.Interior, training, deadline - training);
 
-        // Derivative of the utility with respect to the training time t. Doing work w in time t costs ChipConstant w^3
-        // / t^2 in energy.
+        // Derivative of the utility with respect to the training time t.
+        // Doing work w in time t costs ChipConstant · w³ / t² in energy.
         double Slope(double t) => paymentSlope(t)
             + (2 * work.ChipConstant * ClientWork.Cube(work.TrainingGhzMinutes / t))
             - (2 * work.ChipConstant * ClientWork.Cube(work.MiningGhzMinutes / (deadline - t)));

@@ -22,15 +22,16 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         var deadline = work.DeadlineMinutes;
         var shortestTraining = work.ShortestAffordableMinutes(training, bounds.Training);
         var shortestMining = work.ShortestAffordableMinutes(mining, bounds.Mining);
-        if (!(shortestTraining + shortestMining <= deadline))
+        var fitsDeadline = shortestTraining + shortestMining <= deadline;
+        if (!fitsDeadline)
         {
             return null;
         }
 
         // Split the deadline in proportion to the work, which gives both tasks the same frequency. If a task's energy
         // would then exceed its payment bound, that task gets more time.
-        var unbounded = deadline * training / (training + mining);
-        var trainingMinutes = Math.Min(Math.Max(unbounded, shortestTraining), deadline - shortestMining);
+        var proportionalMinutes = deadline * training / (training + mining);
+        var trainingMinutes = Math.Min(Math.Max(proportionalMinutes, shortestTraining), deadline - shortestMining);
         var miningMinutes = deadline - trainingMinutes;
         return new LeaderOptimum(
             trainingMinutes,

@@ -54,9 +54,8 @@ public static class LeaderPricing
         };
 
     /// <summary>
-    /// Returns the prices of <see cref="LeaderOptimum"/> plus a margin, so that the client strictly gains by taking
-    /// part. If both prices are equal, raising both by the same share leaves the client's frequencies unchanged. A
-    /// price keeps its value if the raised payment would exceed its bound.
+    /// Returns the prices of <see cref="LeaderOptimum"/>, which just cover the client's energy, plus a margin, so that
+    /// the client strictly gains by taking part. A price gets no margin if its payment would then exceed its bound.
     /// </summary>
     private static Prices? QuoteOptimum(ClientWork work, PaymentBounds bounds, double margin)
     {
@@ -74,10 +73,13 @@ public static class LeaderPricing
     }
 
     /// <summary>
-    /// Returns the prices of Theorem 3.2, for a model owner that knows the client's work: pm = R_m / (T - training
-    /// time), Eq. (16). With the correct training time both payments reach their bounds, as the proof says. This
-    /// minimises the model owner's utility instead of maximising it.
+    /// Returns the prices of Theorem 3.2, for a model owner that knows the client's work. The mining price spreads the
+    /// whole mining bound over the time left after training: pm = R_m / (T - training time), Eq. (16).
     /// </summary>
+    /// <remarks>
+    /// Erratum: these prices spend both bounds in full, so they give the model owner its lowest utility, although the
+    /// paper presents them as optimal.
+    /// </remarks>
     private static Prices? QuoteWithCompleteInformation(ClientWork work, PaymentBounds bounds, double trainingMinutes)
     {
         var mining = bounds.Mining / (work.DeadlineMinutes - trainingMinutes);

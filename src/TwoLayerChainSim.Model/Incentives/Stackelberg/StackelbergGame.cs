@@ -6,14 +6,17 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// One round of the Stackelberg game of Wang et al. 2022 (arXiv:2202.10938), to which the equation numbers refer.
 /// </summary>
 /// <remarks>
-/// The model owner (leader) quotes prices per minute of training and mining, within payment bounds derived from Shapley
-/// values. The clients (followers) choose their CPU frequencies. A client that declines is offered the prices of
-/// <see cref="LeaderOptimum"/>; if it declines again, it may be offered a smaller share of its training.
+/// The model owner (leader) quotes prices per minute of training and mining, and the clients (followers) choose their
+/// CPU frequencies. Each client's payment for training is bounded by its share of the budget, which is proportional to
+/// its Shapley value, a measure of its contribution to the training. A client that declines is offered the cheapest
+/// prices that cover its energy (<see cref="LeaderOptimum"/>). If that fails too, its training may be cut.
 /// </remarks>
 /// <param name="clients">The clients, at least one.</param>
 public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<ClientWork> clients)
 {
-    /// <summary>Number of random orders used if the Shapley values have to be sampled.</summary>
+    /// <summary>
+    /// Number of random client orders over which Shapley values are estimated if no exact method fits.
+    /// </summary>
     private const int ShapleyOrders = 4000;
 
     /// <summary>The largest training work of any client; the posted-price rule sets one price that covers it.</summary>
@@ -152,11 +155,13 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
             return;
         }
 
+        var byDecreasingWork = Enumerable.Range(0, outcomes.Length)
+            .Where(i => outcomes[i].TakesPart)
+            .OrderByDescending(i => outcomes[i].Work.TrainingGhzMinutes);
+
         // The total training work of the clients accepted so far.
         double work = 0;
-        foreach (var i in Enumerable.Range(0, outcomes.Length)
-            .Where(i => outcomes[i].TakesPart)
-            .OrderByDescending(i => outcomes[i].Work.TrainingGhzMinutes))
+        foreach (var i in byDecreasingWork)
         {
             var workWithClient = work + outcomes[i].Work.TrainingGhzMinutes;
             var gain = options.Worth(workWithClient) - options.Worth(work);

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Incentives.Payments;
+using TwoLayerChainSim.Model.Incentives.Shapley;
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
@@ -8,7 +9,9 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// their CPU frequencies and payments. The game calls devices "clients" and their consensus work "mining".
 /// Deviation: only updates that are used are paid; the paper has no rejected or late updates and no undecided blocks.
 /// </remarks>
-/// <param name="streams">The run's random streams, used if Shapley values have to be sampled.</param>
+/// <param name="streams">
+/// The run's random streams. The game splits the budget by the devices' Shapley values, and may have to sample them.
+/// </param>
 public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
     : IIncentive
 {
@@ -87,22 +90,28 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     private StackelbergOptions CreateGameOptions(ClientWork[] clients)
     {
-        var largest = clients.Max(client => client.TrainingGhzMinutes);
-        var mean = clients.Average(client => client.TrainingGhzMinutes);
+        // The budget is split by contribution: a set of devices is worth more, the closer its work is to a target.
+        var contribution = new ContributionOptions
+        {
+            TargetGhzMin = options.ContributionTarget * clients.Max(client => client.TrainingGhzMinutes),
+            Reading = options.Reading, // How the distance from the target is measured.
+        };
+
+        // The model's worth saturates with the training work: fullWorth × (1 - exp(-work / referenceWork)).
+        var fullWorth = options.ModelValue;
+        var referenceWork = options.ModelValueDevices * clients.Average(client => client.TrainingGhzMinutes);
         return new StackelbergOptions
         {
             Budget = options.Budget,
             MiningBudget = options.MiningBudget,
             TimeAndMoneyWeight = options.TimeAndMoneyWeight,
-            Contribution = new() { TargetGhzMin = options.ContributionTarget * largest, Reading = options.Reading },
+            Contribution = contribution,
             Client = options.Client,
             Leader = options.Leader,
             Margin = options.Margin,
-            // The model's worth is ValueScale × (1 - exp(-work / ValueReference)). The reference is the work of
-            // ModelValueDevices average devices.
             Value = ModelValue.Saturating,
-            ValueScale = options.ModelValue,
-            ValueReference = options.ModelValueDevices * mean,
+            ValueScale = fullWorth,
+            ValueReference = referenceWork,
             WorkShareMin = options.WorkShareMin,
         };
     }

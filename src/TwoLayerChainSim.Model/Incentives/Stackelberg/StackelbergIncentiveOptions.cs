@@ -32,6 +32,7 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
     public double Budget { get; init; } = 150;
 
+    // A device's Shapley share measures its contribution to the training and bounds its payment for it.
     [Setting(
         "Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
             + "only a cap for the exact leader",
@@ -66,10 +67,12 @@ public sealed record StackelbergIncentiveOptions
         "[P] within 1 to 3 GHz; with measured speeds, that of the slowest device", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
 
-    // At the optimal prices a device gains exactly nothing (the "knife's edge"). The markup makes it strictly gain.
+    // At the optimal prices a device is indifferent between working and abstaining (on a "knife's edge"). The markup
+    // makes working strictly better.
     [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
+    // A set of devices is worth more, the closer its work is to a target. This selects how that distance is measured.
     [Setting(
         "How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the "
             + "budget binds",

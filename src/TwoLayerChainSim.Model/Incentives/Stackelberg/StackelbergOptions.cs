@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
 public enum ModelValue
 {
-    // The descriptions are formulas; value-scale and value-reference are keys of StackelbergOptions.
+    // Each description is the formula. value-scale and value-reference are the settings ValueScale and ValueReference
+    // of StackelbergOptions.
     [Choice("value-scale X", "[P]")]
     Linear,
 
@@ -40,14 +41,17 @@ public sealed record StackelbergOptions
         Name = "xi")]
     public double TimeAndMoneyWeight { get; init; } = 0.1;
 
-    /// <summary>Settings for valuing a set of clients when their Shapley shares of the budget are computed.</summary>
+    /// <summary>
+    /// Settings for measuring each client's contribution (its Shapley value), by which the training budget is split.
+    /// </summary>
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
     [Setting("How the model owner sets prices", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
-    // At the exact prices a client gains nothing (the "knife's edge"). The markup makes it strictly gain.
+    // At the prices of LeaderRule.Exact a client is indifferent between working and abstaining (on a "knife's edge").
+    // The markup makes working strictly better.
     [Setting("Markup on the exact prices", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 

@@ -5,12 +5,12 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <summary>The leader's policy in the repeated payment game of Hu et al. 2021.</summary>
 /// <remarks>
 /// In each round the blockchain leader publishes the model (cooperates) or withholds it (defects); the task's requestor
-/// then pays in full or does not. Mutual cooperation pays each player 6 by default. A zero-determinant strategy forces
-/// the two long-run payoffs onto a line with slope chi; phi scales its probabilities. The source "[P]" marks a policy
-/// added by this project.
+/// then pays in full or does not. The source "[P]" marks a policy added by this project.
 /// </remarks>
 public enum LeaderPolicy
 {
+    // Forces the two long-run payoffs onto a line with the slope chi; 6 is the default payoff of mutual cooperation.
+    // A second parameter, phi, scales the strategy's probabilities.
     [Choice("Enforces leader's payoff - 6 = chi (requestor's payoff - 6)", "Hu 2021, Theorem IV.2")]
     ZeroDeterminant,
 

@@ -45,13 +45,16 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
         var cooperation = returns / denominator;
 
         // The payoff is P m_c + (1 - P) m_d, where P is the leader's probability of c, and m_c and m_d are the
-        // requestor's mean payoffs after c and d. The chain rule needs m_c - m_d and the derivatives of P.
-        var difference = (q1 * payoffs.Cc) + ((1 - q1) * payoffs.Cd) - (q2 * payoffs.Dc) - ((1 - q2) * payoffs.Dd);
+        // requestor's mean payoffs after c and d. Raising q1 changes m_c directly, and P through "stays". Raising q2
+        // changes m_d directly, and P through "returns".
+        var payoffGap = (q1 * payoffs.Cc) + ((1 - q1) * payoffs.Cd) - (q2 * payoffs.Dc) - ((1 - q2) * payoffs.Dd);
         var derivativeByStays = returns / (denominator * denominator);
         var derivativeByReturns = (1 - stays) / (denominator * denominator);
-        return (
-            (cooperation * (payoffs.Cc - payoffs.Cd)) + (difference * derivativeByStays * (p.Cc - p.Cd)),
-            ((1 - cooperation) * (payoffs.Dc - payoffs.Dd)) + (difference * derivativeByReturns * (p.Dc - p.Dd)));
+        var q1Direct = cooperation * (payoffs.Cc - payoffs.Cd);
+        var q1ThroughLeader = payoffGap * derivativeByStays * (p.Cc - p.Cd);
+        var q2Direct = (1 - cooperation) * (payoffs.Dc - payoffs.Dd);
+        var q2ThroughLeader = payoffGap * derivativeByReturns * (p.Dc - p.Dd);
+        return (q1Direct + q1ThroughLeader, q2Direct + q2ThroughLeader);
     }
 
     /// <summary>

@@ -12,13 +12,14 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// </remarks>
 public enum RequestorPolicy
 {
-    // To "climb" a payoff is to take a gradient step on it. There is one round per block.
+    // To "climb" a payoff is to take a gradient step on it.
     [Choice("Climbs its long-run payoff", "Press 2012")]
     LongRunGradient,
 
     [Choice("Cooperates more while it is ahead of the leader", "[P]")]
     FairnessAdaptive,
 
+    // There is one round per block, so this rule looks only at the payoff of a single round.
     [Choice("Climbs the payoff of the block alone", "[P] negative control")]
     Myopic,
 
@@ -37,7 +38,7 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
     /// Minimum distance from 0 and 1 at which the gradient is taken. At exactly 0 or 1 the game can lack a unique
     /// stationary distribution.
     /// </summary>
-    private const double Tremble = 1e-3;
+    private const double Margin = 1e-3;
 
     /// <summary>Returns the mix after a step, clipped to [0, 1].</summary>
     /// <param name="afterCooperation">Step of q1.</param>
@@ -55,17 +56,24 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
         policy switch
         {
             RequestorPolicy.LongRunGradient => Climb(game, leader, rate, isShared),
-
-            // This project's proposal. It reproduces all of Fig. 7: the mix goes to 1 against a zero-determinant
-            // leader, stays near its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift.
-            RequestorPolicy.FairnessAdaptive when rate * (round.RequestorPayoff - round.LeaderPayoff) is var step =>
-                Step(step, step),
+            RequestorPolicy.FairnessAdaptive => StepByLead(round, rate),
 
             // Within a single round, not paying is always better, so this rule ends in defection.
             RequestorPolicy.Myopic =>
                 Step(rate * (game.Requestor.Cc - game.Requestor.Cd), rate * (game.Requestor.Dc - game.Requestor.Dd)),
             _ => this,
         };
+
+    /// <summary>Raises both probabilities by the requestor's lead in payoff; a negative lead lowers them.</summary>
+    /// <remarks>
+    /// This rule reproduces Fig. 7 of Hu et al. 2021: the mix goes to 1 against a zero-determinant leader, stays near
+    /// its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift.
+    /// </remarks>
+    private RequestorMix StepByLead(PaymentRound round, double rate)
+    {
+        var step = rate * (round.RequestorPayoff - round.LeaderPayoff);
+        return Step(step, step);
+    }
 
     /// <summary>
     /// Takes a gradient step on the requestor's long-run payoff, as in Press and Dyson 2012. From every start, this
@@ -74,9 +82,9 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
     /// </summary>
     private RequestorMix Climb(PaymentGameOptions game, PerOutcome leader, double rate, bool isShared)
     {
-        var trembling = new RequestorMix(
-            Math.Clamp(AfterCooperation, Tremble, 1 - Tremble), Math.Clamp(AfterDefection, Tremble, 1 - Tremble));
-        var (slope1, slope2) = LongRunPayoffs.RequestorGradient(game, leader, trembling);
+        var interior = new RequestorMix(
+            Math.Clamp(AfterCooperation, Margin, 1 - Margin), Math.Clamp(AfterDefection, Margin, 1 - Margin));
+        var (slope1, slope2) = LongRunPayoffs.RequestorGradient(game, leader, interior);
         return isShared ? Step(rate * (slope1 + slope2), rate * (slope1 + slope2)) : Step(rate * slope1, rate * slope2);
     }
 }
