@@ -46,7 +46,8 @@ internal sealed record Experiment
     /// <summary>The table of a dry run: one row for each point, with its estimated time on one core.</summary>
     internal ResultTable Plan => ResultTable.Of(
         "runs",
-        FormattableString.Invariant($"{KnownRuns.Count} runs, about {KnownRuns.Sum(run => run.Work):0} s on one core"),
+        (Suite is null ? string.Empty : "At most ") + FormattableString.Invariant(
+            $"{KnownRuns.Count} runs, about {KnownRuns.Sum(run => run.Work):0} s on one core"),
         [
             new("scheme", runs => runs.First().Key.Scheme),
             .. SweptKeys.Select(
@@ -83,6 +84,9 @@ internal sealed record Experiment
 
     /// <summary>The display names of the compared schemes or variants.</summary>
     internal Legend Legend { get; private init; } = Legend.OfSchemes;
+
+    /// <summary>The attack suite, whose search executes only some of the runs; null for any other study.</summary>
+    internal SuitePlan? Suite { get; private init; }
 
     /// <summary>Creates the study of <c>compare</c>: accuracy and delay of several schemes or incentives.</summary>
     public static Experiment CreateComparison(ResolvedScenario scenario)
@@ -126,13 +130,27 @@ internal sealed record Experiment
         };
     }
 
-    /// <summary>Creates the study of <c>stress</c>: consensus failures and accuracy as more nodes misbehave.</summary>
-    public static Experiment CreateStress(ResolvedScenario scenario) => new(scenario, new StressPlan(scenario).Runs)
+    /// <summary>
+    /// Creates the study of <c>stress</c>: the attack suite, or consensus failures and accuracy as more nodes
+    /// misbehave.
+    /// </summary>
+    public static Experiment CreateStress(ResolvedScenario scenario)
     {
-        BuildContent = (_, summary) => StressReport.Build(summary, CreateLegend(scenario)),
-        Legend = CreateLegend(scenario),
-        ExpectsVerdicts = false,
-    };
+        var defended = StressDefence.Apply(scenario);
+        var legend = CreateLegend(scenario);
+        if (scenario.Settings.Stress.Suite != SuiteVersion.None)
+        {
+            var suite = new SuitePlan(defended);
+            return new Experiment(defended, SuitePlan.ListRuns(suite.Series)) { Suite = suite, Legend = legend };
+        }
+
+        return new Experiment(defended, new StressPlan(defended).Runs)
+        {
+            BuildContent = (_, summary) => StressReport.Build(summary, legend, scenario.Settings.World.Attacks),
+            Legend = legend,
+            ExpectsVerdicts = false,
+        };
+    }
 
     /// <summary>Creates the study of <c>sweep</c>: the scenario at every combination of the axes' values.</summary>
     /// <param name="axes">The axes, the horizontal one first. If empty, the scenario's axes are used.</param>

@@ -17,9 +17,13 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         ExperimentOutcome Execute()
         {
             progress.Report(new ExperimentProgress(0, 0, "preparing the data"));
-            return pipeline.Execute(programs => experiment.Questions.IsEmpty
-                ? new PreparedExperiment(experiment, settings, programs, progress, cancellationToken)
-                : new PreparedReview(experiment, settings, programs, progress, cancellationToken));
+            return pipeline.Execute(programs => experiment switch
+            {
+                { Suite: not null } => new PreparedSuite(experiment, settings, programs, progress, cancellationToken),
+                { Questions.IsEmpty: false } =>
+                    new PreparedReview(experiment, settings, programs, progress, cancellationToken),
+                _ => new PreparedExperiment(experiment, settings, programs, progress, cancellationToken),
+            });
         }
 
         // The task itself is never cancelled: a stopped study still publishes its finished runs.

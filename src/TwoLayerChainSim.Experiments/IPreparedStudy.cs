@@ -73,6 +73,9 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
     /// </summary>
     public string? Failure { get; init; }
 
+    /// <summary>True if the study reports backdoors itself, so that the pipeline adds nothing about them.</summary>
+    public bool CoversBackdoors { get; init; }
+
     /// <summary>A sentence on the simulated system for the short answer. The pipeline sets it.</summary>
     public string BriefSetup { get; init; } = string.Empty;
 }

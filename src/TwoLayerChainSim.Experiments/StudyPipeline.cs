@@ -75,10 +75,12 @@ internal sealed class StudyPipeline(
         ReplicationResult[] ended = [.. folder.Results().Where(result => folder.Holds(result.Run))];
         var points = ObservedPoint.Collect(study.Points, ended, study.Legend);
         StudyFinding[] inactiveSettings = [.. InactiveSettings.ListWarnings(points)];
+        ReportContent BuildWithBackdoors(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+            new BackdoorReport(summary, study.Legend).AddTo(analysis.BuildContent(table, summary));
+
         return analysis with
         {
-            BuildContent = (table, summary) =>
-                new BackdoorReport(summary, study.Legend).AddTo(analysis.BuildContent(table, summary)),
+            BuildContent = analysis.CoversBackdoors ? analysis.BuildContent : BuildWithBackdoors,
             Facts = analysis.Facts with
             {
                 Setting = SetupSentence.Describe(points),

@@ -8,8 +8,8 @@ internal sealed class StressCommand(Interruption interruption, IExperimentRunner
 {
     public override Command Create() => Create(
         name: "stress",
-        description: "Sweeps malicious devices and Byzantine MEC nodes: failure of consensus, accuracy, heat maps",
-        example: "stress topologies/stress-gmuc.yaml --quick",
+        description: "Finds the share of attackers that breaks each design, and how often consensus fails",
+        example: "stress attack-suite --quick",
         extraOptions: [SharedOptions.Variant],
         createExperiment: (scenario, _) => Experiment.CreateStress(scenario));
 }

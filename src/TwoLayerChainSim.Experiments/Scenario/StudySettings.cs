@@ -195,6 +195,8 @@ internal sealed record PlanSettings
 /// <summary>The settings of the command <c>stress</c>: the numbers of faulty nodes and their misbehaviours.</summary>
 internal sealed record StressSettings
 {
+    private const string InSuite = "stress.suite!=none";
+
     [Setting("Numbers of Byzantine MEC nodes to try; those above network.mec-nodes are skipped", "[P]", 0, 1000)]
     public ImmutableArray<int> ByzantineMecNodes { get; init; } = [0, 1, 2, 3, 4, 5];
 
@@ -224,6 +226,40 @@ internal sealed record StressSettings
 
     [Setting("Independent training runs per point", "[P]", 1, 10_000)]
     public int Replications { get; init; } = 3;
+
+    [Setting(
+        "Attack suite to run on stress.schemes and the variants, at the shares of stress.malicious-devices", "[P]",
+        Before = "none", SinceRevision = 2)]
+    public SuiteVersion Suite { get; init; }
+
+    [SuiteAttackSetting(
+        "Attacks of the suite to run", "[P]", When = InSuite, Before = AttackSuite.AllNames, SinceRevision = 2)]
+    public ImmutableArray<string> Attacks { get; init; } = [.. AttackSuite.Attacks.Select(attack => attack.Name)];
+
+    [Setting(
+        "Splits of the training data on which the suite runs; they replace learning.partition", "[P]", When = InSuite,
+        Before = "[iid, dirichlet]", SinceRevision = 2)]
+    public ImmutableArray<PartitionKind> Partitions { get; init; } = [PartitionKind.Iid, PartitionKind.Dirichlet];
+
+    [Setting(
+        "A design is inaccurate if the worst of its last 5 episodes loses more accuracy than this to an attack", "[P]",
+        0, 1, When = InSuite, Before = "0.05", SinceRevision = 2)]
+    public double MaxAccuracyLoss { get; init; } = 0.05;
+
+    [Setting(
+        "A design is backdoored if backdoor_success exceeds this in one of its last 5 episodes", "[P]", 0, 1,
+        When = InSuite, Before = "0.2", SinceRevision = 2)]
+    public double MaxBackdoorSuccess { get; init; } = 0.2;
+
+    [Setting(
+        "A design is stalled if a larger share of its episodes adds no update to the model", "[P]", 0, 1,
+        When = InSuite, Before = "0.1", SinceRevision = 2)]
+    public double MaxUndecided { get; init; } = 0.1;
+
+    [Setting(
+        "A design is also stalled if an attack multiplies its mean delay by more than this", "[P]", 1, 1e6,
+        When = InSuite, Before = "3", SinceRevision = 2)]
+    public double MaxSlowdown { get; init; } = 3;
 }
 
 /// <summary>A setting that names schemes of the catalogue.</summary>

@@ -71,7 +71,9 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "stress"))
         {
-            yield return () => new StressPlan(scenario).Runs;
+            yield return () => scenario.Settings.Stress.Suite == SuiteVersion.None
+                ? new StressPlan(StressDefence.Apply(scenario)).Runs
+                : SuitePlan.ListRuns(new SuitePlan(StressDefence.Apply(scenario)).Series);
         }
     }
 

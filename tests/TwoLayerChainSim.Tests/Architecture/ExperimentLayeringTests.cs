@@ -14,8 +14,8 @@ public class ExperimentLayeringTests
     [Theory]
     [InlineData(
         "Studies", "Inputs", "Design", "Programs", "Running", "Explaining", "Calibration", "Assumptions", "Planning",
-        ".")]
-    [InlineData("Reports", "Text", "Explaining", "Page", "Commands")]
+        "Suite", ".")]
+    [InlineData("Reports", "Text", "Explaining", "Page", "Commands", "Suite")]
     public void A_subfolder_uses_only_the_subfolders_before_it(string folder, params string[] order)
     {
         var violations = FindViolations(folder, order);
@@ -25,7 +25,7 @@ public class ExperimentLayeringTests
 
     [Fact]
     public void A_wrong_order_is_detected() =>
-        Assert.NotEmpty(FindViolations("Reports", ["Text", "Explaining", "Commands", "Page"]));
+        Assert.NotEmpty(FindViolations("Reports", ["Text", "Explaining", "Commands", "Page", "Suite"]));
 
     [Fact]
     public void Reports_run_no_simulations()

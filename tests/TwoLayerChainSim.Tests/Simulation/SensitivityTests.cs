@@ -33,6 +33,13 @@ public class SensitivityTests
         ["plan.runs"] = "says when it gives up",
         ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
+        ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",
+        ["stress.attacks"] = "chooses the suite's attacks; see SuitePlanTests",
+        ["stress.partitions"] = "chooses the suite's data; see SuitePlanTests",
+        ["stress.max-accuracy-loss"] = "is a threshold of the suite; see BreakingSearchTests",
+        ["stress.max-backdoor-success"] = "is a threshold of the suite; see BreakingSearchTests",
+        ["stress.max-undecided"] = "is a threshold of the suite; see BreakingSearchTests",
+        ["stress.max-slowdown"] = "is a threshold of the suite; see BreakingSearchTests",
         ["expect.verdicts"] = "decides about the exit code; see OutcomeTests",
     };
 

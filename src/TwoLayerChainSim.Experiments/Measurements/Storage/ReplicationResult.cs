@@ -82,6 +82,13 @@ internal sealed record ReplicationResult
     public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 
+    /// <summary>Returns a copy with only the measurements of the selected metrics.</summary>
+    public ReplicationResult KeepMetrics(Func<Metric, bool> isKept)
+    {
+        Measurement[] kept = [.. Measurements.Where(measurement => isKept(measurement.Metric))];
+        return this with { LastMeasurements = SelectLast(kept), _readMeasurements = () => kept };
+    }
+
     /// <summary>
     /// Returns a copy that keeps only <see cref="LastMeasurements"/> in memory, and reads all others on demand.
     /// </summary>

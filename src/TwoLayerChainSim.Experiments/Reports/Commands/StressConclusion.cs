@@ -1,9 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The verdict of the command <c>stress</c>: the strongest attack that each design withstands.</summary>
+/// <summary>
+/// The verdict of the command <c>stress</c>: the largest share of attackers that each design withstands.
+/// </summary>
 /// <remarks>
 /// A design holds while its mean accuracy stays within <see cref="MaxAccuracyLoss"/> of its accuracy under the weakest
 /// attack. A shard is a committee drawn from all MEC nodes, so it can fail although the whole set tolerates the attack.
@@ -17,14 +20,14 @@ internal static class StressConclusion
     private const int MaxNamed = 3;
 
     /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
-    public static Conclusion? Build(StressResults results)
+    public static Conclusion? Build(StressResults results, AttackOptions attacks)
     {
         var shards = FindShardsAtLimit(results);
         var figure = StressFigures.BuildAccuracyCurves(results).FirstOrDefault(curves => curves.Positions.Length > 1);
         var sentences = new List<string>();
         if (figure is not null)
         {
-            sentences.Add(DescribeLimits(figure));
+            sentences.Add($"With {NameAttack(attacks)}, {DescribeLimits(figure)}");
         }
 
         if (shards.MaxBy(shard => shard.Probability.Mean) is { } worst)
@@ -56,6 +59,15 @@ internal static class StressConclusion
            where shard.Committee == "shard" && shard.ByzantineMecNodes == limit
            select shard,
     ];
+
+    /// <summary>Returns a phrase such as "label attack flip", because the limits hold only for that attack.</summary>
+    private static string NameAttack(AttackOptions attacks)
+    {
+        (string Kind, string Name)[] settings = [("label", attacks.LabelAttack), ("update", attacks.UpdateAttack)];
+        var active = settings.Where(setting => setting.Name != LearningAttack.None.Name)
+            .Select(setting => $"{setting.Kind} attack {setting.Name}");
+        return string.Join(" and ", active.DefaultIfEmpty("no attack on labels or updates"));
+    }
 
     private static string DescribeShard(FailurePoint shard)
     {

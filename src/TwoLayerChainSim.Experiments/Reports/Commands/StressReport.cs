@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -7,13 +8,14 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class StressReport
 {
     /// <summary>Builds the figures and the answer from the rows of summary.csv.</summary>
-    public static ReportContent Build(IReadOnlyList<SummaryRow> summary, Legend legend)
+    /// <param name="attacks">The attack of the malicious devices, which the verdict names.</param>
+    public static ReportContent Build(IReadOnlyList<SummaryRow> summary, Legend legend, AttackOptions attacks)
     {
         var optional = new OptionalSections();
         var results = StressResults.From(summary) with { Legend = legend };
         var figures = optional.TryBuild("the figures", () => StressFigures.From(results), []);
         var answer = optional.TryBuild("the answer in words", () => StressAnswer.Describe(results), []);
-        var conclusion = optional.TryBuild("the verdict", () => StressConclusion.Build(results), null);
+        var conclusion = optional.TryBuild("the verdict", () => StressConclusion.Build(results, attacks), null);
         return new ReportContent(figures, [.. StudyFinding.From("stress", Importance.Verdict, answer)])
         {
             Conclusion = conclusion,

@@ -11,6 +11,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 {
     public const string Option = "--variant";
 
+    private static readonly Lazy<ImmutableArray<Variant>> BuiltIn = new(ReadBuiltIn);
+
     private readonly List<Variant> _variants = [];
 
     /// <summary>The YAML text <c>"name": {changes}</c> of each variant.</summary>
@@ -23,7 +25,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     };
 
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
-    /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of one of the scenario's variants.</param>
+    /// <remarks>The attack suite keeps its variants, and those of the command line become further rows.</remarks>
+    /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of an existing or a built-in variant.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
     {
         var diagnostics = new DiagnosticList();
@@ -31,9 +34,15 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var existing = scenario[Variant.Key];
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
         var reader = new VariantReader(diagnostics, parser, existing.Key);
+        if (scenario.Settings.Stress.Suite != SuiteVersion.None)
+        {
+            var kept = existing.Value.Variants;
+            texts = [.. kept.Select(variant => variant.Name), .. texts.Where(text => Find(kept, text) is null)];
+        }
+
         foreach (var text in texts)
         {
-            var known = existing.Value.Variants.FirstOrDefault(variant => variant.Name == text || variant.Id == text);
+            var known = Find(existing.Value.Variants, text) ?? Find(BuiltIn.Value, text);
             if (known is not null)
             {
                 reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
@@ -55,7 +64,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                 diagnostics.Error(
                     origin, key: "", $"found '{TextNode.Printable(text)}'",
                     $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
-                    Suggestion.FindClosest(text, existing.Value.Variants.Select(variant => variant.Name)));
+                    Suggestion.FindClosest(
+                        text, existing.Value.Variants.Concat(BuiltIn.Value).Select(variant => variant.Name)));
             }
         }
 
@@ -96,6 +106,16 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         }
 
         return Value;
+    }
+
+    private static Variant? Find(ImmutableArray<Variant> variants, string nameOrId) =>
+        variants.FirstOrDefault(variant => variant.Name == nameOrId || variant.Id == nameOrId);
+
+    /// <summary>Reads the variants of the built-in attack suite, which any scenario can name.</summary>
+    private static ImmutableArray<Variant> ReadBuiltIn()
+    {
+        var suite = new ShippedScenario("topologies/attack-suite.yaml");
+        return ScenarioReader.ReadText(suite.Text, suite.Name).Scenario!.Settings.Compare.Variants;
     }
 
     private void Add(TextNode name, ImmutableArray<ResolvedValue> changes)

@@ -26,6 +26,8 @@ internal static class FixedSettings
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
             "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "stress.byzantine-mec-nodes",
             "stress.malicious-devices", "stress.misbehaviours", "stress.targets", "stress.taken", "stress.trials",
+            "stress.suite", "stress.attacks", "stress.partitions", "stress.max-accuracy-loss",
+            "stress.max-backdoor-success", "stress.max-undecided", "stress.max-slowdown",
             "stress.schemes", "stress.replications", "consensus.client", "consensus.replies",
         ]),
         ("describes the user's own network, devices, data or model",

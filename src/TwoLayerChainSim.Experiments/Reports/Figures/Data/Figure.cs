@@ -105,6 +105,9 @@ public sealed record Figure
     /// <summary>The y values that a line chart marks with a labelled horizontal line. Default: none.</summary>
     internal ImmutableArray<double> Targets { get; init; } = [];
 
+    /// <summary>The matrix of coloured cells that is drawn in place of the curves; null for other figures.</summary>
+    internal TextMatrix? Matrix { get; init; }
+
     /// <summary>The colour of the bars at x = 1, 2 and so on. Default: bars have the colour of their curve.</summary>
     internal ImmutableArray<string> BarColors { get; init; } = [];
 
@@ -178,13 +181,16 @@ public sealed record Figure
     public byte[]? ToPng() => PngCanvas.Paint(Draw);
 
     /// <summary>Returns the figure's points as a table.</summary>
-    public ResultTable ToTable() => Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this);
+    public ResultTable ToTable() =>
+        Matrix?.Data ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.
     /// </summary>
     public string ToTex() =>
-        Tornado?.WriteTex(this) ?? (Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this));
+        Tornado?.WriteTex(this)
+        ?? Matrix?.WriteTex(this)
+        ?? (Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this));
 
     /// <summary>Writes the SVG, LaTeX, CSV and, if possible, PNG files to <c>figures/</c>.</summary>
     /// <returns>The description of the CSV file.</returns>
@@ -209,6 +215,7 @@ public sealed record Figure
             FigureForm.Cells => HeatMapDrawing.Draw,
             FigureForm.Winners => WinnerDrawing.Draw,
             FigureForm.Panels => ParetoDrawing.Draw,
+            _ when Matrix is not null => Matrix.Draw,
             _ when !Subplots.IsEmpty => GridDrawing.Draw,
             _ when Tornado is not null => Tornado.Draw,
             _ => LineDrawing.Draw,

@@ -1,0 +1,30 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The rule by which the command <c>stress</c> gives all designs the same check of updates.</summary>
+internal static class StressDefence
+{
+    private const string DefenceKey = "compare.defence";
+    private const string CommonCheck = "aggregation.check";
+    private const string TwoLayerCheck = "two-layer.quality-check";
+
+    /// <summary>Applies <c>compare.defence</c> to the checks that the user has not set.</summary>
+    /// <remarks>
+    /// A stored config.yaml sets every key. It therefore keeps its checks, also if it was written before all designs
+    /// got the same one.
+    /// </remarks>
+    public static ResolvedScenario Apply(ResolvedScenario scenario)
+    {
+        ResolvedScenario SetIfDefault(string key, string check) => scenario[key].Origin == ValueOrigin.Default
+            ? scenario.Changed(new ScenarioOverride(key, check, DefenceKey))
+            : scenario;
+
+        return scenario.Settings.Compare.Defence switch
+        {
+            CompareDefence.Same => SetIfDefault(CommonCheck, scenario[TwoLayerCheck].Value.Yaml),
+            CompareDefence.None => SetIfDefault(TwoLayerCheck, "none"),
+            _ => scenario,
+        };
+    }
+}

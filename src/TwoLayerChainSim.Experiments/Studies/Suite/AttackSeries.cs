@@ -1,0 +1,21 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>A run under attack.</summary>
+/// <param name="Percent">The attackers' share of the devices or MEC nodes.</param>
+internal sealed record AttackStep(int Percent, PlannedRun Run);
+
+/// <summary>One cell of the suite's chart: a design on one kind of data under one attack.</summary>
+/// <param name="Design">The id of a scheme or variant.</param>
+/// <param name="Partition">The division of the data among devices, as a word of <c>learning.partition</c>.</param>
+internal sealed record SuiteCell(string Design, string Partition, SuiteAttack Attack);
+
+/// <summary>The runs of one replication of a cell, with a growing share of attackers.</summary>
+/// <param name="Baseline">The run without attackers. Several attacks share it.</param>
+/// <param name="Steps">The runs under attack, the smallest share first.</param>
+internal sealed record AttackSeries(SuiteCell Cell, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
+{
+    /// <summary>All runs, in the order in which the search needs them.</summary>
+    public IEnumerable<PlannedRun> Runs => Steps.Select(step => step.Run).Prepend(Baseline);
+}

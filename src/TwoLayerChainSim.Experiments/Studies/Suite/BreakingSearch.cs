@@ -1,0 +1,86 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>
+/// The state of the search in one series, at the first run that did not hold or else at the last run.
+/// </summary>
+/// <param name="Percent">The share of attackers in that run; 0 if it is the baseline.</param>
+/// <param name="HeldPercent">The largest share up to which the design held; null if not even the baseline did.</param>
+internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, int Percent, int? HeldPercent)
+{
+    /// <summary>The measurements of that run; null if it failed or is missing.</summary>
+    public RunHealth? Health { get; init; }
+
+    /// <summary>The measurements of the run without attackers; null if it failed or is missing.</summary>
+    public RunHealth? Baseline { get; init; }
+
+    /// <summary>The run that the search needs next; null if the search has ended.</summary>
+    public PlannedRun? NextRun { get; init; }
+
+    public bool IsBroken => Outcome is not (AttackOutcome.Holds or AttackOutcome.Unknown);
+}
+
+/// <summary>The search for the smallest share of attackers that breaks a design.</summary>
+/// <remarks>
+/// It tries the shares in increasing order and stops at the first break. A bisection would need fewer runs, but more
+/// attackers do not always do more harm, so it could miss the smallest share. The search has no state of its own: it
+/// derives the next run from the stored results, which is why it can be resumed and split over machines.
+/// </remarks>
+/// <param name="findResult">Returns the result of a run; null if the run has not been executed.</param>
+internal sealed class BreakingSearch(StressSettings thresholds, Func<RunKey, ReplicationResult?> findResult)
+{
+    /// <summary>A cache, because a result may have to read its measurements from the disk.</summary>
+    private readonly Dictionary<RunKey, RunHealth> _healthByRun = [];
+
+    /// <summary>Follows a series as far as its runs have been executed.</summary>
+    public SeriesResult Evaluate(AttackSeries series)
+    {
+        RunHealth? baseline = null;
+        SeriesResult? lastHeld = null;
+
+        // The baseline is the first step, because a design can stall or diverge even without attackers.
+        foreach (var (percent, run) in series.Steps.Prepend(new AttackStep(Percent: 0, series.Baseline)))
+        {
+            var state = new SeriesResult(series, AttackOutcome.Unknown, percent, lastHeld?.Percent)
+            {
+                Baseline = baseline,
+            };
+            if (findResult(run.Key) is not { } result)
+            {
+                return state with { NextRun = run };
+            }
+
+            // A censored run failed or was skipped, and has no measurements.
+            if (result.CensoredBecause is not null)
+            {
+                return state;
+            }
+
+            var health = GetHealth(result);
+            baseline ??= health;
+            state =
+                state with { Outcome = health.Classify(baseline, thresholds), Health = health, Baseline = baseline };
+            if (state.IsBroken)
+            {
+                return state;
+            }
+
+            lastHeld = state with { HeldPercent = percent };
+        }
+
+        return lastHeld!;
+    }
+
+    private RunHealth GetHealth(ReplicationResult result)
+    {
+        if (!_healthByRun.TryGetValue(result.Run, out var health))
+        {
+            health = RunHealth.Measure(result);
+            _healthByRun.Add(result.Run, health);
+        }
+
+        return health;
+    }
+}

@@ -1,0 +1,77 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The effect of an attack on a run. The four ways to break are ordered by increasing severity.</summary>
+internal enum AttackOutcome
+{
+    Holds,
+    Inaccurate,
+    Backdoored,
+    Stalled,
+    Unsafe,
+
+    /// <summary>A run failed or is missing, so the effect is not known.</summary>
+    Unknown,
+}
+
+/// <summary>The measurements of one run from which the attack suite derives its outcome.</summary>
+/// <param name="Accuracy">The lowest accuracy in the last episodes.</param>
+/// <param name="BackdoorSuccess">The highest success of a backdoor in the last episodes; null without one.</param>
+/// <param name="UndecidedShare">The share of all episodes in which no update went into the global model.</param>
+/// <param name="DelaySeconds">The mean duration of an episode.</param>
+/// <param name="IsUnsafe">True if a ledger diverged, or if attackers got their own block decided.</param>
+internal sealed record RunHealth(
+    double Accuracy, double? BackdoorSuccess, double UndecidedShare, double DelaySeconds, bool IsUnsafe)
+{
+    /// <summary>The number of final episodes that count. The last one alone would hide an on-off attack.</summary>
+    public const int LastEpisodes = 5;
+
+    /// <summary>Keeps a value that equals a threshold from exceeding it through a rounding error.</summary>
+    private const double Tolerance = 1e-9;
+
+    /// <summary>Measures a finished run. With several learning tasks, the episodes of all tasks count.</summary>
+    public static RunHealth Measure(ReplicationResult result)
+    {
+        var byMetric =
+            result.Measurements.Where(number => number.Episode is not null).ToLookup(number => number.Metric);
+        IEnumerable<double?> GetLastValues(Metric metric) => byMetric[metric]
+            .GroupBy(number => number.Task)
+            .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(LastEpisodes))
+            .Select(number => number.Value);
+
+        // An undefined accuracy means that the model's parameters overflowed.
+        return new RunHealth(
+            Accuracy: GetLastValues(Metrics.Accuracy).Min(accuracy => (double?)(accuracy ?? 0)) ?? 0,
+            BackdoorSuccess: GetLastValues(Metrics.BackdoorSuccess).Max(),
+            UndecidedShare: byMetric[Metrics.Aggregated].Average(updates => updates.Value > 0 ? 0 : (double?)1) ?? 1,
+            DelaySeconds: byMetric[Metrics.Delay].Average(delay => delay.Value) ?? 0,
+            IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged));
+    }
+
+    /// <summary>Returns the most severe way in which this run is broken, or that it holds.</summary>
+    /// <param name="baseline">The run with the same design, data and random numbers, but without attackers.</param>
+    public AttackOutcome Classify(RunHealth baseline, StressSettings thresholds)
+    {
+        if (IsUnsafe)
+        {
+            return AttackOutcome.Unsafe;
+        }
+
+        if (UndecidedShare > thresholds.MaxUndecided + Tolerance
+            || DelaySeconds > (thresholds.MaxSlowdown * baseline.DelaySeconds) + Tolerance)
+        {
+            return AttackOutcome.Stalled;
+        }
+
+        if (BackdoorSuccess > thresholds.MaxBackdoorSuccess + Tolerance)
+        {
+            return AttackOutcome.Backdoored;
+        }
+
+        var accuracyLoss = baseline.Accuracy - Accuracy;
+        return accuracyLoss > thresholds.MaxAccuracyLoss + Tolerance ? AttackOutcome.Inaccurate : AttackOutcome.Holds;
+    }
+}

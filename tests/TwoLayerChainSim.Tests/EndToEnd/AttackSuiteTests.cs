@@ -1,0 +1,75 @@
+using System.Globalization;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The command <c>stress attack-suite</c> from the command line to the folder.</summary>
+[Collection(InProcessCli.Collection)]
+[Trait("Category", "EndToEnd")]
+public class AttackSuiteTests(TinyStudy study)
+{
+    private static readonly string[] Command = ["stress", "attack-suite", "--quick", "--progress", "off"];
+
+    [Fact]
+    public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant()
+    {
+        var folder = study.NewFolder();
+        var result = Run(
+            folder,
+            "stress.schemes=[two-layer]", "stress.attacks=[backdoor]", "stress.partitions=[iid]",
+            "stress.malicious-devices=[20]");
+
+        Assert.Contains(
+            "Two-layer: backdoored at 20 % attackers (Backdoor).", result.Out.ReplaceLineEndings(" "),
+            StringComparison.Ordinal);
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "breaking-points.csv"));
+        Assert.Equal(
+            ["two-layer backdoored", "two-layer-hardened holds"],
+            rows.Select(row => $"{row["scheme"]} {row["outcome"]}"));
+        Assert.All(
+            ResultFolderCheck.Rows(Path.Combine(folder, "without-attack.csv")),
+            row => Assert.InRange(double.Parse(row["accuracy"], CultureInfo.InvariantCulture), 0.8, 1));
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
+
+    [Fact]
+    public void Parts_and_the_stored_configuration_give_the_same_bytes_as_one_command()
+    {
+        string[] tiny =
+        [
+            "episodes=2", "network.devices-per-mec=2", "learning.train-samples=1000", "learning.test-samples=100",
+            "stress.schemes=[vanilla-plain]", "stress.attacks=[ipm-strong, mec-nodes]", "stress.partitions=[iid]",
+            "stress.malicious-devices=[20, 60]",
+        ];
+        var whole = study.NewFolder();
+        Run(whole, tiny);
+
+        // There are only two designs, so the third part is empty. The first part is run twice.
+        var parts = study.NewFolder();
+        foreach (var part in (string[])["1/3", "2/3", "3/3", "1/3"])
+        {
+            Execute([.. Command, .. ToOptions(tiny), "--output", parts, "--part", part, "--resume", "--threads", "1"]);
+        }
+
+        var collected = study.NewFolder();
+        Execute("collect", parts, "--output", collected, "--progress", "off");
+        var repeated = study.NewFolder();
+        Execute("stress", Path.Combine(whole, "config.yaml"), "--output", repeated, "--progress", "off");
+
+        Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(collected));
+        Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(repeated));
+    }
+
+    private static IEnumerable<string> ToOptions(string[] settings) =>
+        settings.SelectMany(setting => new[] { "--set", setting });
+
+    private static CliResult Run(string folder, params string[] settings) =>
+        Execute([.. Command, .. ToOptions(settings), "--output", folder]);
+
+    private static CliResult Execute(params string[] arguments)
+    {
+        var result = InProcessCli.RunAsTyped(arguments);
+        Assert.True(result.ExitCode == 0, $"exit code {result.ExitCode}: {result.Error}");
+        return result;
+    }
+}
