@@ -56,7 +56,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         bool ReachesThreshold(int device) => reputations[device] >= options.SelectionThreshold;
         bool IsTrusted(int device) => ReachesThreshold(device) && newcomers?.IsOnProbation(device) != true;
 
-        // The candidates are all devices that reach the threshold, and the others if their next chance is due.
+        // The candidates are all devices that reach the threshold, and those below it whose next chance is due.
         int[] ranked =
         [
             .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))
@@ -66,8 +66,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         int[] trusted = [.. ranked.Where(IsTrusted)];
 
         // Without a trusted device the cell would never get a block again, so the devices on probation vote instead.
-        var members = trusted.Length > 0 ? trusted : ranked;
-        ImmutableArray<int> fullDevices = [.. members.Take(options.LocalCommittee ?? int.MaxValue).Order()];
+        var eligibleVoters = trusted.Length > 0 ? trusted : ranked;
+        ImmutableArray<int> fullDevices = [.. eligibleVoters.Take(options.LocalCommittee ?? int.MaxValue).Order()];
         return new CellSelection(Selected: [.. ranked.Order()], fullDevices)
         {
             OnProbation = [.. ranked.Except(trusted)],

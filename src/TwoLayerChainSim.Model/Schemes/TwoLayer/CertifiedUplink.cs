@@ -12,7 +12,7 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     /// </summary>
     /// <param name="sizeBits">Size of the block with its certificate and payload.</param>
     /// <param name="isCaptured">
-    /// True if malicious devices got their own block decided. They upload that one, and withhold only honest blocks.
+    /// True if the decided block is the malicious devices' own. They withhold only honest blocks.
     /// </param>
     public async Task SendBlock(LocalRound round, long sizeBits, bool isCaptured)
     {
@@ -22,7 +22,8 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
         {
             var device = round.FullDevices[(round.LeaderIndex + turn) % round.FullDevices.Length];
             var isAttacker = round.Episode.Attacks.Strikes(device);
-            var withholdsBlock = !isCaptured && isAttacker && world.Options.Attacks.MaliciousVotes;
+            var attacksIncludeConsensus = world.Options.Attacks.MaliciousVotes;
+            var withholdsBlock = !isCaptured && isAttacker && attacksIncludeConsensus;
             if (!withholdsBlock)
             {
                 await Upload(round.Radio, device, sizeBits);

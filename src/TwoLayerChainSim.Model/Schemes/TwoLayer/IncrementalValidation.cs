@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// not wait for the slowest phone: each starts after its own training and handles every update when it arrives.
 /// </summary>
 /// <remarks>
-/// A device's processor is a queue. Its first job is to test or train the reference update of the quality check. Each
-/// update then adds one job: verify the signature, run the check, and add the update to the cell's mean. The times are
-/// collected while the updates travel, and the queues are evaluated after the last arrival.
+/// A device's processor is a queue. The first job prepares the reference, an update trained on clean samples with
+/// which the quality check compares the others. Each update then adds one job: verify the signature, run the check, and
+/// add the update to the cell's mean. The queues are evaluated after the last arrival, from the recorded times.
 /// </remarks>
 internal sealed class IncrementalValidation(LocalRound round, QualityCheck check)
 {
@@ -63,17 +63,19 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
     {
         var episode = round.Episode;
         var learning = episode.Task.Learning;
-        var countedOperations = learning.ReferenceOperations(check);
+
+        // The total cost of the check includes the reference, which is a job of its own.
+        var operationsBefore = learning.ReferenceOperations(check);
         for (var count = 1; count <= _arrivals.Count; count++)
         {
-            // An update's share of the check is the growth of its total cost. The cosine check compares with the
-            // median of all updates, so all of it falls to the last one.
-            var mustWait = check == QualityCheck.Cosine && count < _arrivals.Count;
-            var totalOperations = mustWait ? countedOperations : learning.JudgingOperations(check, count);
+            // Each update is charged the operations that it adds to the total. The cosine check needs the median of
+            // all updates, so it cannot run before the last one, which is charged for all.
+            var isCheckDeferred = check == QualityCheck.Cosine && count < _arrivals.Count;
+            var operationsAfter = isCheckDeferred ? operationsBefore : learning.JudgingOperations(check, count);
             var (update, arrivedAt) = _arrivals[count - 1];
-            var checkCycles = episode.Participation.Cycles(totalOperations - countedOperations);
+            var checkCycles = episode.Participation.Cycles(operationsAfter - operationsBefore);
             yield return (arrivedAt, checkCycles + episode.Processing.CountAveragingCycles(update));
-            countedOperations = totalOperations;
+            operationsBefore = operationsAfter;
         }
     }
 }

@@ -24,8 +24,11 @@ internal sealed class LinkChoice
     /// <summary>The share of the uplink band that one busy D2D channel takes; 0 if D2D has its own band.</summary>
     private readonly double _borrowedShare;
 
-    /// <summary>Indexed by turn set: the devices that share a D2D channel and send one after the other.</summary>
+    /// <summary>
+    /// The time at which each turn set will be free. A turn set is a group of devices that take turns on a D2D channel.
+    /// </summary>
     private readonly double[] _turnSetFreeAt;
+
     private double _uplinkFreeAt;
     private double _downlinkFreeAt;
 
@@ -41,6 +44,8 @@ internal sealed class LinkChoice
         _borrowedShare = d2d.Spectrum == D2dSpectrumUse.Uplink ? d2d.ChannelBandwidthHz / radio.UplinkBandwidthHz : 0;
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
+        // The worst receiver limits the rate. With fading it varies, so the mean of the worst signal-to-noise ratio
+        // (SNR) applies; without fading, the worst of the receivers' mean SNRs.
         double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / (radio.Fading == FadingMode.None
             ? ShannonRate.BitsPerSecond(bandwidthHz, path.WorstMeanSnr(bandwidthHz))
             : ShannonRate.RayleighMeanBitsPerSecond(bandwidthHz, path.MeanWorstSnr(bandwidthHz)));
@@ -62,8 +67,10 @@ internal sealed class LinkChoice
             var sender = group.Members.IndexOf(device);
             int[] outOfRange = [.. voterIndices.Except(group.Hearers[sender]).Where(voter => voter != sender)];
 
-            // Two devices that are out of range conflict if they have a common neighbour, which can then relay.
-            var canRelay = d2d.Relays != D2dRelays.None && outOfRange.All(voter => group.Conflict(sender, voter));
+            // The schedule marks two devices as conflicting if they hear each other or have a common neighbour. For a
+            // voter that is out of range, a conflict therefore means that a neighbour can relay.
+            bool HasCommonNeighbour(int voter) => group.Conflict(sender, voter);
+            var canRelay = d2d.Relays != D2dRelays.None && outOfRange.All(HasCommonNeighbour);
             if (schedule.BroadcastPaths[sender] is { } path && (outOfRange.Length == 0 || canRelay))
             {
                 var hops = outOfRange.Length == 0 ? 1 : 2;
@@ -90,7 +97,8 @@ internal sealed class LinkChoice
             var uplinkTimeWithD2d = (isForMec ? uploadTime : 0) + (_borrowedShare * broadcastTime);
             var d2dEnd = Math.Max(broadcastEnd, uplinkStart + uplinkTimeWithD2d);
 
-            // A message must not gain by taking so much of the uplink that the cell as a whole carries less.
+            // The slower of the two cellular hops limits the cell's throughput. D2D must not occupy the uplink for
+            // longer than that hop would take, even if this one message arrived sooner.
             var keepsThroughput = uplinkTimeWithD2d <= Math.Max(uploadTime, downloadTime);
             if (keepsThroughput && d2dEnd + _d2dLatency < cellularEnd + _cellularLatency)
             {

@@ -44,8 +44,10 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         }
 
         var honest = ToProposal(proposal);
-        var mecIndex = round.FullDevices.Length;
-        var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecIndex, honest.Value) : null;
+
+        // A voting MEC node can record which devices did not vote for the honest block, to blame them for a stall.
+        var mecReplicaIndex = round.FullDevices.Length;
+        var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecReplicaIndex, honest.Value) : null;
         var block = await chain.Decide(round.Episode, new DecisionRequest
         {
             Layer = ChainLayers.Local,
@@ -93,8 +95,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
             return [.. devices];
         }
 
-        // A single full device cannot reach a quorum alone, so there a malfunctioning MEC node votes correctly.
-        // It still corrupts the block when relaying it, which the shard detects.
+        // A malfunctioning MEC node votes for a corrupt block, except in a committee of two, which could then never
+        // reach a quorum. In either case it corrupts the block when it relays it to the global chain.
         var votesWrongly = round.Episode.Forwarding[cell].Malfunctions && round.FullDevices.Length > 1;
         var node = SimulatedWorld.NodeOfMec(cell);
         var mec = votesWrongly

@@ -18,10 +18,16 @@ internal sealed class LocalRadio
     private readonly LinkChoice? _linkChoice;
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
-    /// <summary>The handlers of the messages that base stations forward; null if none can be aborted.</summary>
+    /// <summary>
+    /// The handlers of the devices' messages that base stations forward on the downlink, kept in order to abort them.
+    /// Null if the scenario waits for all updates, and so never aborts.
+    /// </summary>
     private readonly HashSet<IReceiver>? _forwardedMessages;
 
-    /// <summary>The number of calls of <see cref="AbortDeviceMessages"/>. A message is aborted if it grows.</summary>
+    /// <summary>
+    /// The number of calls of <see cref="AbortDeviceMessages"/>. A message with several hops notes it at its start, and
+    /// goes no further once it has grown.
+    /// </summary>
     private int _abortCount;
 
     /// <summary>Schedules the D2D channels of the selected devices and of the idle devices that may relay.</summary>
@@ -96,12 +102,14 @@ internal sealed class LocalRadio
 
         var isForMec = to.Contains(Mec);
         int[] devices = [.. to.Where(member => member != Mec)];
+
+        // Without a link choice, every message goes over D2D as far as that reaches.
         var usesD2d = _linkChoice is null || (devices.Length > 0 && _linkChoice.ChooseD2d(from, sizeBits, isForMec));
         var reached = usesD2d ? SendD2d(from, devices, sizeBits, onDelivered) : [];
-        int[] far = reached.Count == devices.Length ? [] : [.. devices.Where(member => !reached.Contains(member))];
-        if (far.Length > 0 || isForMec)
+        int[] unreached = reached.Count == devices.Length ? [] : [.. devices.Where(other => !reached.Contains(other))];
+        if (unreached.Length > 0 || isForMec)
         {
-            SendUp(from, far, isForMec, sizeBits, onDelivered);
+            SendUp(from, unreached, isForMec, sizeBits, onDelivered);
         }
     }
 
@@ -120,22 +128,23 @@ internal sealed class LocalRadio
 
         foreach (var device in _devices)
         {
-            if (_d2d?.Abort(device) is > 0 and var unsentBits)
+            var unsentBits = _d2d?.Abort(device) ?? 0;
+            if (unsentBits > 0)
             {
                 _traffic.AddD2d(device, -unsentBits);
             }
         }
     }
 
-    /// <summary>Uploads the message once; the base station passes it to the MEC node and to far devices.</summary>
-    private void SendUp(int from, int[] far, bool isForMec, long sizeBits, Action<int> onDelivered)
+    /// <summary>Uploads the message once; the base station passes it on to the MEC node and the devices.</summary>
+    private void SendUp(int from, int[] devices, bool isForMec, long sizeBits, Action<int> onDelivered)
     {
         if (!IsAttached(from))
         {
             return;
         }
 
-        MessagesOverCellular += far.Length + (isForMec ? 1 : 0);
+        MessagesOverCellular += devices.Length + (isForMec ? 1 : 0);
         _traffic.UplinkBits += sizeBits;
         var senderCell = _world.CellOf(from);
         var abortCountAtStart = _abortCount;
@@ -154,7 +163,7 @@ internal sealed class LocalRadio
                 onDelivered(Mec);
             }
 
-            SendDown(far, sizeBits, onDelivered, isForwarded: true);
+            SendDown(devices, sizeBits, onDelivered, isForwarded: true);
         }
     }
 

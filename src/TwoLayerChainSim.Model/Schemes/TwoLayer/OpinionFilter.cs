@@ -20,8 +20,7 @@ internal sealed class OpinionFilter(OpinionSource source)
     /// <param name="hasPassed">The MEC node's opinion: true if the device's update passed.</param>
     public bool Accept(LocalRecord record, int device, bool hasPassed)
     {
-        // The two disagree if the block rejects an update that passed for the MEC node, or the other way round.
-        var contradictsBlock = record.Block is { } block && block.Rejected.Contains(device) == hasPassed;
+        var contradictsBlock = record.Block is { } block && HasPassedIn(block, device) != hasPassed;
         if (source == OpinionSource.Mec || !contradictsBlock)
         {
             _disputed.Remove(device);
@@ -35,4 +34,6 @@ internal sealed class OpinionFilter(OpinionSource source)
 
     /// <summary>Discards the remembered opinion about a device that has a new identity.</summary>
     public void Forget(int device) => _disputed.Remove(device);
+
+    private static bool HasPassedIn(LocalBlock block, int device) => !block.Rejected.Contains(device);
 }

@@ -14,10 +14,16 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
     /// <param name="hasReference">True if a MEC node has provided a correct reference.</param>
     public double CountValidationOperations(ILearningTask learning, int updateCount, bool hasReference)
     {
+        // The cost of the check includes training the reference. A provided reference only has to be tested.
         var withOwnReference = learning.JudgingOperations(options.QualityCheck, updateCount);
-        return hasReference && updateCount > 0
-            ? learning.ReferenceTrialOperations + withOwnReference - learning.ReferenceOperations(options.QualityCheck)
-            : withOwnReference;
+        if (!hasReference || updateCount <= 0)
+        {
+            return withOwnReference;
+        }
+
+        var referenceTest = learning.ReferenceTrialOperations;
+        var referenceTraining = learning.ReferenceOperations(options.QualityCheck);
+        return referenceTest + withOwnReference - referenceTraining;
     }
 
     /// <summary>Returns true if the quality check needs a reference and the MEC node trains it.</summary>
@@ -97,8 +103,8 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
 
     private DelayAwaitable WaitForTraining(Episode episode, int node)
     {
-        var remaining = episode.Processing.TrainReference(node, options.QualityCheck) - world.Simulator.Now;
+        var readyAt = episode.Processing.TrainReference(node, options.QualityCheck);
         return world.Simulator.Delay(
-            SimDuration.Max(remaining, SimDuration.Zero), EpisodeCauses.ReferenceTrained(node));
+            SimDuration.Max(readyAt - world.Simulator.Now, SimDuration.Zero), EpisodeCauses.ReferenceTrained(node));
     }
 }
