@@ -17,8 +17,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
     : IEventHandler
 {
     // A device passes through up to three steps: training, transmission and, if the scenario has one, a radio access
-    // delay. An event's token is (index into devices) × StepCount + the step that has just ended, so adding 1 to a
-    // token gives that of the next step.
+    // delay. Each event carries one number, its token: (index into devices) × StepCount + the step that has ended.
     private const int Trained = 0;
     private const int Transmitted = 1;
     private const int StepCount = 3;
@@ -48,7 +47,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
         _uplink = world.Cellular.CreateSeparateUplink(cell, simulator);
         for (var i = 0; i < devices.Length; i++)
         {
-            simulator.After(devices[i].Training, this, StepCount * (long)i);
+            simulator.After(devices[i].Training, this, (StepCount * (long)i) + Trained);
         }
     }
 
@@ -57,15 +56,16 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
     {
         var (index, step) = Math.DivRem(token, StepCount);
         var device = devices[(int)index];
+        var nextStepToken = token + 1;
         if (step == Trained && device.Sends)
         {
-            // UplinkPath computes the radio path for this upload only. The network's usual lookup would keep one path
-            // in memory for each of up to a million devices.
-            _uplink!.Start(device.Device, world.Cellular.UplinkPath(device.Device, cell), sizeBits, this, token + 1);
+            // The path is computed for this upload only, as caching one for each of a million devices costs memory.
+            var path = world.Cellular.UplinkPath(device.Device, cell);
+            _uplink!.Start(device.Device, path, sizeBits, this, nextStepToken);
         }
         else if (step == Transmitted && world.Options.Radio.Access is not null)
         {
-            _simulator!.After(world.Cellular.DrawAccessDelay(device.Device), this, token + 1);
+            _simulator!.After(world.Cellular.DrawAccessDelay(device.Device), this, nextStepToken);
         }
         else
         {

@@ -18,9 +18,9 @@ public static class CheckedAggregation
         this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates)
     {
         updates = episode.Minimum.DiscardIfTooFew(updates);
-        var accepted = episode.Validate(model, updates, judge: null, episode.MecNodesUp);
+        var accepted = episode.Validate(model, updates, judge: null, holders: episode.MecNodesUp);
         episode.Processing.Aggregate(episode.MecNodesUp, updates);
-        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+        return ComputeModel(episode, model, accepted);
     }
 
     /// <summary>Validates and aggregates the updates, and waits until the MEC nodes have done so.</summary>
@@ -34,11 +34,11 @@ public static class CheckedAggregation
         int? judge = null)
     {
         updates = episode.Minimum.DiscardIfTooFew(updates);
-        var accepted = episode.Validate(model, updates, judge, aggregators);
+        var accepted = episode.Validate(model, updates, judge, holders: aggregators);
         await episode.Processing.WaitFor(episode.MecNodesUp);
         episode.Processing.Aggregate(aggregators, updates);
         await episode.Processing.WaitFor(aggregators);
-        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+        return ComputeModel(episode, model, accepted);
     }
 
     /// <summary>Lets each of some devices validate and aggregate the updates, and waits for the slowest.</summary>
@@ -51,10 +51,18 @@ public static class CheckedAggregation
         int samplesOf)
     {
         updates = episode.Minimum.DiscardIfTooFew(updates);
-        var accepted = episode.Validate(model, updates, samplesOf, holders: null);
+        var accepted = episode.Validate(model, updates, judge: samplesOf, holders: null);
         await episode.Processing.AggregateOnDevices(devices, updates, episode.World.Options.Aggregation.Check);
-        return episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
+        return ComputeModel(episode, model, accepted);
     }
+
+    /// <summary>
+    /// Applies the aggregation rule. An update may be the mean of a cell's updates; the result then lists the devices
+    /// behind that mean as used.
+    /// </summary>
+    private static AggregatedModel ComputeModel(
+        Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> accepted) =>
+        episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
 
     /// <summary>
     /// Returns the MEC node whose verdicts count. In a measured environment those of a malfunctioning node do not: the
@@ -88,6 +96,7 @@ public static class CheckedAggregation
     }
 
     /// <summary>Runs the check, queues its cost, and records the rejections in the episode.</summary>
+    /// <param name="judge">The MEC node whose samples validate all updates; null if each cell uses its own.</param>
     /// <param name="holders">
     /// The MEC nodes that hold all updates; null if devices validate instead of MEC nodes.
     /// </param>
@@ -107,7 +116,8 @@ public static class CheckedAggregation
             return updates;
         }
 
-        // Each validating MEC node sees its updates in order of arrival, which tells an original from its copy.
+        // Validate the updates of each MEC node in order of arrival, as a check for copies takes the first as the
+        // original.
         var rejectedSenders = new HashSet<int>();
         foreach (var group in updates.GroupBy(update => judge ?? world.CellOf(update)))
         {
@@ -126,20 +136,23 @@ public static class CheckedAggregation
             var passed = episode.Task.Learning.Judge(check, validator, model, arrived, episode.Number);
             if (holders is not null && world.MaliciousMecNodes.Lies(validator))
             {
+                // A lying node passes the attackers' updates and rejects all others.
                 passed = [.. arrived.Select(update => IsFromAttacker(episode, update))];
             }
 
             rejectedSenders.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
         }
 
-        // A rejected mean of a cell counts against all devices behind it. The list of devices is sorted.
-        var devices = LocalUpdate.GetContributors(updates.Where(update => rejectedSenders.Contains(update.Device)));
-        episode.Work = episode.Work with { Refused = devices };
+        // A rejected mean of a cell counts against all devices behind it.
+        var sortedRejectedDevices =
+            LocalUpdate.GetContributors(updates.Where(update => rejectedSenders.Contains(update.Device)));
+        bool IsRejected(int device) => sortedRejectedDevices.BinarySearch(device) >= 0;
+        episode.Work = episode.Work with { Refused = sortedRejectedDevices };
         episode.Counts = episode.Counts with
         {
-            Rejected = devices.Length,
+            Rejected = sortedRejectedDevices.Length,
             RejectedMalicious = episode.Work.Updates.Count(
-                update => devices.BinarySearch(update.Device) >= 0 && world.IsMalicious[update.Device]),
+                update => IsRejected(update.Device) && world.IsMalicious[update.Device]),
         };
         return [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
     }

@@ -67,12 +67,19 @@ internal sealed class DeviceAttacks(
             activity.AddUpdateFalsifier(update.Device);
             var stream = world.Streams.Stream("update-tampering", update.Device, episode);
             var validatingCell = ValidatingCell ?? world.CellOf(update.Device);
-            var falsified = attack.InformedUpdate switch
+            float[]? falsified;
+            if (attack.InformedUpdate is not { } informedAttack)
             {
-                null => attack.Update!(CreateInput(attack, update, updates, trainingTime, stream)),
-                _ when update.Delta is null => [], // A timing-only run has nothing to know.
-                var craft => craft(intelligence.Inform(update, validatingCell, stream)),
-            };
+                falsified = attack.Update!(CreateInput(attack, update, updates, trainingTime, stream));
+            }
+            else
+            {
+                // An informed attack uses knowledge of the model and of other updates, which a timing-only run lacks.
+                falsified = update.Delta is null
+                    ? []
+                    : informedAttack(intelligence.Inform(update, validatingCell, stream));
+            }
+
             if (falsified is null)
             {
                 return null;
@@ -83,7 +90,9 @@ internal sealed class DeviceAttacks(
         }
     }
 
-    /// <summary>Returns the input of an uninformed attack, and records how long a lazy attacker waits.</summary>
+    /// <summary>
+    /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits.
+    /// </summary>
     private HonestUpdate CreateInput(
         LearningAttack attack,
         LocalUpdate update,

@@ -151,10 +151,13 @@ public sealed class Episode
         Func<int, double>? reputation = null,
         QualityCheck? check = null)
     {
-        // Determine the participants, and the attackers among them. In timing-only runs attacks may be switched off.
+        // Determine the participants, each with the terms that the incentive has agreed with it.
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
-        if (model.Parameters is not null || World.Options.Attacks.StrikesUntrained)
+
+        // In a timing-only run, the scenario may switch attacks off.
+        var isTimingOnly = model.Parameters is null;
+        if (!isTimingOnly || World.Options.Attacks.StrikesUntrained)
         {
             Attacks.ChooseAttackers(participants.Select(terms => terms.Device), reputation);
         }
@@ -172,13 +175,15 @@ public sealed class Episode
         Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
         if (check is null)
         {
-            // A scheme that passes its own check also arranges the training of that check's reference update.
+            // The default check may compare updates with a reference update, which the MEC nodes start to train now. A
+            // scheme that passes its own check arranges this itself.
             Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
         }
 
         // Train, add noise and watermarks, let attackers tamper, and compress.
         var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
         {
+            // A malicious device that does not attack in this episode behaves like an honest one.
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
             Holds = Held.GetValueOrDefault(terms.Device),
         });
@@ -254,8 +259,8 @@ public sealed class Episode
         return report with
         {
             Payment = report.Payment + _paid,
-            Honest = Earnings is { } own ? own.Honest : report.Honest,
-            Malicious = Earnings is { } earnings ? earnings.Malicious : report.Malicious,
+            Honest = Earnings.HasValue ? Earnings.Value.Honest : report.Honest,
+            Malicious = Earnings.HasValue ? Earnings.Value.Malicious : report.Malicious,
         };
     }
 
@@ -337,7 +342,8 @@ public sealed class Episode
         var radioAndIdleJoules = transmitWatts * airtime;
         if (World.Cellular.Receptions is { } receptions)
         {
-            // A measured environment counts the whole power of a phone, not only the radiated part.
+            // Only measured environments record receptions. They count the whole power of a phone, not only the
+            // radiated part.
             var awakeSeconds = Counts.Selected * (World.Simulator.Now - StartedAt).TotalSeconds;
             radioAndIdleJoules = (MeasuredHardware.GetSendingWatts(transmitWatts) * airtime)
                 + (MeasuredHardware.ReceivingWatts * (receptions.SumSeconds(_devices) - _receivingSecondsBefore))

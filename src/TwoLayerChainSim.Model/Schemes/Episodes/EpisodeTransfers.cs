@@ -37,7 +37,8 @@ public static class EpisodeTransfers
         var world = episode.World;
         if (world.HasIndependentCells)
         {
-            // Fast path: simulate the cell on a separate calendar, then wait until its last upload ends.
+            // Fast path: simulate this one cell in advance on a separate event calendar (RunApart), then wait until its
+            // last upload ends.
             episode.Traffic.UplinkBits += devices.Length * sizeBits;
             var uploaders =
                 devices.Select((device, i) => new Uploader(i, device, Training: SimDuration.Zero, Sends: true));
@@ -47,13 +48,13 @@ public static class EpisodeTransfers
             return;
         }
 
-        var ends = new Countdown(world.Simulator, devices.Length);
+        var pendingUploads = new Countdown(world.Simulator, devices.Length);
         foreach (var device in devices)
         {
-            episode.Upload(device, sizeBits, ends, 0);
+            episode.Upload(device, sizeBits, done: pendingUploads, token: 0);
         }
 
-        await ends.End();
+        await pendingUploads.End();
     }
 
     /// <summary>Downloads from a device's base station to the device.</summary>
@@ -77,7 +78,7 @@ public static class EpisodeTransfers
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
         var done = new Completion(episode.World.Simulator);
-        episode.World.Cellular.DistributeToAll(cell, devices, sizeBits, new CallbackHandler(done.Complete), 0);
+        episode.World.Cellular.DistributeToAll(cell, devices, sizeBits, new CallbackHandler(done.Complete), token: 0);
         await done;
     }
 
@@ -90,7 +91,7 @@ public static class EpisodeTransfers
         }
 
         var arrived = new Completion(episode.World.Simulator);
-        episode.SendBetweenMecNodes(from, to, sizeBits, new CallbackHandler(arrived.Complete), 0);
+        episode.SendBetweenMecNodes(from, to, sizeBits, new CallbackHandler(arrived.Complete), token: 0);
         await arrived;
     }
 
@@ -101,7 +102,7 @@ public static class EpisodeTransfers
         var messages = new Countdown(episode.World.Simulator, others.Count);
         foreach (var other in others)
         {
-            episode.SendBetweenMecNodes(from, other, sizeBits, messages, 0);
+            episode.SendBetweenMecNodes(from, other, sizeBits, done: messages, token: 0);
         }
 
         return messages.End();

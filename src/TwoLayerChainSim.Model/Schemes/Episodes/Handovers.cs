@@ -43,7 +43,7 @@ internal sealed class Handovers
         HasMobility ? new HandoverReport(CountHandovers() - _handoversAtStart, _updatesLost) : null;
 
     /// <summary>
-    /// Returns whether a device that has trained sends its update: it is neither late nor lost in a handover.
+    /// Returns whether a device sends its update: it has not given up training or lost the update in a handover.
     /// </summary>
     public bool Sends(int device) => !_silent.Contains(device);
 
@@ -64,12 +64,12 @@ internal sealed class Handovers
     /// <summary>
     /// Reattaches a device that has finished training, and notes whether it still has an update to send.
     /// </summary>
-    /// <param name="isLate">True if the device gave up, at its training deadline or by dropping out.</param>
-    public void EndTraining(int device, bool isLate)
+    /// <param name="hasGivenUp">True if the device stopped at its training deadline or dropped out.</param>
+    public void EndTraining(int device, bool hasGivenUp)
     {
         var hasChangedStation = Reattach(device);
         var isLost = hasChangedStation && _world.Options.Movement.Handover == HandoverPolicy.Drop;
-        if (isLate || isLost)
+        if (hasGivenUp || isLost)
         {
             _silent.Add(device);
         }
@@ -80,7 +80,7 @@ internal sealed class Handovers
             _silent.Remove(device);
         }
 
-        _updatesLost += isLost && !isLate ? 1 : 0;
+        _updatesLost += isLost && !hasGivenUp ? 1 : 0;
     }
 
     /// <summary>

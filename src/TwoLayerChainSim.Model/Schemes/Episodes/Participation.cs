@@ -9,9 +9,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// The task's incentive mechanism gives each candidate its terms: whether it takes part and, optionally, its processor
-/// frequencies, share of data and deadline. The scenario may set a training deadline too, and may let devices drop out.
-/// All this is known before training starts. In contrast, a device misses the collection of updates
-/// (<see cref="CollectionWindow"/>) only in the course of the episode.
+/// frequencies, share of data and deadline. A device is late if it cannot meet that deadline or the scenario's training
+/// deadline. The terms, the late devices and the random drop-outs are all determined before training starts.
 /// </remarks>
 public sealed class Participation
 {
@@ -46,8 +45,8 @@ public sealed class Participation
     }
 
     /// <summary>
-    /// The devices whose updates had not arrived when their collection closed. They broke no agreement, so the
-    /// incentive is not told about them.
+    /// The devices whose updates had not arrived when their <see cref="CollectionWindow"/> closed. The set fills during
+    /// the episode. They broke none of their terms, so the incentive does not treat them as late.
     /// </summary>
     internal HashSet<int> MissedCollection { get; } = [];
 
@@ -76,7 +75,7 @@ public sealed class Participation
             var terms = _agreed[i];
             Require.That(terms.Device == jobs[i].Device, $"terms of device {terms.Device} for device {jobs[i].Device}");
             Require.That(
-                terms.TrainingHz is null or > 0 && terms.ConsensusHz is null or > 0,
+                IsUnsetOrPositive(terms.TrainingHz) && IsUnsetOrPositive(terms.ConsensusHz),
                 $"device {terms.Device} has no CPU frequency");
             _terms[terms.Device] = terms;
             if (terms.TakesPart)
@@ -91,6 +90,8 @@ public sealed class Participation
         }
 
         return [.. _agreed.Where(terms => terms.TakesPart)];
+
+        static bool IsUnsetOrPositive(double? hz) => hz is null || hz > 0;
     }
 
     /// <summary>Draws whether a selected device drops out of this episode and, if so, at what point.</summary>
@@ -117,7 +118,8 @@ public sealed class Participation
     }
 
     /// <summary>
-    /// Checks the agreed deadline, for training and consensus, and the scenario's, for training alone.
+    /// Returns true if training plus consensus exceeds the deadline in the device's terms, or training alone exceeds
+    /// the scenario's deadline.
     /// </summary>
     private bool MissesDeadline(DeviceTerms terms, double consensusCycles)
     {
@@ -134,7 +136,8 @@ public sealed class Participation
     public bool IsLate(int device) => _late.Contains(device);
 
     /// <summary>
-    /// Returns true for a device that abstains, is late or drops out. It has no usable update and joins no committee.
+    /// Returns true for a device that abstains, is late, drops out or has missed the collection. It has no usable
+    /// update and joins no committee.
     /// </summary>
     public bool IsOut(int device) => Abstains(device) || GivesUp(device) || MissedCollection.Contains(device);
 
@@ -172,7 +175,8 @@ public sealed class Participation
     public double ProcessingFactor(int device) => MiningFactor(device) * _world.Options.Chain.DeviceProcessing;
 
     /// <summary>
-    /// Returns the reference frequency divided by a device's agreed consensus frequency; 1 if none was agreed.
+    /// Returns the factor by which a device mines and processes messages more slowly than at the reference frequency,
+    /// for which the scenario gives those speeds. It is 1 if no consensus frequency was agreed.
     /// </summary>
     public double MiningFactor(int device) =>
         _terms.GetValueOrDefault(device)?.ConsensusHz is { } hz ? _world.Options.Devices.ReferenceFrequencyHz / hz : 1;

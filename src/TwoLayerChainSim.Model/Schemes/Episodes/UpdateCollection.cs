@@ -8,9 +8,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <see cref="CollectionWindow"/>, which determines how long it waits.
 /// </summary>
 /// <remarks>
-/// There may be a million devices, so a device is no simulated process here. Its state is packed into the token of its
-/// next event. If cells are independent and every update is awaited, each cell is simulated on a separate calendar
-/// (<see cref="CellUploads"/>) and only the arrivals are replayed on the main one.
+/// There may be a million devices, so a device has no <c>async</c> process of its own here. Its state is packed into
+/// the token, the 64-bit number that its next event carries. If cells are independent and every update is awaited, each
+/// cell is simulated in advance on a separate event calendar (<see cref="CellUploads"/>), and only the arrivals are
+/// replayed on the main one.
 /// </remarks>
 public sealed class UpdateCollection : IEventHandler
 {
@@ -31,7 +32,9 @@ public sealed class UpdateCollection : IEventHandler
 
     /// <summary>The arrivals by destination: at each MEC node, or only at the server.</summary>
     private readonly Dictionary<int, Arrivals> _arrivals = [];
-    private readonly ImmutableArray<CellUploads> _cells = [];
+
+    /// <summary>The cells that are simulated on separate calendars; empty if the main calendar is used.</summary>
+    private readonly ImmutableArray<CellUploads> _separateCells = [];
 
     /// <summary>Starts the training of all devices now.</summary>
     internal UpdateCollection(SimulatedWorld world, Episode episode, bool uplinksAreIdle, int? server)
@@ -51,11 +54,11 @@ public sealed class UpdateCollection : IEventHandler
 
         if (uplinksAreIdle && world.HasIndependentCells && !world.Options.Collection.CanCloseEarly)
         {
-            _cells = SimulateCellsSeparately();
+            _separateCells = SimulateCellsSeparately();
         }
         else
         {
-            Begin();
+            BeginOnMainCalendar();
         }
     }
 
@@ -65,7 +68,10 @@ public sealed class UpdateCollection : IEventHandler
         Trained,
         Uploaded,
 
-        /// <summary>An upload on a separate calendar. The token's cell field is an index into those cells.</summary>
+        /// <summary>
+        /// An upload on a separate calendar. The token's cell field is then an index into <see cref="_separateCells"/>,
+        /// not a cell number.
+        /// </summary>
         UploadedApart,
         AtServer,
     }
@@ -97,7 +103,13 @@ public sealed class UpdateCollection : IEventHandler
         var step = (Step)(token >> StepShift);
         var cell = (int)(token >> CellShift) & CellMask;
         var index = (int)(token & int.MaxValue);
-        if (step != Step.UploadedApart && HasClosedEarly(cell))
+        if (step == Step.UploadedApart)
+        {
+            ReplayUploads(cellIndex: cell);
+            return;
+        }
+
+        if (HasClosedEarly(cell))
         {
             return;
         }
@@ -113,10 +125,7 @@ public sealed class UpdateCollection : IEventHandler
             case Step.Uploaded:
                 OnArrivedAtMecNode(index, _updates[index]!.Device, cell);
                 break;
-            case Step.UploadedApart:
-                ReplayUploads(cellIndex: cell);
-                break;
-            default:
+            case Step.AtServer:
                 OnArrivedAtServer(index, cell);
                 break;
         }
@@ -128,7 +137,7 @@ public sealed class UpdateCollection : IEventHandler
     /// <summary>Returns true if the destination of a cell's updates has stopped waiting for them.</summary>
     private bool HasClosedEarly(int cell) => _arrivals[_server ?? cell].Window.HasClosedEarly;
 
-    private void Begin()
+    private void BeginOnMainCalendar()
     {
         for (var i = 0; i < _updates.Length; i++)
         {
@@ -148,11 +157,14 @@ public sealed class UpdateCollection : IEventHandler
         }
         else
         {
-            End(index, cell, isLost: true);
+            Resolve(index, cell, isLost: true);
         }
     }
 
-    /// <summary>Forwards the update of a device that has moved from its new cell to its original one.</summary>
+    /// <summary>
+    /// Forwards an update over the backbone to the cell in which its device started the episode, after the device has
+    /// moved and uploaded it in another cell.
+    /// </summary>
     private async Task ForwardToOriginalCell(int index, int cell)
     {
         var device = _updates[index]!.Device;
@@ -204,7 +216,7 @@ public sealed class UpdateCollection : IEventHandler
     /// <summary>Handles those uploads of a separately simulated cell that end now, and schedules the next.</summary>
     private void ReplayUploads(int cellIndex)
     {
-        var uploads = _cells[cellIndex];
+        var uploads = _separateCells[cellIndex];
         while (uploads.NextAt == _world.Simulator.Now)
         {
             var device = uploads.Take();
@@ -214,7 +226,7 @@ public sealed class UpdateCollection : IEventHandler
             }
             else
             {
-                End(device.Index, uploads.Cell, isLost: true);
+                Resolve(device.Index, uploads.Cell, isLost: true);
             }
         }
 
@@ -228,7 +240,7 @@ public sealed class UpdateCollection : IEventHandler
         _episode.Clock.Finish(Stage.Upload);
         if (_server is not { } server)
         {
-            End(index, cell, isLost: false);
+            Resolve(index, cell, isLost: false);
         }
         else if (server == cell)
         {
@@ -245,10 +257,11 @@ public sealed class UpdateCollection : IEventHandler
     private void OnArrivedAtServer(int index, int cell)
     {
         _episode.Clock.Finish(Stage.CrossChain);
-        End(index, cell, isLost: _updates[index] is null);
+        Resolve(index, cell, isLost: _updates[index] is null);
     }
 
-    private void End(int index, int cell, bool isLost)
+    /// <summary>Tells an update's destination that the update has arrived or is lost.</summary>
+    private void Resolve(int index, int cell, bool isLost)
     {
         var arrivals = _arrivals[_server ?? cell];
         if (!isLost)

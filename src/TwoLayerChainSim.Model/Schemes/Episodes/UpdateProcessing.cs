@@ -9,9 +9,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// prices, so that none gets such work for free.
 /// </summary>
 /// <remarks>
-/// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. Except for
-/// <see cref="TrainReference"/>, these costs are zero under the papers' conditions; see
-/// <see cref="WorldOptions.IsMeasured"/>.
+/// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. The source papers ignore these costs, so
+/// only measured environments count them. The exception is <see cref="TrainReference"/>, which always takes time.
 /// </remarks>
 /// <param name="sizeOf">Returns the size of an update in bits.</param>
 internal sealed class UpdateProcessing(
@@ -24,7 +23,10 @@ internal sealed class UpdateProcessing(
     /// <summary>The name of the default aggregation rule, which computes the weighted mean.</summary>
     public static readonly string AveragingRule = new AggregationOptions().Rule;
 
-    /// <summary>For each MEC node, the time at which it has trained the reference update of the check.</summary>
+    /// <summary>
+    /// For each MEC node, the time at which its reference is ready: an update trained on clean samples, with which the
+    /// quality check compares the devices' updates.
+    /// </summary>
     private readonly Dictionary<int, SimTime> _referenceReadyAt = [];
 
     /// <summary>For each MEC node, the end of its last job of validation or aggregation.</summary>
@@ -99,7 +101,8 @@ internal sealed class UpdateProcessing(
             return;
         }
 
-        var slowest = nodes.DefaultIfEmpty(-1).MaxBy(node => _doneAt.GetValueOrDefault(node));
+        const int noNode = -1; // It has no job, so an empty list of nodes causes no wait.
+        var slowest = nodes.DefaultIfEmpty(noNode).MaxBy(node => _doneAt.GetValueOrDefault(node));
         if (_doneAt.GetValueOrDefault(slowest) > world.Simulator.Now)
         {
             await world.Simulator.Delay(_doneAt[slowest] - world.Simulator.Now, EpisodeCauses.Processed(slowest));
@@ -142,7 +145,10 @@ internal sealed class UpdateProcessing(
         ? participation.Cycles(sizeBits * MeasuredHardware.HashOperationsPerBit) + DeviceSignatureCycles
         : 0;
 
-    /// <summary>A signature takes as long as a consensus message, whose cost is that of its signature.</summary>
+    /// <summary>
+    /// A MEC node's time to create or verify a signature. It is taken to be the processing time of a consensus message,
+    /// which its signature dominates.
+    /// </summary>
     private double SignatureSeconds => world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
 
     /// <summary>Cycles of a signature on a device, which is slower than a MEC node by a given factor.</summary>
@@ -157,6 +163,8 @@ internal sealed class UpdateProcessing(
     {
         var options = world.Options.Aggregation;
         var ruleEntry = AggregationCatalog.Entries.First(entry => entry.Name == (rule ?? options.Rule));
+
+        // A rule's cost is given in passes, each of which is one multiply-add per parameter of every update.
         var passes = ruleEntry.CountPasses(updates.Count);
         if (rule is null && options.Mixing != UpdateMixing.None)
         {

@@ -21,11 +21,13 @@ internal sealed class CollectionWindow
     private readonly SimTime _openedAt;
     private readonly Action<IReadOnlySet<int>> _abortTransfers;
 
-    /// <summary>Completes when no device is awaited any more.</summary>
+    /// <summary>The count of awaited devices. <c>Handle</c> lowers it by one, and <c>End</c> waits for zero.</summary>
     private readonly Countdown _countdown;
 
     /// <summary>The devices that are still awaited; null if the window cannot close early.</summary>
     private readonly SortedSet<int>? _awaited;
+
+    /// <summary>The number of further arrivals after which the window closes early.</summary>
     private int _missingArrivals;
 
     /// <summary>Opens a window now.</summary>
@@ -66,7 +68,13 @@ internal sealed class CollectionWindow
     {
         _awaited?.Remove(device);
         _countdown.Handle();
-        if (hasArrived && --_missingArrivals == 0 && _awaited is { Count: > 0 })
+        if (!hasArrived)
+        {
+            return;
+        }
+
+        _missingArrivals--;
+        if (_missingArrivals == 0 && _awaited is { Count: > 0 })
         {
             CloseEarly(_awaited);
         }
@@ -84,7 +92,8 @@ internal sealed class CollectionWindow
         Action<int>? onTrained = null)
     {
         var allProcesses = _episode.World.ForEach(updates, RunDevice);
-        return _awaited is null ? allProcesses : WaitUntilClosed();
+        var canCloseEarly = _awaited is not null;
+        return canCloseEarly ? WaitUntilClosed() : allProcesses;
 
         async Task RunDevice(LocalUpdate update)
         {
@@ -136,7 +145,7 @@ internal sealed class CollectionWindow
         HasClosedEarly = true;
         HashSet<int> late = [.. awaited];
 
-        // This method may run inside an event of a radio channel, which must not be changed meanwhile.
+        // Abort in a new event: the caller may be a radio channel, whose transfers must not change during the call.
         _simulator.After(SimDuration.Zero, () => _abortTransfers(late));
         foreach (var device in awaited)
         {
