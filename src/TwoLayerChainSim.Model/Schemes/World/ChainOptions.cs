@@ -145,7 +145,8 @@ public sealed record ChainOptions
         Before = "doubling")]
     public ViewGrowth ViewGrowth { get; init; }
 
-    // With doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first timeout.
+    // The source text refers to the default: with doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 =
+    // 511 times the first timeout.
     [Setting("Failed views after which a committee gives up for the episode",
         "[P] at most 511 first timers that double", 1, 20, Before = "8")]
     public int ViewsMax { get; init; } = 8;

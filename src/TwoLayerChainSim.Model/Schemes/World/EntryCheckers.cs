@@ -4,15 +4,14 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// The workers that check block entries and transactions at each node, first come, first served. All chains of a node
 /// share its workers.
 /// </summary>
-/// <remarks>
-/// Node numbers list the MEC nodes first, then the devices. A device has one worker. Background transactions are other
-/// users' traffic, which a chain orders besides the blocks of the learning tasks.
-/// </remarks>
 internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 {
     private readonly Dictionary<int, FifoServer> _workersByNode = [];
 
-    /// <summary>For each MEC node, the number of its chains that carry background transactions.</summary>
+    /// <summary>
+    /// For each MEC node, the number of its chains that carry background transactions: other users' traffic, which a
+    /// chain orders besides the blocks of the learning tasks.
+    /// </summary>
     private readonly int[] _loadedChains = new int[options.MecNodes];
 
     /// <summary>The utilisation that background transactions alone cause at the busiest node's workers.</summary>
@@ -54,7 +53,8 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
     {
         if (!_workersByNode.TryGetValue(node, out var workers))
         {
-            var count = node < options.MecNodes ? options.Chain.Workers : 1;
+            var isMecNode = node < options.MecNodes; // The devices are numbered after the MEC nodes.
+            var count = isMecNode ? options.Chain.Workers : 1;
 
             // The cause labels these delays, and names the resource, in explanations; {n0} becomes the node's name.
             var cause = new Cause("{n0} checked entries", node, With: "the checker of {n0}");

@@ -74,7 +74,8 @@ public sealed class MalfunctioningForwarding(
             return null;
         }
 
-        // A placeholder's variant changes its digest; the honest placeholder is variant 0.
+        // A timing-only update is a placeholder whose digest depends on a variant number. The honest one has variant 0,
+        // so mec + 1 gives a corrupt digest that is specific to this node.
         var corrupted = update.Delta is null
             ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
             : LocalUpdate.Of(update.Device, update.Samples, delta);
@@ -113,7 +114,8 @@ public sealed class MalfunctioningForwarding(
     {
         var tamper = MisbehaviourCatalog.FindAttack(attack).Update!;
 
-        // Heard is another device's overheard update, which only a lazy device copies.
-        return tamper(new(delta, previousDelta, Heard: null, strength, stream) { LearnedRms = learnedRms });
+        // Heard is the update that a lazy device overhears and copies; a MEC node has none.
+        var input = new HonestUpdate(delta, previousDelta, Heard: null, strength, stream) { LearnedRms = learnedRms };
+        return tamper(input);
     }
 }

@@ -111,8 +111,8 @@ public sealed class SimulatedWorld
     public SharedNodes? Shared { get; }
 
     /// <summary>
-    /// The utilisation that background transactions cause at the busiest node's checkers. Above 1 the node falls
-    /// behind.
+    /// The share of time that the busiest node spends on checking background transactions (other users' traffic on the
+    /// chains). Above 1 the node falls behind.
     /// </summary>
     public double LastingCheckerShare => Checkers.BackgroundUtilisation;
 
@@ -181,8 +181,12 @@ public sealed class SimulatedWorld
     internal int GetTask(int device) => _taskByDevice[device];
 
     /// <summary>Returns the cell of an update's device or, for a cell's mean update, that cell.</summary>
-    internal int CellOf(LocalUpdate update) =>
-        update.MeanOf.IsDefault ? CellOf(update.Device) : LocalUpdate.GetCellMeanId(update.Device);
+    internal int CellOf(LocalUpdate update)
+    {
+        // A mean carries an encoded cell number in place of a device number. The encoding is its own inverse.
+        var isCellMean = !update.MeanOf.IsDefault;
+        return isCellMean ? LocalUpdate.GetCellMeanId(update.Device) : CellOf(update.Device);
+    }
 
     /// <summary>Returns the devices attached to a cell, in order.</summary>
     public ImmutableArray<int> DevicesIn(int cell) => Cellular.DevicesOf(cell);
@@ -257,7 +261,8 @@ public sealed class SimulatedWorld
 
     /// <summary>Returns the D2D settings of one task in a cell, with channels that fit into their band.</summary>
     /// <remarks>
-    /// In a measured world, the cell's tasks divide the band, and the uplink keeps its minimum share.
+    /// D2D has a band of its own or borrows from the uplink's. In a measured environment it cannot borrow the whole
+    /// uplink, and the tasks in a cell divide the band equally.
     /// </remarks>
     internal D2dOptions GetD2dOptions(int cell)
     {
@@ -307,7 +312,10 @@ public sealed class SimulatedWorld
     /// <summary>Returns a device's processor frequency in Hz.</summary>
     public double FrequencyHz(int device) => _frequencyHz[device];
 
-    /// <summary>Returns an identity's share of its device's mining power, which sybil identities must divide.</summary>
+    /// <summary>
+    /// Returns the share of a physical device's mining power that one identity has. A malicious device divides its
+    /// power equally among its sybil identities.
+    /// </summary>
     internal double GetMiningShare(int device) => IsMalicious[device] ? 1.0 / Options.Attacks.SybilIdentities : 1;
 
     /// <summary>Returns, for each MEC node, whether it malfunctions in an episode.</summary>

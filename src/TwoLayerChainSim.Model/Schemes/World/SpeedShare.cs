@@ -21,8 +21,9 @@ public readonly record struct SpeedShare(double Hz, double Weight)
     /// <summary>Parses a text such as <c>1.76 GHz=46</c>; returns null if it is malformed or out of range.</summary>
     public static SpeedShare? Parse(string text)
     {
-        if (text.Split('=', StringSplitOptions.TrimEntries) is not [var speedText, var weightText]
-            || speedText.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var numberText, var unitText])
+        // The text is "frequency=weight", and the frequency is "number unit".
+        if (text.Split('=', StringSplitOptions.TrimEntries) is not [var frequencyText, var weightText]
+            || frequencyText.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var numberText, var unitText])
         {
             return null;
         }
@@ -35,7 +36,8 @@ public readonly record struct SpeedShare(double Hz, double Weight)
         }
 
         var hz = number * unitHz;
-        return hz is >= MinHz and <= MaxHz && weight is > 0 and <= MaxWeight ? new SpeedShare(hz, weight) : null;
+        var isInRange = hz >= MinHz && hz <= MaxHz && weight > 0 && weight <= MaxWeight;
+        return isInRange ? new SpeedShare(hz, weight) : null;
     }
 
     private static bool TryParseNumber(string text, out double number)
