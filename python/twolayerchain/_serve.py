@@ -179,7 +179,7 @@ class _Server:
         _pipe.seed(seed, self._model.on_cpu)
         samples = split.select(indices.astype(np.int64))
         if not self._has_own_data:
-            samples = self._model.convert(samples.astype(np.float32) / np.float32(255))
+            samples = self._model.convert(np.divide(samples, np.float32(255), dtype=np.float32))
         task.samples = samples
         task.labels = self._model.convert(self._data.to_user_labels(labels))
         task.is_test = split is self._data.test

@@ -19,7 +19,7 @@ internal sealed class SharedClockSimulation(Simulator simulator, string processN
     /// <summary>The simulator's time, rounded down to a tick of 100 ns.</summary>
     public override DateTime Now => StartDate.AddTicks(simulator.Now.Nanoseconds / TimeSpan.NanosecondsPerTick);
 
-    /// <summary>Throws, because only the simulator may advance the clock. All overloads of Run end up here.</summary>
+    /// <summary>Throws, because only the simulator may advance the clock.</summary>
     public override object Run(Event? stopEvent = null) => throw CreateClockError();
 
     /// <summary>Throws, because only the simulator may advance the clock.</summary>
