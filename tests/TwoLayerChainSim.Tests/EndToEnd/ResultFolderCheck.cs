@@ -83,12 +83,6 @@ internal static class ResultFolderCheck
             .Concat(described.SelectMany(table => TableProblems(folder, table)));
     }
 
-    /// <summary>Splits a line at the commas outside quotes: those that an even number of quotes follows.</summary>
-    private static string[] SplitCells(string line) =>
-        line.Contains('"', StringComparison.Ordinal)
-            ? Regex.Split(line, ",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)")
-            : line.Split(',');
-
     private static IEnumerable<string> TableProblems(string folder, JsonElement description)
     {
         var file = description.GetProperty("path").GetString()!;
