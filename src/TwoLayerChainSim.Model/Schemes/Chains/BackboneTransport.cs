@@ -24,7 +24,7 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
         {
             var i = (first + sent) % count;
 
-            // The arrival names the event handler, and its token, that deliver the message to this receiver.
+            // To deliver the message to this receiver, the simulator calls the arrival's handler (Sink) with its token.
             var arrival = transmission.ArrivalAt(i);
             Send(transmission.From, transmission.Receivers[i], transmission.SizeBits, arrival.Sink, arrival.Token);
         }

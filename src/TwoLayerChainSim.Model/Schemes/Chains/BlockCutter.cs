@@ -16,11 +16,10 @@ internal sealed class BlockCutter(WorldOptions options)
     /// <summary>The number of queued requests.</summary>
     public int Count => _requests.Count;
 
-    /// <summary>
-    /// The time for which a block that is not full waits for more requests. It is zero unless tasks share chains, which
-    /// they do if <c>load.tasks</c> is above 0.
-    /// </summary>
-    public SimDuration BatchTime => options.Load.Tasks > 0 ? options.Gmuc.BatchTime : SimDuration.Zero;
+    /// <summary>The time for which a block that is not full waits for more requests.</summary>
+    public SimDuration BatchTime => DoTasksShareChains ? options.Gmuc.BatchTime : SimDuration.Zero;
+
+    private bool DoTasksShareChains => options.Load.Tasks > 0;
 
     private int MaxCount => options.Gmuc.MaxRequestsPerBlock;
 

@@ -57,16 +57,16 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
             await current.Ended;
         }
 
-        // An attacked block keeps the pipeline reserved until it is decided. Any other block releases it now.
-        _isReserved = isAttacked;
         if (isAttacked)
         {
+            _isReserved = true;
             var outcome = await DecideAlone(simulator, options, wiring);
             _isReserved = false;
             return outcome;
         }
 
         // Start a new run. When it ends, the chain may propose the blocks that have queued up meanwhile.
+        _isReserved = false;
         var run = new ChainedRun(simulator, options, wiring, AskForBlock);
         _run = run;
         _ = simulator.Spawn(async () =>
@@ -82,8 +82,8 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     {
         _isLeaderAsking = true;
 
-        // If the chain has a block, proposeNext reaches Decide before it returns. The rest of that task runs as a
-        // simulated process.
+        // Call proposeNext directly, so that it reaches Decide at once if the chain has a block. Spawn only hands the
+        // unfinished task to the simulator.
         var deciding = proposeNext();
         simulator.Spawn(() => deciding);
 

@@ -17,6 +17,8 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     private readonly List<BlockInFlight> _blocks = [];
     private SimDuration _blockSecondsAtLastChange;
     private SimTime _lastChange;
+
+    /// <summary>The end signal of the most recently proposed block; null before the first one.</summary>
     private Completion? _lastBlockEnded;
 
     public int Count => _blocks.Count;

@@ -17,8 +17,8 @@ internal sealed record DecisionRequest
     public required ChainLayers Layer { get; init; }
 
     /// <summary>
-    /// False if the block holds only other users' transactions. The episode then supplies the faults, but its metrics
-    /// do not count the block.
+    /// False if the block holds no model, only transactions of the chain's other users. Such a block suffers the faults
+    /// of an episode, but that episode's metrics do not count it.
     /// </summary>
     public bool IsChargedToEpisode { get; init; } = true;
 
@@ -52,7 +52,7 @@ internal sealed record DecisionRequest
     public required Func<double, Proposal> Poisoned { get; init; }
 
     /// <summary>
-    /// One member's log of the votes that it saw, from which it blames members if the decision fails. Optional.
+    /// A log of the votes that one member receives. If the decision fails, it shows whom to blame. Optional.
     /// </summary>
     public VoteRecord? Votes { get; init; }
 
@@ -102,7 +102,7 @@ internal class Chain(SimulatedWorld world, string name)
     /// </returns>
     public async Task<Block?> Decide(Episode episode, DecisionRequest request)
     {
-        // The checkers are the nodes' workers that check a block's entries. By default that takes no time.
+        // If the scenario models the time to check a block's entries, add that work to each member.
         if (world.Checkers.AreUsed)
         {
             request = AddEntryChecks(request);
@@ -121,8 +121,12 @@ internal class Chain(SimulatedWorld world, string name)
         {
             // Wait until the earlier blocks have ended. If this block is orphaned by then, it is proposed again and
             // does not count as lost.
-            var isOrphaned = request.InFlight is { } undecided && !await undecided.WaitForTurn();
-            return isOrphaned ? null : RecordFailure(episode, request, wiring, run, outcome);
+            if (await WaitForEarlierBlocks(request))
+            {
+                RecordFailure(episode, request, wiring, run, outcome);
+            }
+
+            return null;
         }
 
         if (request.Layer == ChainLayers.Global && request.IsChargedToEpisode)
@@ -135,7 +139,7 @@ internal class Chain(SimulatedWorld world, string name)
 
         // Store the block, and append it after all earlier ones.
         await episode.Store(request.StoredAt);
-        if (request.InFlight is { } decided && !await decided.WaitForTurn())
+        if (!await WaitForEarlierBlocks(request))
         {
             return null;
         }
@@ -145,6 +149,11 @@ internal class Chain(SimulatedWorld world, string name)
         return Append(certified, run.Committee, request.Relayed, request.FurtherCheck);
     }
 
+    /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>
+    /// <returns>False if this block is orphaned.</returns>
+    private static Task<bool> WaitForEarlierBlocks(DecisionRequest request) =>
+        request.InFlight?.WaitForTurn() ?? Task.FromResult(true);
+
     /// <summary>
     /// Makes each member check the block's entries once, and extends the timeouts by twice the slowest member's time
     /// for that.
@@ -152,6 +161,8 @@ internal class Chain(SimulatedWorld world, string name)
     private DecisionRequest AddEntryChecks(DecisionRequest request)
     {
         CommitteeMember[] members = [.. request.Members];
+
+        // The block as the first member would propose it. An application knows only this one block, as height 0.
         var block = (Block)members[0].Application.Propose(height: 0).Content!;
 
         // A slower member is modelled as one that has proportionally more entries to check.
@@ -159,6 +170,8 @@ internal class Chain(SimulatedWorld world, string name)
 
         var slowestCheck = members.Max(
             member => world.Checkers.Backlog(member.Node) + world.Checkers.GetCheckTime(ScaleEntries(member)));
+
+        // A member queues its check when it first validates the block. Later views reuse the end time of that check.
         var checkedAt = new SimTime?[members.Length];
         return request with
         {
@@ -189,10 +202,12 @@ internal class Chain(SimulatedWorld world, string name)
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene);
 
-        // Rules are network faults. The run does not wait for a member that is faulty in any other way.
-        var isFaultless = wiring.Rules.Count == 0
-            && wiring.Members.All(member => member.Fault is null && member.IsAwaited);
-        return isFaultless ? wiring with { Transport = request.FaultlessTransport ?? request.Transport } : wiring;
+        // Wiring rules are network faults. A member also counts as faulty if the run does not wait for its decision.
+        var hasNetworkFaults = wiring.Rules.Count > 0;
+        var hasFaultyMembers = wiring.Members.Any(member => member.Fault is not null || !member.IsAwaited);
+        return hasNetworkFaults || hasFaultyMembers
+            ? wiring
+            : wiring with { Transport = request.FaultlessTransport ?? request.Transport };
     }
 
     /// <summary>Decides on the block in a consensus run of its own, or in the chained protocol's pipeline.</summary>
@@ -231,15 +246,15 @@ internal class Chain(SimulatedWorld world, string name)
         episode.Counts = episode.Counts with { ViewChanges = episode.Counts.ViewChanges + outcome.ViewChanges };
     }
 
-    /// <summary>Records a failed decision and lets the vote log blame members for it. Always returns null.</summary>
-    private Block? RecordFailure(
+    /// <summary>Records a failed decision and lets the vote log blame members for it.</summary>
+    private void RecordFailure(
         Episode episode, DecisionRequest request, CommitteeWiring wiring, CommitteeRun run, ConsensusOutcome outcome)
     {
         var hasMaliciousVoters = world.Options.Attacks.MaliciousVotes
             && wiring.Members.Any(member => IsAttackingDevice(episode, member.Node));
 
-        // Timeouts are set so that a decision needs at most half of the first one. A proposal that came less than that
-        // time ago left too little time to vote, so nobody is blamed for not voting on it.
+        // The base timeout is set to at least twice the time that a decision needs. A proposal younger than half of it
+        // left too little time to vote, so nobody is blamed for not voting on it.
         request.Votes?.AssignBlame(
             ConsensusCatalog.FindCommittee(request.Options.Protocol),
             run.Voters,
@@ -247,11 +262,12 @@ internal class Chain(SimulatedWorld world, string name)
             latestProposal: world.Simulator.Now - request.Options.BaseTimeout.Scale(0.5));
         if (request.IsChargedToEpisode)
         {
-            return RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+            RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
         }
-
-        _audit.Undecided(_blocks.Blocks.Count, entries: 0, outcome, isOutvoted: hasMaliciousVoters);
-        return null;
+        else
+        {
+            _audit.Undecided(_blocks.Blocks.Count, entries: 0, outcome, isOutvoted: hasMaliciousVoters);
+        }
     }
 
     private bool Misbehaves(Episode episode, int node) => node < world.Options.MecNodes
@@ -309,12 +325,13 @@ internal class Chain(SimulatedWorld world, string name)
         [.. updates.OrderBy(update => update.Device).Select(update => new Transaction(
             TransactionKind.LocalUpdate, GetSenderNode(update), episode.SizeOf(update), update.Digest))];
 
-    /// <summary>
-    /// Returns the node number of the update's device. For the mean of a cell's updates, which lists their devices in
-    /// <c>MeanOf</c>, returns that of the cell's MEC node.
-    /// </summary>
-    private int GetSenderNode(LocalUpdate update) =>
-        update.MeanOf.IsDefault ? world.NodeOfDevice(update.Device) : SimulatedWorld.NodeOfMec(world.CellOf(update));
+    /// <summary>Returns the node number of the device, or of the MEC node, that sent an update.</summary>
+    private int GetSenderNode(LocalUpdate update)
+    {
+        // A MEC node may send the mean of its cell's updates; only such an update lists devices in MeanOf.
+        var isCellMean = !update.MeanOf.IsDefault;
+        return isCellMean ? SimulatedWorld.NodeOfMec(world.CellOf(update)) : world.NodeOfDevice(update.Device);
+    }
 
     private Block Append(
         Block block, Committee? committee, ImmutableArray<RelayedEntry> relayed,

@@ -42,11 +42,13 @@ internal sealed class ChainCapacity(
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
         var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
 
-        // A new leader must first receive the previous block and, in a chained protocol, a quorum of votes for it.
-        var handoverSeconds = 0.0;
+        // With several blocks in flight, the change of leader limits the rate: a new leader must first receive the
+        // previous block and, in a chained protocol, a quorum of votes for it. With a window of 1, the measured time of
+        // a decision is the limit instead.
+        var leaderChangeSeconds = 0.0;
         if (rotatesLeader && window != 1 && members != 1)
         {
-            handoverSeconds = isChained
+            leaderChangeSeconds = isChained
                 ? (2 * SampleHopSeconds()) + (protocol.Quorum(members) * messageSeconds)
                 : SampleHopSeconds() + messageSeconds;
         }
@@ -56,16 +58,17 @@ internal sealed class ChainCapacity(
         var senders = rotatesLeader ? members : 1;
         var portSeconds = world.Options.Backbone.Port == PortSharing.Shared ? broadcastSeconds / senders : 0;
 
-        // A block has at least one entry for the model and one for each cell that a task has on this chain. If the MEC
-        // nodes are split into areas with one chain each, that may be a single cell.
+        // The smallest block has one entry for each of a task's cells on this chain, and one for the model. If the MEC
+        // nodes are split into areas with one chain each, a task may have a single cell on this chain.
         var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
-        var entries = 1 + (hasSeveralAreas ? 1 : world.Options.CellsPerTask);
+        var minCellsOnChain = hasSeveralAreas ? 1 : world.Options.CellsPerTask;
+        var entries = minCellsOnChain + 1;
 
         // Messages to the user name the bottleneck with these phrases; "its" refers to the chain.
         (string Resource, double SecondsPerBlock)[] limits =
         [
             ("the time of a decision", MeasureDecisionSeconds() / window),
-            ("the turns of its leaders", handoverSeconds),
+            ("the turns of its leaders", leaderChangeSeconds),
             ("the checking of entries", world.Checkers.GetCheckTime(entries).TotalSeconds / _chain.Workers),
             ("the processors of its members", messagesPerMember * messageSeconds),
             ("the ports of its members", portSeconds),
@@ -76,13 +79,14 @@ internal sealed class ChainCapacity(
     }
 
     /// <summary>
-    /// Returns how many tasks fit into a block if each needs only the digest of its model, of <c>RecordBits</c>. The
-    /// first task always fits, even beyond the size limit. The count limit applies too.
+    /// Returns an upper bound on the tasks per block, under the block's size and count limits. Each task needs at least
+    /// one entry of <c>RecordBits</c>, the digest of its model.
     /// </summary>
     private int CountMaxTasksPerBlock()
     {
         var payloadBits = world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits;
-        var tasksBySize = 1 + (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+        var fittingEntries = (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+        var tasksBySize = 1 + fittingEntries; // A block always takes its first task, whatever the size.
         return Math.Min(tasksBySize, world.Options.Gmuc.MaxRequestsPerBlock);
     }
 

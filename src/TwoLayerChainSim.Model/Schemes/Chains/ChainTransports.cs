@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal static class ChainTransports
 {
     /// <summary>
-    /// Creates the transport over the backbone. If the scenario has batches of background transactions, also starts
-    /// their exchange.
+    /// Creates the transport over the backbone. If the members also exchange batches of other users' (background)
+    /// transactions, the transport carries those too, and this method starts them.
     /// </summary>
     /// <param name="mecNodes">The MEC nodes of the committee, by replica index.</param>
     /// <param name="isNextFirst">True if a broadcast goes to the next leader first.</param>
@@ -16,7 +16,8 @@ internal static class ChainTransports
     {
         ImmutableArray<int> backboneNodes = [.. mecNodes.Select(world.BackboneNode)];
         var transactions = world.Options.Transactions;
-        if (transactions.Rate == 0 || world.HasSingleTransactions)
+        var hasBatches = transactions.Rate != 0 && !world.HasSingleTransactions;
+        if (!hasBatches)
         {
             return new BackboneTransport(world.Backbone, backboneNodes) { IsNextFirst = isNextFirst };
         }
@@ -30,8 +31,8 @@ internal static class ChainTransports
         };
         load.Start();
 
-        // Declare the constant load of these transactions to the workers that check them and to the links. This sends
-        // nothing; it lets overloaded workers and links be reported before the run.
+        // Announce registers the expected load with the workers that check transactions and with the links, so that an
+        // overload can be reported before the run. It sends nothing.
         world.Checkers.Announce(mecNodes);
         var (interval, bits) = transactions.GetBatching(backboneNodes.Length);
         var bitsPerSecond = bits / interval.TotalSeconds;

@@ -71,13 +71,16 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
 
         // A safety violation seen during the run takes precedence over the first block that fails verification now.
         var (height, reason) = chain.Audit.Violation ?? (verification.FirstBadBlock, verification.Reason);
-        var kind = chain.Audit switch
+        var kind = VerdictKind.SafeAndLive;
+        if (height is not null)
         {
-            _ when height is not null => VerdictKind.Diverged,
-            { IsStalled: true, IsOutvoted: true } => VerdictKind.Outvoted,
-            { IsStalled: true } => VerdictKind.NoProgress,
-            _ => VerdictKind.SafeAndLive,
-        };
+            kind = VerdictKind.Diverged;
+        }
+        else if (chain.Audit.IsStalled)
+        {
+            kind = chain.Audit.IsOutvoted ? VerdictKind.Outvoted : VerdictKind.NoProgress;
+        }
+
         return new ChainVerdict(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
         {
             DivergedAt = height,

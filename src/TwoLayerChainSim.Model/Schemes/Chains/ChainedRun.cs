@@ -30,6 +30,9 @@ internal sealed class ChainedRun(
     /// </summary>
     private const int MaxHeights = 256;
 
+    /// <summary>The factor by which a joining block's timeout may exceed the run's.</summary>
+    private const double MaxTimeoutRatio = 1.5;
+
     /// <summary>The block at each height; null for an empty block.</summary>
     private readonly List<Slot?> _heights = [];
     private readonly Queue<Slot> _undecided = [];
@@ -45,11 +48,11 @@ internal sealed class ChainedRun(
     public Completion Ended { get; } = new(simulator);
 
     /// <summary>
-    /// Checks whether a block can join this run. It must have as many network faults (rules) and equally faulty
-    /// members, and the timeout that it needs may be at most 1.5 times the run's.
+    /// Checks whether a block can join this run. It must need a similar timeout, and have the same faulty members and
+    /// the same number of network faults (the wiring's rules).
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
-        blockOptions.BaseTimeout <= options.BaseTimeout.Scale(1.5)
+        blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
         && blockWiring.Rules.Count == wiring.Rules.Count
         && blockWiring.Members.Select(GetFaultState).SequenceEqual(wiring.Members.Select(GetFaultState));
 
@@ -93,8 +96,8 @@ internal sealed class ChainedRun(
 
     private void Start()
     {
-        // Members are configured per block, as if each block were height 0 of its own run. So the members of this run
-        // look up the block at a height and delegate proposing and validating to its configuration.
+        // Each block comes with its own member objects, which know only that block and call it height 0. The members of
+        // this run therefore find the block at a height and pass the call on to its member objects.
         var members = wiring.Members.Select((member, replica) => member with
         {
             Application = new Application(this, replica),
@@ -141,8 +144,11 @@ internal sealed class ChainedRun(
         wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
 
     /// <summary>Checks that all awaited replicas have decided the block; false if none is awaited.</summary>
-    private bool HaveAllAwaitedDecided(Slot slot) =>
-        slot.HasDecided.Where((_, i) => IsAwaited(i)).DefaultIfEmpty(false).All(hasDecided => hasDecided);
+    private bool HaveAllAwaitedDecided(Slot slot)
+    {
+        bool[] decidedByAwaited = [.. slot.HasDecided.Where((_, replica) => IsAwaited(replica))];
+        return decidedByAwaited.Length > 0 && decidedByAwaited.All(hasDecided => hasDecided);
+    }
 
     private void CompleteDecidedBlocks()
     {
@@ -178,13 +184,15 @@ internal sealed class ChainedRun(
             (count, kind) => count - (_previousTotals?.MessagesByKind[kind] ?? 0));
         var newBits = totals.BitsByKind.Select((bits, kind) => bits - (_previousTotals?.BitsByKind[kind] ?? 0));
 
-        // Views count from the previous block's view, so that the number tells this block's view changes.
+        // The view is made relative to the previous block's view, so it equals this block's number of view changes.
         slot.Outcome = totals with
         {
             Status = isDecided ? ConsensusStatus.Decided : failure,
             Decisions = decision is null ? [] : [decision with { View = decision.View - _previousView }],
-            Started = slot.Since,
-            Proposed = slot.Height == 0 ? totals.Proposed : slot.Since,
+            Started = slot.SubmittedAt,
+
+            // The run times only its first proposal. A later block is submitted when its leader asks for it.
+            Proposed = slot.Height == 0 ? totals.Proposed : slot.SubmittedAt,
             MessagesByKind = [.. newMessages],
             BitsByKind = [.. newBits],
         };
@@ -198,22 +206,22 @@ internal sealed class ChainedRun(
     /// </summary>
     private Slot? GetOrFillSlot(int height)
     {
-        if (height == _heights.Count)
+        var isUnfilled = height == _heights.Count;
+        if (isUnfilled)
         {
-            askForBlock();
-        }
-
-        // If the chain had a block, the request has added it. Otherwise this height stays empty.
-        if (height == _heights.Count)
-        {
-            _heights.Add(null);
+            askForBlock(); // Adds the chain's next block to _heights, if there is one.
+            var chainHadNoBlock = height == _heights.Count;
+            if (chainHadNoBlock)
+            {
+                _heights.Add(null);
+            }
         }
 
         return _heights[height];
     }
 
     /// <summary>A block at its height, with the time it was submitted and the members that have decided it.</summary>
-    private sealed record Slot(int Height, IReadOnlyList<CommitteeMember> Members, SimTime Since, Completion Done)
+    private sealed record Slot(int Height, IReadOnlyList<CommitteeMember> Members, SimTime SubmittedAt, Completion Done)
     {
         public bool[] HasDecided { get; } = new bool[Members.Count];
 

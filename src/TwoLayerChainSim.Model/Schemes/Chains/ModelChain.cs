@@ -7,11 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>
-/// A task submits a part (<see cref="ModelPart"/>): its next model and the entries that go with it. Parts, and other
-/// users' transactions if they arrive singly, wait in a <see cref="BlockCutter"/> that groups them into blocks. The
-/// window is the number of blocks that may be decided concurrently. Turns number the proposed blocks; by default the
-/// leader rotates with each turn. A chained (pipelined) protocol, such as chained HotStuff, gets its blocks through a
-/// <see cref="BlockPipeline"/> instead of one consensus run per block.
+/// A task submits its next model, with the entries that go with it, as a <see cref="ModelPart"/>. Such parts wait in a
+/// <see cref="BlockCutter"/>, which groups them into blocks. The committee then decides on each block.
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
@@ -23,16 +20,28 @@ internal sealed class ModelChain : Chain, ISharedChain
     private readonly BlockCutter _cutter;
 
     /// <summary>
-    /// The other users' transactions; null unless they arrive singly and go into this chain's blocks.
+    /// The source of transactions of the chain's other users, which queue for blocks together with the parts. Null if
+    /// the scenario has none, or has batches that the members exchange outside the blocks.
     /// </summary>
     private readonly TransactionStream? _transactions;
+
+    /// <summary>
+    /// The feeder of a chained (pipelined) protocol, such as chained HotStuff; null if each block gets a consensus run
+    /// of its own.
+    /// </summary>
     private readonly BlockPipeline? _pipeline;
+
+    /// <summary>The maximum number of blocks that are decided concurrently.</summary>
     private readonly int _window;
+
+    /// <summary>The replica index of the leader, if the scenario does not rotate leaders.</summary>
     private readonly int _fixedLeader;
     private readonly BlocksInFlight _blocksInFlight;
 
     /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
     private BlockInFlight? _awaitedByNextLeader;
+
+    /// <summary>The number of the next proposal. By default the leader changes with each turn.</summary>
     private int _turn = 1;
 
     /// <summary>The episode whose faults apply to blocks that hold only other users' transactions.</summary>
@@ -59,10 +68,12 @@ internal sealed class ModelChain : Chain, ISharedChain
         _cutter = new BlockCutter(world.Options);
         _transactions = world.HasSingleTransactions ? new TransactionStream(world, name, _cutter, Submit) : null;
 
-        // If the scenario names a leader that is not a member, the first member leads.
-        _fixedLeader = world.Options.Chain.LeaderNode is { } leader
-            ? Math.Max(0, _backboneNodes.IndexOf(world.Topology.Backbone.Find(leader) ?? -1))
-            : 0;
+        // If the scenario names no leader, or one that is not a member, the first member leads.
+        if (world.Options.Chain.LeaderNode is { } leaderName && world.Topology.Backbone.Find(leaderName) is { } leader)
+        {
+            _fixedLeader = Math.Max(0, _backboneNodes.IndexOf(leader));
+        }
+
         var isNextFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
         _transport = ChainTransports.CreateBackbone(world, nodes, isNextFirst);
         world.Shared?.Add(this);
@@ -244,10 +255,11 @@ internal sealed class ModelChain : Chain, ISharedChain
         var honest = CreateProposal(leader, part => part.Next);
         inFlight.Proposed = (Block)honest.Content!;
 
-        // If the window has room, a leader that stays in office proposes again at once. A new leader must first receive
-        // this block.
-        _awaitedByNextLeader = _pipeline is null && _window > 1 && nextLeader != leader ? inFlight : null;
-        if (_pipeline is null && _awaitedByNextLeader is null && _blocksInFlight.HasRoom)
+        // Without a pipeline, a window with room lets the next block start early: at once if the leader stays in
+        // office, and otherwise when the new leader has received this block.
+        var nextLeaderMustWait = _pipeline is null && _window > 1 && nextLeader != leader;
+        _awaitedByNextLeader = nextLeaderMustWait ? inFlight : null;
+        if (_pipeline is null && !nextLeaderMustWait && _blocksInFlight.HasRoom)
         {
             ScheduleNextBlock();
         }
@@ -289,7 +301,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         CommitteeMember CreateMember(int node)
         {
             var computesWrongly =
-                parts is [var first, ..] && first.Content.IsRecomputed && first.Episode.Forwarding[node].Malfunctions;
+                !parts.IsEmpty && parts[0].Content.IsRecomputed && parts[0].Episode.Forwarding[node].Malfunctions;
             var own = computesWrongly
                 ? CreateProposal(node, part => part.RegisterAlternative(part.ComputeModelAt(node), isPoisoned: false))
                 : honest;
@@ -333,15 +345,8 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
     private CommitteeOptions CreateOptions(int turn, long proposalBits)
     {
-        // Estimate the blocks that are decided together with this one. A fixed leader may fill the window right after
-        // this block, with up to one block per task, or any number of blocks of single transactions.
-        var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
-        var maxBlocks = _transactions is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
-        var expectedBlocks = hasFixedLeader ? maxBlocks : 0;
-        var blocks = _pipeline is not null ? _blocksInFlight.Full : Math.Max(_blocksInFlight.Count, expectedBlocks);
-
         // On shared MEC nodes a decision also competes with those of their other chains.
-        var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, blocks);
+        var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, EstimateConcurrentBlocks());
         var leader = GetLeaderIndex(turn);
         var load = new DecisionLoad(
             Messages: decisions * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
@@ -352,6 +357,20 @@ internal sealed class ModelChain : Chain, ISharedChain
             FirstLeader = leader,
             Seed = World.Streams.Key("gmuc-consensus", Nodes[0], turn),
         };
+    }
+
+    /// <summary>Estimates how many of this chain's blocks are in flight while the newest one is decided.</summary>
+    private int EstimateConcurrentBlocks()
+    {
+        if (_pipeline is not null)
+        {
+            return _blocksInFlight.Full;
+        }
+
+        // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.
+        var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
+        var maxBlocks = _transactions is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
+        return hasFixedLeader ? Math.Max(_blocksInFlight.Count, maxBlocks) : _blocksInFlight.Count;
     }
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>

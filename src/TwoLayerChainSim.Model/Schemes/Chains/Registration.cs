@@ -59,7 +59,8 @@ internal static class Registration
         var publication =
             new Transaction(TransactionKind.TaskPublished, publisher, episode.ModelBits, initialModel.Digest);
 
-        // The audit expects the relayed entries in the decided block. Voters have no aggregate to recompute.
+        // The audit checks that the decided block has the entries in Relayed. The block has no aggregate, so voters
+        // recompute nothing.
         return new ModelBlock(
             Entries: [publication, .. registrations],
             SizeBits: world.Options.Chain.BlockHeaderBits + episode.ModelBits + (registrations.Length * messageBits),

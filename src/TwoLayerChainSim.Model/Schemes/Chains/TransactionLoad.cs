@@ -26,8 +26,8 @@ public sealed class TransactionLoad(
     private long _batchCount;
 
     /// <summary>
-    /// A function that queues transactions for checking. It takes a member and their number, and returns the time at
-    /// which the check ends. The property is null if checking takes no time.
+    /// Queues a member's check of a batch: (replica index, number of transactions) gives the time at which the check
+    /// ends. Null if checking takes no time.
     /// </summary>
     internal Func<int, double, SimTime>? Check { get; init; }
 
@@ -111,7 +111,8 @@ public sealed class TransactionLoad(
         foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
         {
             _pendingBatches[other].Add(batch);
-            Send(member, other, _batch.Bits, this, (batch * Members) + other);
+            var token = (batch * Members) + other; // Handle gets it when the batch arrives.
+            Send(member, other, _batch.Bits, this, token);
         }
 
         simulator.After(_batch.Interval, () => SendBatch(member));

@@ -53,8 +53,8 @@ internal sealed class TransactionStream(
         var start = world.Simulator.Now;
         var draws = world.Streams.Stream($"transactions-{chainName}");
 
-        // The time since the start, in mean gaps between arrivals. Converting this sum, rather than each gap, to clock
-        // ticks keeps rounding errors from accumulating.
+        // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw
+        // with mean 1. Only the sum is rounded to clock ticks, so rounding errors do not accumulate.
         var elapsedGaps = 0.0;
         for (var arrivals = 0; arrivals < MaxArrivals; arrivals++)
         {
@@ -93,7 +93,7 @@ internal sealed class TransactionStream(
 
     private void SubmitOrReject()
     {
-        // A long queue is no overload while it is only a large block that is still being filled.
+        // A long queue means overload only if a block is due. Otherwise it is one large block that is still filling.
         if (cutter.Count >= MaxBacklog && cutter.IsBlockDue(world.Simulator.Now))
         {
             Counts = Counts.Add(TransactionCounts.OneDrop);

@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Each member receives each update once, and no leader has to send the whole block.
 /// </summary>
 /// <remarks>
-/// Updates leave as they arrive; those that arrive during a transfer form the next batch. If most members have no
-/// devices in the task, a batch is split among the members, and each echoes its part to the others. All ports then
-/// share the work.
+/// Updates leave as they arrive; those that arrive during a transfer form the next batch. If most members serve no
+/// cell of the task, their network ports are idle. The source then splits a batch among the members, and each passes
+/// its part on to the others (echoes it), so that all ports share the work.
 /// </remarks>
 /// <param name="source">The MEC node that collects the updates.</param>
 /// <param name="members">The MEC nodes of the chain. Those that are down receive nothing.</param>
@@ -61,8 +61,10 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
             var batchBits = _waitingBits;
             _waitingBits = 0;
 
-            // The task's own MEC nodes are busy sending their updates; only the other members can help.
-            var hasIdlePorts = _receivers.Length >= 2 * episode.MecNodesUp.Length;
+            // The task's own MEC nodes are busy sending their updates. Splitting pays off if at least as many other
+            // receivers are free to help.
+            var taskNodes = episode.MecNodesUp.Length;
+            var hasIdlePorts = _receivers.Length - taskNodes >= taskNodes;
             await (hasIdlePorts ? Disperse(batchBits) : episode.SendBetweenMecNodes(source, _receivers, batchBits));
         }
 
@@ -70,7 +72,9 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
         idle.Complete();
     }
 
-    /// <summary>Splits a batch into parts of at least one update, which the members echo in turn.</summary>
+    /// <summary>
+    /// Splits a batch into parts of at least one update, and gives each part to the next member to echo.
+    /// </summary>
     private Task Disperse(long batchBits)
     {
         var parts = (int)Math.Clamp(batchBits / episode.UpdateBits, 1, _receivers.Length);
