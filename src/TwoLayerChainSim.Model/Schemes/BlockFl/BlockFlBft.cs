@@ -84,7 +84,8 @@ public sealed class BlockFlBft : IScheme
     /// <returns>The updates in the decided block, or null if there was no decision.</returns>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
     {
-        // A device without a base station is left out, unless all MEC nodes are down: then everyone waits in vain.
+        // Devices without a base station do not vote. If all MEC nodes are down, they stay in the committee, so that
+        // the episode waits for the timeout of the committee and then loses the block.
         var isNetworkDown = episode.MecNodesUp.IsEmpty;
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
@@ -104,7 +105,7 @@ public sealed class BlockFlBft : IScheme
             return null;
         }
 
-        // A coalition of malicious devices proposes a block with only their updates. If it wins, the chain is captured.
+        // Colluding malicious devices propose a block with only their own updates.
         LocalUpdate[] malicious = [.. updates.Where(update => _world.IsMalicious[update.Device])];
         var block = await _chain.Decide(episode, new DecisionRequest
         {
@@ -126,6 +127,7 @@ public sealed class BlockFlBft : IScheme
             return null;
         }
 
+        // The colluders have won (captured the block) if it has only as many entries as they have updates.
         var isCaptured = malicious.Length < updates.Length && block.Transactions.Length == malicious.Length;
         episode.Counts = episode.Counts with { Captured = episode.Counts.Captured + (isCaptured ? 1 : 0) };
         return isCaptured ? malicious : updates;

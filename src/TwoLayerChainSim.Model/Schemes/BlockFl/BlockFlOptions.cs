@@ -18,8 +18,7 @@ public sealed record BlockFlOptions
 
     [Setting(
         "One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest "
-            + "chain it mines "
-            + "in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
+        + "chain it mines in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
     public double AttackerShare { get; init; }
 
     /// <summary>Maximum number of attempts before an episode is given up. Default 10,000.</summary>

@@ -12,6 +12,10 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// A fork starts a new attempt, beginning with local training, unless the longest-chain rule is set. The paper's miners
 /// verify only the training time, not the quality of an update. Unlike in the paper, a device keeps its own MEC node as
 /// its miner instead of drawing one in every epoch.
+/// <para>
+/// In a measured environment (<c>IsMeasured</c>), the scheme uses the network and the miners' power as a real
+/// implementation would, instead of following the paper's model.
+/// </para>
 /// </remarks>
 public sealed class BlockFlPow : IScheme
 {
@@ -56,9 +60,9 @@ public sealed class BlockFlPow : IScheme
         var previousModel = Model;
         var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
-        if (outcome.Winner is { } miner && (miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner])))
+        if (outcome.Winner is { } miner && IsMalicious(miner))
         {
-            // The malicious miner cannot forge signed updates, but it omits the honest ones.
+            // The malicious miner cannot forge signed updates, but it omits the honest ones: the block is captured.
             collected = [.. collected.Where(update => _world.IsMalicious[update.Device])];
             episode.Counts = episode.Counts with { Captured = 1 };
         }
@@ -81,7 +85,8 @@ public sealed class BlockFlPow : IScheme
             previousModel, _world.Options.BlockBits(collected.Length, _task.Learning.ParameterCount));
         await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), collected);
 
-        // The devices' aggregation counts to the download that it follows.
+        // The devices' aggregation is timed as part of the download. That is a second download if a MEC node corrupted
+        // the first one, which shows as recovery time.
         var hadToRetry = episode.Clock.Parts().Recovery > SimDuration.Zero;
         episode.Clock.Finish(hadToRetry ? Stage.SecondDownload : Stage.Download);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
@@ -93,7 +98,7 @@ public sealed class BlockFlPow : IScheme
         Episode episode, int updateCount)
     {
         LocalUpdate[] collected = [];
-        var earliestStart = SimTime.Zero;
+        var energyCountedFrom = SimTime.Zero;
         var mining = new Mining(_world, DescribeMiners(episode, updateCount), Attacker);
         var outcome = await mining.Run(PrepareAttempt, _options.AttemptsMax);
         CountMiningEnergy();
@@ -108,21 +113,19 @@ public sealed class BlockFlPow : IScheme
                 episode.Clock.Restart();
             }
 
-            // The waiting time counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
-            earliestStart = _world.Simulator.Now + _options.Wait;
+            // The minimum wait before mining counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
+            var endOfWait = _world.Simulator.Now + _options.Wait;
             collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
-            if (_world.Options.IsMeasured)
-            {
-                // Miners draw no power while they wait for the updates.
-                earliestStart = SimTime.Max(earliestStart, _world.Simulator.Now);
-            }
+            var miningStart = SimTime.Max(endOfWait, _world.Simulator.Now);
 
-            return [.. _task.Cells.Select(_ => SimTime.Max(earliestStart, _world.Simulator.Now))];
+            // In a measured environment, miners draw no power while they wait for late updates.
+            energyCountedFrom = _world.Options.IsMeasured ? miningStart : endOfWait;
+            return [.. _task.Cells.Select(_ => miningStart)];
         }
 
         void CountMiningEnergy()
         {
-            var seconds = Math.Max(0, (_world.Simulator.Now - earliestStart).TotalSeconds);
+            var seconds = Math.Max(0, (_world.Simulator.Now - energyCountedFrom).TotalSeconds);
             episode.Energy.Process(deviceSeconds: 0, mecSeconds: seconds * _task.Cells.Length);
         }
     }
@@ -149,6 +152,8 @@ public sealed class BlockFlPow : IScheme
     /// <summary>Index of the malicious miner; null if there is none or the task has only one miner.</summary>
     private int? Attacker => _options.AttackerShare > 0 && _task.Cells.Length > 1 ? 0 : null;
 
+    private bool IsMalicious(int miner) => miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner]);
+
     /// <summary>Returns a miner's blocks per second. The honest miners share what the attacker leaves.</summary>
     private double GetRateHz(int miner, double meanRateHz)
     {
@@ -163,8 +168,8 @@ public sealed class BlockFlPow : IScheme
     }
 
     /// <summary>
-    /// Returns the size of a block between miners. In a measured environment it names by digest the updates that they
-    /// have already exchanged.
+    /// Returns the size of the block that a miner sends to the others. In a measured environment it holds only the
+    /// digests of the updates, which the miners have already exchanged.
     /// </summary>
     private static long GetMinedBits(WorldOptions world, int updateCount, int parameterCount) => world.IsMeasured
         ? world.Chain.BlockHeaderBits + ((long)updateCount * Transaction.RecordBits)

@@ -6,7 +6,10 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 internal static class BlockFlSharing
 {
     /// <summary>Lets devices train and upload. Each MEC node then sends its updates to every other one.</summary>
-    /// <remarks>In a measured environment it sends each update on arrival, otherwise all at the end.</remarks>
+    /// <remarks>
+    /// In an environment with measured values (<c>IsMeasured</c>), a MEC node broadcasts each update on arrival, as an
+    /// implementation would. Otherwise it sends all of them at the end of the collection.
+    /// </remarks>
     /// <param name="uplinksAreIdle">False if other traffic may share the uplinks meanwhile.</param>
     /// <returns>The updates that every MEC node then holds, ordered by cell.</returns>
     public static async Task<LocalUpdate[]> CollectAndExchange(
@@ -27,16 +30,22 @@ internal static class BlockFlSharing
             held[cell] = episode.Forwarding[cell].Forward([.. uploaded]);
         });
 
-        var pairs =
-            from sender in episode.Task.Cells
-            from receiver in episode.Task.Cells
-            where sender != receiver
-            select (sender, receiver);
         long GetBits(int cell) => held[cell].Length * episode.UpdateBits;
-        await (broadcasts is null
-            ? world.ForEach(
-                pairs, pair => episode.SendBetweenMecNodes(pair.sender, pair.receiver, GetBits(pair.sender)))
-            : world.ForEach(episode.Task.Cells, cell => broadcasts[cell].Finish(GetBits(cell))));
+        if (broadcasts is null)
+        {
+            var pairs =
+                from sender in episode.Task.Cells
+                from receiver in episode.Task.Cells
+                where sender != receiver
+                select (sender, receiver);
+            await world.ForEach(
+                pairs, pair => episode.SendBetweenMecNodes(pair.sender, pair.receiver, GetBits(pair.sender)));
+        }
+        else
+        {
+            await world.ForEach(episode.Task.Cells, cell => broadcasts[cell].Finish(GetBits(cell)));
+        }
+
         episode.Clock.Finish(Stage.CrossChain);
         return [.. held.SelectMany(updates => updates)];
     }
