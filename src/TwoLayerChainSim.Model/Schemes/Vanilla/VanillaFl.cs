@@ -45,8 +45,9 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
         var previousModel = Model;
         var aggregate = await episode.AggregateAt([_server], Model, received);
-        var server = world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
-        Model = server.Publish(previousModel, aggregate.Model);
+        var serverBehaviour =
+            world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
+        Model = serverBehaviour.Publish(previousModel, aggregate.Model);
         episode.Clock.Finish(Stage.GlobalChain);
 
         episode.Handovers.Rejoin();
