@@ -9,50 +9,53 @@ internal static class CrowdsensingMetrics
 {
     /// <summary>
     /// The metrics, each with its name, unit ("1" for none), description and value. Tables show the first list; the
-    /// second appears only in the result files. In the lambdas, <c>own</c> is the episode's
-    /// <see cref="CrowdsensingReport"/>.
+    /// second appears only in the result files.
     /// </summary>
     public static SchemeMetrics All { get; } = new(
         "Data and payments",
         [
-            Define("delay_collect", "s", "Delay due to negotiating and submitting sensing data.",
-                (_, report) => report.Delay.Collect.TotalSeconds) with { Stage = "Collecting data" },
-            Define("negotiations", "1", "Negotiations about sensing data that began.", (own, _) => own.Negotiations),
+            new Metric<EpisodeReport>(
+                "delay_collect", "s", "Delay due to negotiating and submitting sensing data.",
+                report => report.Crowdsensing is null ? null : report.Delay.Collect.TotalSeconds)
+            {
+                Stage = "Collecting data",
+            },
+            Define("negotiations", "1", "Negotiations about sensing data that began.", report => report.Negotiations),
 
             // The number of negotiations in which the offer was late or missing, or meant a loss for the device.
             Define("negotiations_refused", "1",
                 "This number of negotiations ended without an offer in time, or with one by which the device "
                     + "would have lost.",
-                (own, _) => own.Refusals),
-            Define("data_submitted", "1", "Items of sensing data submitted.", (own, _) => own.DataSubmitted),
-            Define("samples_held", "1", "Samples that the edge servers hold.", (own, _) => own.SamplesHeld),
+                report => report.Refusals),
+            Define("data_submitted", "1", "Items of sensing data submitted.", report => report.DataSubmitted),
+            Define("samples_held", "1", "Samples that the edge servers hold.", report => report.SamplesHeld),
             Metrics.Aggregated,
 
             // The number of updates that were forged, were signed for another round, or repeated a sender.
             Define("updates_invalid", "1",
                 "The leader refused this number of submitted updates: bad signature, another round, or second "
                     + "of a sender.",
-                (own, _) => own.InvalidUpdates),
+                report => report.InvalidUpdates),
             Define("payment_sensing", "token", "Payment from edge servers to devices for sensing data.",
-                (own, _) => own.SensingPayment.InTokens),
+                report => report.SensingPayment.InTokens),
             DefineForSettlement(
                 "payment_billed", "token", "Amount due for the round.", settlement => settlement.Billed.InTokens),
             Metrics.Payment,
             DefineForSettlement("models_delivered", "1", "Models that the leader delivered to the requestor.",
                 settlement => settlement.IsDelivered ? 1 : 0),
 
-            // Mix is the requestor's mixed strategy; the leader cooperates by delivering the model.
+            // The probability that the requestor pays in full in a round after the leader delivered the model.
             DefineForSettlement("requestor_cooperation", "1",
                 "The requestor pays in full with this probability after the leader published the model.",
                 settlement => settlement.Mix.AfterCooperation),
         ],
         [
             Define("negotiation_time", "s", "Mean duration of a negotiation.",
-                (own, _) => own.NegotiationTime.TotalSeconds / own.Negotiations),
-            Define("samples_submitted", "1", "Samples in the submitted data.", (own, _) => own.SamplesSubmitted),
-            Define("updates_missing", "1", "Edge servers that missed the deadline.", (own, _) => own.MissingUpdates),
+                report => report.NegotiationTime.TotalSeconds / report.Negotiations),
+            Define("samples_submitted", "1", "Samples in the submitted data.", report => report.SamplesSubmitted),
+            Define("updates_missing", "1", "Edge servers that missed the deadline.", report => report.MissingUpdates),
             Define("verification_time", "s", "Time that the leader spent verifying updates.",
-                (own, _) => own.VerificationTime.TotalSeconds),
+                report => report.VerificationTime.TotalSeconds),
             DefineForSettlement("payment_unpaid", "token", "Amount due that the requestor did not pay.",
                 settlement => (settlement.Billed - settlement.Paid).InTokens),
             DefineForSettlement("payoff_leader", "1", "The leader's payoff in the payment game.",
@@ -67,10 +70,10 @@ internal static class CrowdsensingMetrics
                 settlement => settlement.LongRun?.Requestor ?? double.NaN),
         ]);
 
-    /// <summary>Defines a metric that every crowdsensing episode has.</summary>
+    /// <summary>Defines a metric that is read from an episode's crowdsensing report.</summary>
     private static Metric<EpisodeReport> Define(
-        string name, string unit, string meaning, Func<CrowdsensingReport, EpisodeReport, double> getValue) =>
-        new(name, unit, meaning, report => report.Crowdsensing is { } own ? getValue(own, report) : null);
+        string name, string unit, string meaning, Func<CrowdsensingReport, double> getValue) =>
+        new(name, unit, meaning, report => report.Crowdsensing is { } crowdsensing ? getValue(crowdsensing) : null);
 
     /// <summary>
     /// Defines a metric that has a value only in episodes whose block was decided, and so was billed.

@@ -22,11 +22,7 @@ public enum SubmissionSolution
 /// The settings of the crowdsensing scheme (Hu et al. 2021), in which edge servers buy sensing data from devices and
 /// train on them.
 /// </summary>
-/// <remarks>
-/// The paper gives no sizes or times. In a negotiation the device sends its pricing rule, and the edge server answers
-/// with an offer. A round is an episode. Its leader is the edge server that verifies and aggregates the updates.
-/// Outsiders are attackers that are not registered for the task.
-/// </remarks>
+/// <remarks>The paper gives no sizes or times, so this project chose them.</remarks>
 public sealed record CrowdsensingOptions
 {
     /// <summary>
@@ -45,6 +41,7 @@ public sealed record CrowdsensingOptions
     [Setting("Transmitted size of a sample", "[P] 28 x 28 pixels", "0 bit", "1 GB")]
     public long SampleSizeBits { get; init; } = 784 * 8;
 
+    // In a negotiation the device sends its pricing rule, and the edge server answers with an offer.
     [Setting("Transmitted size of a rule or an offer", "[P] two numbers and a signature", "0 bit", "1 MB")]
     public long MessageSizeBits { get; init; } = 128 * 8;
 
@@ -59,6 +56,7 @@ public sealed record CrowdsensingOptions
         "[P] 0.2 ms at t = 0.1 s, as in the PBFT timing model", "0 t", "10000 t", Name = "verification")]
     public SimDuration VerificationTime { get; init; } = SimDuration.FromMilliseconds(0.2);
 
+    // A round is an episode. Its leader is the edge server that verifies and aggregates the updates.
     [Setting("How long the leader accepts updates after data collection ends", "[P]", "0.001 t",
         "1000000 t")]
     public SimDuration SubmissionDeadline { get; init; } = SimDuration.FromSeconds(60);
@@ -69,6 +67,7 @@ public sealed record CrowdsensingOptions
     [ConsensusSetting("Consensus protocol of the edge servers", "Hu 2021, Sec. IV-C: PBFT", ChainLayers.Global)]
     public string Consensus { get; init; } = "pbft";
 
+    // Outsiders are attackers that are not registered for the task.
     [Setting("Updates with a forged signature that reach the leader in each round", "[P] outsiders", 0, 10_000)]
     public int ForgedSubmissions { get; init; }
 

@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 internal sealed class LeaderInbox(
     Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
-    /// <summary>The leader's processor. The cause labels its delays, and names it, in explanations of a run.</summary>
+    /// <summary>
+    /// The leader's processor. Its name is the text that describes its delays in an explanation of the run.
+    /// </summary>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
 

@@ -39,7 +39,7 @@ internal sealed class TaskPayments
     /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
     /// already in a block, or are the initial minting, which no block records.
     /// </summary>
-    private int _recorded;
+    private int _firstUnrecorded;
 
     /// <summary>Opens the accounts with the initial funds of the requestor and the edge servers.</summary>
     public TaskPayments(SimulatedWorld world, FederatedTask task, CrowdsensingOptions options)
@@ -59,7 +59,7 @@ internal sealed class TaskPayments
             _books.Mint(GetServerAccount(cell), Tokens.FromTokens(options.ServerCapital));
         }
 
-        _recorded = _books.Journal.Count;
+        _firstUnrecorded = _books.Journal.Count;
     }
 
     /// <summary>A read-only view of the token accounts.</summary>
@@ -114,9 +114,9 @@ internal sealed class TaskPayments
             bill.AddLearning(GetServerAccount(cell));
         }
 
-        var node = new Account(AccountOwner.BlockchainNode, leader);
-        bill.AddAggregation(node);
-        bill.AddBlock(node);
+        var leaderAccount = new Account(AccountOwner.BlockchainNode, leader);
+        bill.AddAggregation(leaderAccount);
+        bill.AddBlock(leaderAccount);
 
         var before = _contract.StateOf(_task);
         var game = _contract.Play(_task);
@@ -139,14 +139,14 @@ internal sealed class TaskPayments
     /// <summary>Returns the block's payment entries: the transfers since the last block, then the settlement.</summary>
     public ImmutableArray<Transaction> CreateEntries(RoundSettlement settlement)
     {
-        var entries = _books.Journal.Skip(_recorded).ToList();
+        var entries = _books.Journal.Skip(_firstUnrecorded).ToList();
         if (settlement.Bill.Total > Tokens.Zero)
         {
             entries.Add(new LedgerEntry(Requestor, Contract, settlement.Bill.Total));
             entries.AddRange(settlement.Bill.Dues.Select(due => new LedgerEntry(Contract, due.Key, due.Value)));
         }
 
-        return [.. entries.Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
+        return [.. entries.Select((entry, i) => _world.CreatePaymentEntry(entry, _firstUnrecorded + i))];
     }
 
     /// <summary>Makes the transfers of a settlement whose block was decided.</summary>
@@ -172,12 +172,13 @@ internal sealed class TaskPayments
     /// <returns>A description of the first problem, or null if there is none.</returns>
     public string? FindProblem(Block block)
     {
-        var due = _books.Journal.Skip(_recorded).Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))
+        var expected = _books.Journal.Skip(_firstUnrecorded)
+            .Select((entry, i) => _world.CreatePaymentEntry(entry, _firstUnrecorded + i))
             .ToArray();
-        _recorded = _books.Journal.Count;
-        var recorded = block.Transactions.Where(entry => entry.Kind == TransactionKind.Payment);
+        _firstUnrecorded = _books.Journal.Count;
+        var inBlock = block.Transactions.Where(entry => entry.Kind == TransactionKind.Payment);
         return _audit.Problem(_books)
-            ?? (recorded.SequenceEqual(due) ? null : "the payments in the block are not those in the books");
+            ?? (inBlock.SequenceEqual(expected) ? null : "the payments in the block are not those in the books");
     }
 
     private static Account GetServerAccount(int cell) => new(AccountOwner.EdgeServer, cell);
