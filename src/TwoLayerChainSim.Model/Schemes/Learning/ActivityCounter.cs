@@ -35,8 +35,8 @@ internal sealed class ActivityCounter
     public IReadOnlySet<QualityCheck> Checks => _checks;
 
     /// <summary>
-    /// The largest number of MEC nodes that malfunctioned in one episode. Only episodes count in which the scheme used
-    /// such a node or asked whether it works.
+    /// The largest number of MEC nodes that malfunctioned in one episode. An episode is ignored if the scheme never
+    /// relied on a malfunctioning node in it.
     /// </summary>
     public int MalfunctioningNodes { get; private set; }
 

@@ -38,7 +38,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
         IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
         // First compute the updates that no other run has begun. Only then wait for those that another run is still
-        // computing. With "small: 0", even the shortest list is computed in parallel.
+        // computing. The argument "small" is the list length below which the loop would stay on one thread.
         var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
         return [.. updates.Select(update => update.Value)];
 

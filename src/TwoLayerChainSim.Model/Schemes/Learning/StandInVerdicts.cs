@@ -36,10 +36,11 @@ public sealed class StandInVerdicts(
     /// <param name="model">The global model from which the update starts.</param>
     public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
     {
-        // Every update passes if there is no check or attacks are off in timing-only runs. So does the mean of a
-        // cell's updates, which has a negative device number.
-        var areAttacksOn = attacks.StrikesUntrained;
-        if (check == QualityCheck.None || !areAttacksOn || update.Device < 0)
+        // Timing-only runs simulate attacks only if the scenario asks for it. The mean of a cell's updates, which has a
+        // negative device number, always passes.
+        var areAttacksSimulated = attacks.StrikesUntrained;
+        var isCellMean = update.Device < 0;
+        if (check == QualityCheck.None || !areAttacksSimulated || isCellMean)
         {
             return true;
         }
