@@ -50,7 +50,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
             _ = World.Simulator.Spawn(() => TrainAndQueue(episode, update, Model.Version));
         }
 
-        // A block takes updates of several episodes, so collection.minimum does not apply.
+        // Switch off the minimum share of selected devices that must deliver: a block takes updates that were started
+        // in several episodes.
         episode.Minimum.SelectedUpdates = 0;
         _block = await _queue.Take();
 

@@ -21,10 +21,11 @@ public abstract class FlChainChannel : IScheme
         Task = task;
         var nodeCount = world.Options.MecNodes;
 
-        // Tasks that share the MEC nodes list them in different orders, so that their leaders use different ports.
+        // The members are all MEC nodes. If tasks share them, each task lists its own nodes first, so that the tasks
+        // have different leaders and their proposals leave through different network ports.
         _mecNodes = world.Shared is null
             ? [.. Enumerable.Range(0, nodeCount)]
-            : task.WithNeighbours(nodeCount, nodeCount);
+            : task.WithNeighbours(least: nodeCount, nodes: nodeCount);
         _channel = new ModelChain(world, _mecNodes, consensus, $"flchain-channel-{task.Index}");
         Model = task.Learning.InitialModel;
     }
@@ -77,6 +78,9 @@ public abstract class FlChainChannel : IScheme
     {
         episode.ComputeUpdates(Model, SelectDevices(episode));
         var collection = episode.Collect();
+
+        // In an environment with measured values, a MEC node broadcasts each update to all members on arrival, as an
+        // implementation would. Otherwise, or if it combines updates, it forwards them after the collection.
         var broadcasts = World.Options.IsMeasured && ForwardsEveryUpdate
             ? episode.MecNodesUp.ToDictionary(cell => cell, cell => new UpdateBroadcast(episode, cell, _mecNodes))
             : null;
@@ -111,10 +115,10 @@ public abstract class FlChainChannel : IScheme
         var (next, used) = await episode.AggregateAt(members, Model, collected);
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
 
-        // Updates that the members already hold appear in the proposal only as digests.
+        // If the broadcasts have covered all updates, the members hold them and the proposal needs only their digests.
         var updateBits = collected.Sum(episode.SizeOf);
-        var areSpread = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
-        var payloadBits = (areSpread ? (long)collected.Count * Transaction.RecordBits : updateBits)
+        var membersHoldUpdates = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
+        var payloadBits = (membersHoldUpdates ? (long)collected.Count * Transaction.RecordBits : updateBits)
             + payments.Sum(payment => payment.PayloadBits);
         var content = new ModelBlock(
             Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
