@@ -3,8 +3,7 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// <summary>The settings of BLADE-FL (Ma et al. 2022), in which every client (device) both trains and mines.</summary>
 /// <remarks>
 /// A smart contract picks the clients by their bids and pays them from the deposit of the task's publisher. The paper
-/// gives neither prices nor a peer graph. Its symbol t_B is the block time. In a mining race, all clients try to find
-/// the next block; the race forks if a second client finds one before the first block has reached it.
+/// gives neither prices nor a peer graph.
 /// </remarks>
 public sealed record BladeFlOptions
 {
@@ -17,6 +16,8 @@ public sealed record BladeFlOptions
         1000)]
     public int Peers { get; init; } = 4;
 
+    // In a mining race, all clients try to find the next block. The race forks if a second client finds one before the
+    // first block has reached it. The paper's symbol for the block time is t_B.
     [Setting(
         "Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
         "Ma 2022, Sec. IV-A: t_B = 2", "0.001 s", "1 h")]

@@ -65,7 +65,12 @@ public sealed class BladeFlScheme : IScheme
         var previousModel = Model;
         var selected = SelectClients(episode);
         var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
-        episode.Attacks.ValidatingCell = _task.Cells[0];
+
+        // All clients validate updates with the same clean samples, those of the task's first MEC node.
+        var validatingCell = _task.Cells[0];
+        episode.Attacks.ValidatingCell = validatingCell;
+
+        // Every client mines for one block time on average: as long as a single miner with the whole rate would need.
         var updates = episode.ComputeUpdates(
             Model,
             selected,
@@ -77,7 +82,7 @@ public sealed class BladeFlScheme : IScheme
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
-        var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: _task.Cells[0]);
+        var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: validatingCell);
         ImmutableArray<int> miners = [.. clients.Except(episode.Work.Refused)];
         Block? block = null;
         if (await Mine(episode, peers, miners, GetBlockBits(episode, clients.Length)) is { } winner)
@@ -98,8 +103,9 @@ public sealed class BladeFlScheme : IScheme
             episode.Aggregated(aggregate.Used);
         }
 
-        // The other devices get the model from their base station, which has seen the block pass.
         episode.Clock.Finish(Stage.GlobalChain);
+
+        // The clients already hold the model. Other devices get it from their base station, which relayed the block.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel,
@@ -180,6 +186,8 @@ public sealed class BladeFlScheme : IScheme
         var deviceSeconds = (_world.Simulator.Now - start).TotalSeconds * miners.Length;
         episode.Energy.Process(deviceSeconds, mecSeconds: 0);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
+
+        // The winning block reaches each other miner by one upload and one download.
         episode.Traffic.UplinkBits += (miners.Length - 1) * sizeBits;
         episode.Traffic.DownlinkBits += (miners.Length - 1) * sizeBits;
         return outcome.Winner is { } winner ? miners[winner] : null;
@@ -209,10 +217,11 @@ public sealed class BladeFlScheme : IScheme
         }
     }
 
-    /// <summary>
-    /// Returns a client's hash power in processor cycles per second. A lazy client copies an update and mines while
-    /// the others train, so its power is scaled by 1 + training time / block time.
-    /// </summary>
+    /// <summary>Returns a client's hash power in processor cycles per second.</summary>
+    /// <remarks>
+    /// A lazy client copies another client's update instead of training, and mines in the time that it saves. This head
+    /// start is modelled by scaling its power by 1 + training time / block time.
+    /// </remarks>
     private double GetHashPower(Episode episode, int client)
     {
         var isLazy = episode.Attacks.GetCopyWait(client) is not null;

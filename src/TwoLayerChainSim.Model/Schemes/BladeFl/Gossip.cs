@@ -25,7 +25,9 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         await done;
     }
 
-    /// <summary>Stops all spreading. Only messages that already wait at the receiver's base station are sent.</summary>
+    /// <summary>
+    /// Stops all spreading and aborts the uploads. Downloads that have already been queued still finish.
+    /// </summary>
     public void Stop()
     {
         _isStopped = true;
@@ -62,8 +64,9 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         }
 
         sender.IsSending = true;
-        while (!_isStopped && TakeNextMessage(sender) is var (peer, update, done))
+        while (!_isStopped && TakeNextMessage(sender) is { } message)
         {
+            var (peer, update, done) = message;
             var station = ChooseStation(client);
             episode.Traffic.UplinkBits += episode.UpdateBits;
             await world.Cellular.Upload(client, station, episode.UpdateBits);

@@ -25,7 +25,7 @@ internal sealed class PeerGraph
         {
             stream.Shuffle<int>(ring);
             var isFullRing = peersSoFar + 2 <= peers;
-            var step = isFullRing ? 1 : 2;
+            var step = isFullRing ? 1 : 2; // Half a ring links the clients in pairs, which gives each one peer.
             for (var i = 0; i + step <= ring.Length; i += step)
             {
                 var next = ring[(i + 1) % ring.Length];

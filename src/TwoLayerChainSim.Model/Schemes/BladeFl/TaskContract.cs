@@ -26,7 +26,7 @@ internal sealed class TaskContract
     /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
     /// already in a block, or are the initial minting, which no block records.
     /// </summary>
-    private int _recorded;
+    private int _firstUnrecorded;
 
     /// <summary>Creates the contract with its deposit, and gives every device the tokens for one stake.</summary>
     public TaskContract(SimulatedWorld world, FederatedTask task, BladeFlOptions options)
@@ -46,7 +46,7 @@ internal sealed class TaskContract
             _books.Mint(GetAccount(device), _stake);
         }
 
-        _recorded = _books.Journal.Count;
+        _firstUnrecorded = _books.Journal.Count;
         Transfer(publisher, Contract, deposit);
     }
 
@@ -129,14 +129,14 @@ internal sealed class TaskContract
         Require.That(problem is null, $"the books of task {_task.Index} are wrong: {problem}");
 
         // An entry without a payer is the minting of a new identity's stake, which no block records.
-        var transfers = _books.Journal.Skip(_recorded).Where(entry => entry.From is not null);
+        var transfers = _books.Journal.Skip(_firstUnrecorded).Where(entry => entry.From is not null);
         ImmutableArray<Transaction> entries =
-            [.. transfers.Select((entry, i) => _world.CreatePaymentEntry(entry, _recorded + i))];
-        _recorded = _books.Journal.Count;
+            [.. transfers.Select((entry, i) => _world.CreatePaymentEntry(entry, _firstUnrecorded + i))];
+        _firstUnrecorded = _books.Journal.Count;
         return entries;
     }
 
-    private bool CanAffordStake(int device) => !(_books.Balance(GetAccount(device)) < _stake);
+    private bool CanAffordStake(int device) => _books.Balance(GetAccount(device)).Micro >= _stake.Micro;
 
     private static Account GetAccount(int device) => new(AccountOwner.Device, device);
 
