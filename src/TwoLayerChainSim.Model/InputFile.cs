@@ -87,7 +87,8 @@ internal static class InputFile
         var buffer = new byte[1 << 16];
         long totalBytes = 0;
         long lineBytes = 0;
-        while (content.Read(buffer) is > 0 and var count)
+        int count;
+        while ((count = content.Read(buffer)) > 0)
         {
             // The buffer is far smaller than the line limit, so only its last, unfinished line needs to be measured.
             var lastLineEnd = buffer.AsSpan(0, count).LastIndexOfAny((byte)'\n', (byte)'\r');

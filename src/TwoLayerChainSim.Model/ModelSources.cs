@@ -10,8 +10,13 @@ namespace TwoLayerChainSim.Model;
 public static partial class ModelSources
 {
     /// <summary>SHA-256 over the hashes of all sources of the engine and the model, in 64 hexadecimal digits.</summary>
-    public static string Sha256 { get; } = Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(
-        string.Join(' ', Hashes().Split(' ').Order(StringComparer.Ordinal)))));
+    public static string Sha256 { get; } = CombineHashes();
+
+    private static string CombineHashes()
+    {
+        var sortedHashes = string.Join(' ', Hashes().Split(' ').Order(StringComparer.Ordinal));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(sortedHashes)));
+    }
 
     /// <summary>Returns the hashes of the source files, separated by spaces. The build generates this method.</summary>
     private static partial string Hashes();

@@ -6,27 +6,31 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// affect the run.
 /// </summary>
 /// <param name="tasks">Number of tasks.</param>
-/// <param name="episodes">The minimum number of episodes per task.</param>
+/// <param name="episodes">
+/// The number of episodes per task. Fast tasks run further ones until the slowest has finished, and those count too.
+/// </param>
 internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tasks, int episodes)
 {
-    /// <summary>Capture probabilities are reported for 1 to this many Byzantine MEC nodes.</summary>
+    /// <summary>The largest number of Byzantine MEC nodes for which the report gives the risk to a chain.</summary>
     private const int MaxByzantineNodes = 4;
+
+    /// <summary>The warm-up is one fifth of the episodes, rounded down.</summary>
     private const int WarmUpDivisor = 5;
 
     private readonly int _warmUpEpisodes = episodes / WarmUpDivisor;
     private readonly List<SimDuration> _delays = [];
 
-    /// <summary>The tasks that have finished their warm-up; all from the start if it has no episodes.</summary>
+    /// <summary>The number of tasks that have finished their warm-up; all of them if the warm-up is empty.</summary>
     private int _warmedUpTasks = episodes < WarmUpDivisor ? tasks : 0;
     private int _finishedTasks;
     private long _updates;
 
     /// <summary>The number of models that the measured episodes submitted to chains.</summary>
-    private long _parts;
+    private long _submittedModels;
 
     /// <summary>The bits that the measured episodes sent from one shard to another.</summary>
     private long _crossingBits;
-    private Reading? _start;
+    private Snapshot? _start;
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
@@ -43,7 +47,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         {
             _delays.Add(world.Simulator.Now - episode.StartedAt);
             _updates += episode.Counts.Aggregated;
-            _parts += episode.Counts.Parts;
+            _submittedModels += episode.Counts.Parts;
             _crossingBits += episode.Traffic.CrossingBits;
         }
         else if (episode.Number == _warmUpEpisodes)
@@ -51,7 +55,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             _warmedUpTasks++;
             if (_warmedUpTasks == tasks)
             {
-                _start = Read();
+                _start = TakeSnapshot();
             }
         }
 
@@ -67,25 +71,28 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
     /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
     /// <param name="start">The counters at the end of the warm-up; null if there was none.</param>
-    private LoadReport CreateReport(Reading? start)
+    private LoadReport CreateReport(Snapshot? start)
     {
-        var end = Read();
+        var end = TakeSnapshot();
         var length = end.At - (start?.At ?? SimTime.Zero);
 
         // A resource's utilisation is its busy time during the measurement divided by the measurement's length.
-        double[] ComputeUtilisations(ImmutableArray<SimDuration> busyAtEnd, int kind) =>
-        [
-            .. busyAtEnd.Select((time, i) =>
-                (time - (start?.Busy[kind][i] ?? SimDuration.Zero)).TotalSeconds / length.TotalSeconds),
-        ];
+        double ComputeUtilisation(int kind, int resource)
+        {
+            var busyTime = end.Busy[kind][resource] - (start?.Busy[kind][resource] ?? SimDuration.Zero);
+            return busyTime.TotalSeconds / length.TotalSeconds;
+        }
 
-        double[][] utilisationsByKind = [.. end.Busy.Select(ComputeUtilisations)];
+        double[] ComputeUtilisations(int kind) =>
+            [.. Enumerable.Range(0, end.Busy[kind].Length).Select(resource => ComputeUtilisation(kind, resource))];
+
+        double[][] utilisationsByKind = [.. Enumerable.Range(0, end.Busy.Length).Select(ComputeUtilisations)];
         return new LoadReport
         {
             Length = length,
             Delays = [.. _delays.Order()],
             Updates = _updates,
-            Parts = _parts,
+            Parts = _submittedModels,
             CrossingBits = _crossingBits,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
             Transactions = world.HasSingleTransactions && nodes.Chains.Count > 0
@@ -104,7 +111,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// Reads the current counters. The lists of busy times are in the order of <see cref="StationKind"/>: cell uplinks,
     /// backbone ports, processors (with the workers that check block entries), block stores, chains.
     /// </summary>
-    private Reading Read() => new(
+    private Snapshot TakeSnapshot() => new(
         world.Simulator.Now,
         [
             [.. world.Cellular.UplinkTimes()],
@@ -119,6 +126,6 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>
     /// A snapshot of the counters: each resource's busy time, by kind and number, and the chains' usage.
     /// </summary>
-    private sealed record Reading(
+    private sealed record Snapshot(
         SimTime At, ImmutableArray<ImmutableArray<SimDuration>> Busy, ChainUse Chains, TransactionCounts Transactions);
 }

@@ -42,17 +42,20 @@ public static class LoadMetrics
     public static readonly Metric<LoadReport> Throughput = new(
         "throughput", "1/s", "Episodes completed per second, all tasks together.", report => report.EpisodesPerSecond);
 
-    /// <summary>The mean latency of background transactions that arrive singly.</summary>
+    /// <summary>The mean latency of other users' (background) transactions.</summary>
+    /// <remarks>
+    /// This metric and the next two have a value only if those transactions arrive one by one, not in batches.
+    /// </remarks>
     internal static readonly Metric<LoadReport> TransactionLatency = new(
         "transaction_latency", "s", "Mean time from a background transaction's arrival until its block is stored.",
         report => report.Transactions?.TotalLatencySeconds / report.Transactions?.Committed);
 
-    /// <summary>The rate at which a chain commits background transactions that arrive singly.</summary>
+    /// <summary>The rate at which a chain commits background transactions.</summary>
     internal static readonly Metric<LoadReport> TransactionThroughput = new(
         "transaction_throughput", "1/s", "Background transactions that a chain commits per second.",
         report => report.Transactions?.Committed / report.Length.TotalSeconds / report.ChainCount);
 
-    /// <summary>The rate at which a chain rejects or loses background transactions that arrive singly.</summary>
+    /// <summary>The rate at which a chain rejects or loses background transactions.</summary>
     internal static readonly Metric<LoadReport> TransactionsDropped = new(
         "transactions_dropped", "1/s", "Background transactions that a chain rejects or fails to decide per second.",
         report => report.Transactions?.Dropped / report.Length.TotalSeconds / report.ChainCount);
@@ -70,17 +73,19 @@ public static class LoadMetrics
     ];
 
     /// <summary>
-    /// The probability that a chain is captured, that is, has more Byzantine members than it tolerates, if 1, 2, 3 or 4
-    /// of all MEC nodes are Byzantine. If shards are disjoint, it is the probability that any of them is captured; if
-    /// chains share nodes, that the smallest one is.
+    /// The probability that a chain has more Byzantine members than it tolerates (is captured), with one metric each
+    /// for 1, 2, 3 and 4 Byzantine nodes among all MEC nodes.
     /// </summary>
+    /// <remarks>
+    /// With disjoint shards, it is the probability that at least one shard is captured. With chains that share nodes,
+    /// it is the probability that the smallest chain is captured.
+    /// </remarks>
     public static ImmutableArray<Metric<LoadReport>> Captures { get; } =
     [
         .. Enumerable.Range(1, 4).Select(byzantine => new Metric<LoadReport>(
             $"capture_probability_{byzantine}", "1",
             $"With {byzantine} Byzantine MEC nodes some shard (where chains share nodes: a given chain) has more than "
-                + $"it tolerates "
-                + "with this probability.",
+            + "it tolerates with this probability.",
             report => report.CaptureProbabilities[byzantine - 1])),
     ];
 

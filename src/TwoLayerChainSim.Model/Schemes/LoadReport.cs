@@ -34,7 +34,10 @@ public sealed record LoadReport
     /// <summary>Number of updates that those episodes aggregated.</summary>
     public required long Updates { get; init; }
 
-    /// <summary>Number of models that those episodes submitted to chains; each is one part of a block.</summary>
+    /// <summary>
+    /// Number of models that those episodes submitted to chains. A submission is called a part, because one block can
+    /// hold those of several tasks.
+    /// </summary>
     public required long Parts { get; init; }
 
     /// <summary>Bits that those episodes sent from one shard to another.</summary>
@@ -44,7 +47,8 @@ public sealed record LoadReport
     public required ChainUse Chains { get; init; }
 
     /// <summary>
-    /// The outcomes of background transactions, summed over all chains; null unless such transactions arrive singly.
+    /// The outcomes of other users' transactions, summed over all chains; null if there are none or they arrive in
+    /// batches.
     /// </summary>
     internal TransactionCounts? Transactions { get; init; }
 

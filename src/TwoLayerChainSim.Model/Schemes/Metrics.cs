@@ -158,10 +158,19 @@ public static class Metrics
         new("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
             report => report.Counts.RejectedMalicious),
         DefineDecisionLatency(
-            "decided_first", "The first member of the global chain, or of the only chain,", times => times.First),
-        DefineDecisionLatency("decided_leader", "The first leader of this chain", times => times.Leader),
-        DefineDecisionLatency("decided_quorum", "A quorum of this chain", times => times.Quorum),
-        DefineDecisionLatency("decided_last", "The last member of this chain", times => times.Last),
+            "decided_first",
+            "The first member of the global chain, or of the only chain, decided this long after the proposal of its "
+            + "last block.",
+            times => times.First),
+        DefineDecisionLatency(
+            "decided_leader", "The first leader of this chain decided this long after the proposal of its last block.",
+            times => times.Leader),
+        DefineDecisionLatency(
+            "decided_quorum", "A quorum of this chain decided this long after the proposal of its last block.",
+            times => times.Quorum),
+        DefineDecisionLatency(
+            "decided_last", "The last member of this chain decided this long after the proposal of its last block.",
+            times => times.Last),
         new("client_wait", "s", "Time from a client's request to the last reply that it needs.",
             report => report.Counts.Decided?.Client?.TotalSeconds) { HasMean = true },
         Aggregated,
@@ -176,7 +185,7 @@ public static class Metrics
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
             $"recall_{label}", "1",
             $"The global model classifies this share of the test images of class {label} correctly.",
-            report => label < report.Recall?.Of.Length ? report.Recall.Of[label] : null) { IsShare = true }),
+            report => GetRecall(report, label)) { IsShare = true }),
         new("epsilon", "1", "Largest privacy loss of a device so far.",
             report => report.Privacy?.Largest),
         new("epsilon_mean", "1", "Mean privacy loss of a device so far.",
@@ -196,6 +205,10 @@ public static class Metrics
             report => report.Counts.MessagesRelayed),
     ];
 
+    /// <summary>Returns the recall of one class; null if the model was not evaluated or has no such class.</summary>
+    private static double? GetRecall(EpisodeReport report, int label) =>
+        report.Recall is { } recall && label < recall.Of.Length ? recall.Of[label] : null;
+
     private static double? ComputeD2dShare(EpisodeCounts counts)
     {
         var total = counts.MessagesOverD2d + counts.MessagesOverCellular;
@@ -203,11 +216,9 @@ public static class Metrics
     }
 
     /// <summary>Defines a metric for the time from a block's proposal until some members had decided on it.</summary>
-    /// <param name="members">The subject of the description's sentence.</param>
     private static Metric<EpisodeReport> DefineDecisionLatency(
-        string name, string members, Func<DecisionTimes, SimDuration?> time) => new(
-            name, "s", $"{members} decided this long after the proposal of its last block.",
-            report => report.Counts.Decided is { } times ? time(times)?.TotalSeconds : null)
+        string name, string meaning, Func<DecisionTimes, SimDuration?> selectTime) => new(
+        name, "s", meaning, report => report.Counts.Decided is { } times ? selectTime(times)?.TotalSeconds : null)
         {
             HasMean = true,
         };

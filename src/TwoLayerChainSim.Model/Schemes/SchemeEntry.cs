@@ -29,8 +29,8 @@ public sealed record SchemeEntry(
     public bool IgnoresAttacks { get; init; }
 
     /// <summary>
-    /// True if every device trains from the global model in every episode. Such schemes often compute identical
-    /// updates, which a study then shares. Default false.
+    /// True if every device trains from the global model in every episode. Runs of such schemes often need identical
+    /// updates, which a study then computes only once. Default false.
     /// </summary>
     public bool TrainsAll { get; init; }
 
