@@ -84,12 +84,13 @@ internal sealed class Dimension
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);
+        var defaultTimeUnitSeconds = DelayDistribution.UsualUnit.TotalSeconds;
 
-        // UsualUnit is the default length of t. Decimal arithmetic keeps binary rounding errors out of the text.
+        // Decimal arithmetic keeps binary rounding errors out of the text.
         return (
             from unit in Units
             where symbol is null || unit.Symbol == symbol
-            let amount = (decimal)value / (decimal)unit.ToSi("1", DelayDistribution.UsualUnit.TotalSeconds)
+            let amount = (decimal)value / (decimal)unit.ToSi("1", defaultTimeUnitSeconds)
             let text = FormattableString.Invariant($"{amount:0.############} {unit.Symbol}")
             orderby text.Length
             select text).First();

@@ -30,23 +30,25 @@ internal static class FaultWarnings
             ];
             if (unaffected.Length > 0)
             {
-                // Prints "'<fault>' has no effect on <schemes>, where no such <target group> are in a committee".
+                var schemeNames = string.Join(", ", unaffected);
+                var victims = FaultKeys.Word(fault.Spec.On); // Such as "devices".
                 yield return Warning(
-                    fault, $"'{fault.Spec.Name}' has no effect on {string.Join(", ", unaffected)}, where no such "
-                        + $"{FaultKeys.Word(fault.Spec.On)} are in a committee");
+                    fault,
+                    $"'{fault.Spec.Name}' has no effect on {schemeNames}, where no such {victims} are in a committee");
             }
 
-            // committee.Consensus is the scenario key that names the committee's protocol. A fault that Lies sends
-            // false messages, which a crash-fault-tolerant protocol does not tolerate.
-            foreach (var committee in attackedSchemes.SelectMany(scheme => scheme.Committees)
-                .DistinctBy(committee => committee.Consensus))
+            // A protocol that tolerates only crashes cannot handle a fault that lies, that is, sends false messages.
+            var committees =
+                attackedSchemes.SelectMany(scheme => scheme.Committees).DistinctBy(committee => committee.Consensus);
+            foreach (var committee in committees)
             {
-                var protocol = ConsensusCatalog.Find(scenario[committee.Consensus].Value.Yaml);
-                if (fault.Spec.Layers.HasFlag(committee.Layer) && fault.Spec.Kind.Lies
-                    && protocol.FaultModel == FaultModel.Crash)
+                var protocolKey = committee.Consensus;
+                var protocol = ConsensusCatalog.Find(scenario[protocolKey].Value.Yaml);
+                var affectsCommittee = fault.Spec.Layers.HasFlag(committee.Layer);
+                if (affectsCommittee && fault.Spec.Kind.Lies && protocol.FaultModel == FaultModel.Crash)
                 {
                     yield return Warning(
-                        fault, $"'{fault.Spec.Name}' makes validators lie, and {committee.Consensus}: {protocol.Name} "
+                        fault, $"'{fault.Spec.Name}' makes validators lie, and {protocolKey}: {protocol.Name} "
                             + "tolerates only crashes");
                 }
             }
@@ -65,13 +67,15 @@ internal static class FaultWarnings
             return true;
         }
 
-        // The population is the group from which the victims are drawn, such as all devices. A protocol without a
-        // Committee is proof of work.
+        // The population is the group from which the victims are drawn, such as all devices.
         var population = FaultRules.GetPopulation(fault.On);
         var isInEveryCommittee = population is FaultTarget.Validators or FaultTarget.Links;
         return scheme.Committees.Any(committee =>
             fault.Layers.HasFlag(committee.Layer)
             && (isInEveryCommittee || committee.Members.Contains(population))
-            && ConsensusCatalog.Find(scenario[committee.Consensus].Value.Yaml).Committee is not null);
+            && !IsProofOfWork(protocolKey: committee.Consensus));
+
+        bool IsProofOfWork(string protocolKey) =>
+            ConsensusCatalog.Find(scenario[protocolKey].Value.Yaml).Committee is null;
     }
 }

@@ -20,15 +20,19 @@ internal static class InputFiles
     /// <summary>The number of folders to search, from the result folder upwards.</summary>
     private const int MaxLevels = 8;
 
-    /// <summary>The number of characters, from the end of a file's name, that an item keeps.</summary>
+    /// <summary>The maximum length of a name in an item. Of a longer name, only the end is kept.</summary>
     private const int MaxNameLength = 130;
 
     /// <summary>Hashes the file at a path and returns its list item.</summary>
     public static string CreateItem(string name, string path) => $"{HashFile(path)} {Truncate(name)}";
 
     /// <summary>Returns the hash of the item with this file name; null if there is no such item.</summary>
-    public static string? FindHash(string name, IEnumerable<string> items) =>
-        items.Select(item => item.Split(' ', 2)).FirstOrDefault(parts => parts[^1] == Truncate(name))?[0];
+    public static string? FindHash(string name, IEnumerable<string> items) => items
+        .Select(item => item.Split(' ', 2))
+        .Select(parts => (Hash: parts[0], Name: parts[^1]))
+        .Where(item => item.Name == Truncate(name))
+        .Select(item => item.Hash)
+        .FirstOrDefault();
 
     /// <summary>Returns the path of a file with the recorded content; null if there is none.</summary>
     /// <remarks>It looks in the folder, in the folders above it, and in its <see cref="CopyFolder"/>.</remarks>

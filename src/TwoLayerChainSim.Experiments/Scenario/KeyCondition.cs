@@ -15,8 +15,7 @@ internal sealed class KeyCondition(string text)
     public static KeyCondition Always { get; } = new("");
 
     /// <summary>
-    /// The clauses that must all hold, parsed on first use. They include the inherited ones; see
-    /// <see cref="AddInheritedClauses"/>.
+    /// The clauses that must all hold, parsed on first use. They include the conditions of the keys that they test.
     /// </summary>
     public ImmutableArray<KeyClause> Clauses => field.IsDefault
         ? field = [.. Parse(text).SelectMany(AddInheritedClauses).DistinctBy(clause => clause.Text)]
@@ -30,12 +29,10 @@ internal sealed class KeyCondition(string text)
     private static IEnumerable<KeyClause> Parse(string text) =>
         text.Length == 0 ? [] : text.Split(" and ").Select(clause => new KeyClause(clause));
 
-    /// <summary>
-    /// Returns a clause and, if it tests a single key, that key's own condition: a key that has no effect cannot
-    /// enable another key.
-    /// </summary>
-    private static IEnumerable<KeyClause> AddInheritedClauses(KeyClause clause) => clause.Terms is [var only]
-        ? [clause, .. ScenarioKeys.Get(only.Key).When.Clauses]
+    /// <summary>Returns a clause and, if it has a single term, the condition of the key that this term tests.</summary>
+    /// <remarks>If key A needs B=x, and B has an effect only where C=y, then A needs C=y too.</remarks>
+    private static IEnumerable<KeyClause> AddInheritedClauses(KeyClause clause) => clause.Terms.Length == 1
+        ? [clause, .. ScenarioKeys.Get(clause.Terms[0].Key).When.Clauses]
         : [clause];
 }
 
@@ -69,7 +66,11 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
         return new KeyTerm(key, isNot, [.. text[(equalsSign + 1)..].Split('|')]);
     }
 
-    public bool HoldsIn(ResolvedScenario scenario) => Values.Any(value => Matches(scenario[Key], value)) != IsNot;
+    public bool HoldsIn(ResolvedScenario scenario)
+    {
+        var hasListedValue = Values.Any(value => Matches(scenario[Key], value));
+        return IsNot ? !hasListedValue : hasListedValue;
+    }
 
     /// <inheritdoc/>
     public override string ToString() => $"{Key} is {(IsNot ? "not " : "")}{string.Join(" or ", Values)}";

@@ -60,7 +60,7 @@ internal static partial class ModelRevision
     /// <summary>
     /// Returns one line about the later corrections that affect a stored scenario; null if none does.
     /// </summary>
-    /// <param name="yaml">The text of the scenario. Its variants and axes name further keys.</param>
+    /// <param name="yaml">The text of the stored config.yaml.</param>
     public static string? DescribeCorrections(int revision, ResolvedScenario scenario, string yaml)
     {
         string[] subjects =
@@ -74,9 +74,12 @@ internal static partial class ModelRevision
             : "an earlier version wrote this file, and the results may differ from its results; "
                 + $"corrected since (see CHANGELOG.md): {string.Join("; ", subjects)}";
 
-        // A key in dotted form is changed by a variant or an axis, so any of its values may occur.
-        bool IsAffected(ModelCorrection correction) => new KeyCondition(correction.When).Clauses.All(clause =>
-            clause.HoldsIn(scenario) || clause.Terms.Any(term => yaml.Contains(term.Key, StringComparison.Ordinal)));
+        bool IsAffected(ModelCorrection correction) => new KeyCondition(correction.When).Clauses
+            .All(clause => clause.HoldsIn(scenario) || clause.Terms.Any(term => MayBeVaried(term.Key)));
+
+        // config.yaml nests keys in sections, so a dotted name occurs only where a variant or an axis changes the key.
+        // The key may then have any value.
+        bool MayBeVaried(string key) => yaml.Contains(key, StringComparison.Ordinal);
     }
 
     [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]

@@ -35,9 +35,9 @@ internal static partial class NameRule
     }
 
     /// <summary>Throws unless the text is a name.</summary>
-    /// <param name="what">The role of the text in the error message, such as "scheme".</param>
-    internal static void RequireName(string text, string what) =>
-        Require.That(IsName(text), $"{what} '{text}' is not 1 to 64 letters, digits, '_', '.' or '-'");
+    /// <param name="role">The word for the text in the error message, such as "scheme".</param>
+    internal static void RequireName(string text, string role) =>
+        Require.That(IsName(text), $"{role} '{text}' is not 1 to 64 letters, digits, '_', '.' or '-'");
 
     private static bool IsHyphenatedWords(string text)
     {

@@ -54,17 +54,17 @@ internal static partial class NumberText
         var exponent = exponentMark < 0
             ? 0
             : int.Parse(number.AsSpan(exponentMark + 1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture);
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{(exponentMark < 0 ? number : number[..exponentMark])}e{exponent + power}");
+        return string.Create(CultureInfo.InvariantCulture, $"{Mantissa(number)}e{exponent + power}");
     }
 
     /// <summary>Returns the shortest text that parses back to <paramref name="value"/>.</summary>
     public static string FormatShortest(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
-    private static ReadOnlySpan<char> Mantissa(string text) =>
-        text.AsSpan().IndexOfAny('e', 'E') is var exponentMark && exponentMark >= 0
-            ? text.AsSpan(0, exponentMark)
-            : text;
+    private static ReadOnlySpan<char> Mantissa(string text)
+    {
+        var exponentMark = text.AsSpan().IndexOfAny('e', 'E');
+        return exponentMark < 0 ? text : text.AsSpan(0, exponentMark);
+    }
 
     [GeneratedRegex(@"\A[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]{1,4})?\z", RegexOptions.CultureInvariant)]
     private static partial Regex DecimalNumber();

@@ -13,7 +13,8 @@ internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 /// <param name="Old">The value as an earlier version wrote it.</param>
 /// <param name="Value">The value that has the same meaning today.</param>
 /// <param name="Before">
-/// Another key, which was added together with the change. A config.yaml without that key is from before the change.
+/// The name of a key that was added at the same time as the meaning changed. A config.yaml that lacks this key was
+/// written before the change, so its value has the former meaning.
 /// </param>
 internal sealed record RefinedValue(string Key, string Old, string Value, string Before);
 
@@ -44,7 +45,8 @@ internal static class RenamedWords
     /// <summary>The values that must be translated when an old result's config.yaml is read.</summary>
     internal static ImmutableArray<RefinedValue> Refined { get; } =
     [
-        // The verdict safe-and-live used to include stalls caused by malicious devices, now called outvoted.
+        // safe-and-live used to include stalls caused by malicious devices, now called outvoted. The unrelated key
+        // sweep.axes was added at the same time, and serves only to date the file.
         new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", Before: "sweep.axes"),
     ];
 
@@ -82,8 +84,8 @@ internal static class RenamedWords
                 continue;
             }
 
-            // For a moved section, the rest of the word is the key's name in the section; otherwise it is empty.
-            var newWord = name + word[old.Length..];
+            var keyInMovedSection = isInMovedSection ? word[old.Length..] : "";
+            var newWord = name + keyInMovedSection;
             var found = isKnown(newWord) ? new RenamedWord(word, newWord, adds) : Find(newWord, isKnown, i + 1);
             if (found is not null)
             {

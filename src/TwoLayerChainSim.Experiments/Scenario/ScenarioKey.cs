@@ -147,7 +147,8 @@ internal static class ScenarioKeys
     public static string GetCurrentValue(string path, string value)
     {
         var index = IndexOf(path);
-        if (index < 0 || All[index] is not { Kind: KeyKind.Choice or KeyKind.ChoiceList } key)
+        var key = index < 0 ? null : All[index];
+        if (key is null || key.Kind is not (KeyKind.Choice or KeyKind.ChoiceList))
         {
             return value;
         }

@@ -62,11 +62,11 @@ internal static class ScenarioReader
         }
 
         // A result's config.yaml names the revision of the simulation model that wrote it; a handwritten file has none.
-        // Keys that were added since then get the values that reproduce that revision. For revision 0, the first
-        // release, ScenarioDefaults supplies those values instead.
         var storedRevision = ModelRevision.Find(text);
         if (storedRevision > 0)
         {
+            // Keys that were added since then get the values that reproduce that revision. A file of revision 0, the
+            // first release, gets them later, from ScenarioDefaults.
             binder.BindFormerValues(storedRevision.Value, file);
         }
 

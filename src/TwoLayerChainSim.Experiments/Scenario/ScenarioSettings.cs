@@ -21,7 +21,7 @@ internal sealed record ScenarioSettings
     [Setting("The question the study asks", "[P]", Form = TextForm.Line)]
     public string Description { get; init; } = "";
 
-    // The largest whole number that every reader of YAML, CSV and JSON keeps exactly is 2^53 - 1.
+    // The maximum is 2^53 - 1, because many YAML, CSV and JSON parsers store whole numbers as doubles.
     [Setting("Seed of every random stream; schemes, sweeps and replications derive theirs from it",
         "[P] one seed a study", 0, 9_007_199_254_740_991)]
     public ulong Seed { get; init; } = 1;
@@ -97,16 +97,23 @@ internal sealed record ScenarioSettings
     /// <param name="program">The facts that the user's training program reported; null if there are none yet.</param>
     internal static ScenarioSettings FromValues(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
     {
+        // Set assigns the init-only properties by reflection. TimeUnit is assigned before the keys that depend on it.
         var settings = new ScenarioSettings();
         for (var i = 0; i < values.Length; i++)
         {
             All[i].Set(settings, values[i].Value, settings.TimeUnit);
         }
 
-        // Derive the values that combine several keys, such as delays that are given in time units.
-        var unit = settings.TimeUnit;
+        // With "delays: stated", only the delays that the paper states are counted.
         var world = settings.Delays == CountedDelays.Stated ? StatedDelays.In(settings.World) : settings.World;
-        world = PositionFiles.AddDeviceList(world, values[ScenarioKeys.IndexOf(PositionFiles.DeviceKey)].Value);
+        var deviceFile = values[ScenarioKeys.IndexOf(PositionFiles.DeviceKey)].Value;
+        world = PositionFiles.AddDeviceList(world, deviceFile);
+
+        // The reported facts are stale if the scenario names another program now.
+        var programFacts = program?.Command == world.Learning.Program ? program : null;
+
+        // Copy keys to the records that need them, and convert the delays that are given in time units.
+        var unit = settings.TimeUnit;
         return settings with
         {
             World = world with
@@ -114,8 +121,7 @@ internal sealed record ScenarioSettings
                 TimeUnit = unit,
                 IsMeasured = settings.Environment != EnvironmentCatalog.Feng2022.Name,
                 MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
-                Learning =
-                    world.Learning with { ProgramFacts = program?.Command == world.Learning.Program ? program : null },
+                Learning = world.Learning with { ProgramFacts = programFacts },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,
                 Backbone = world.Backbone with { Delay = world.Backbone.DelayIn(unit) },
                 Radio = world.Radio with { Access = world.Radio.AccessIn(unit, world.Backbone.Truncation) },

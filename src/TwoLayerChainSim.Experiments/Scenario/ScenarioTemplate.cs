@@ -42,10 +42,11 @@ internal static class ScenarioTemplate
                 section = key.Section;
                 text.Append(CultureInfo.InvariantCulture, $"\n{section}:\n");
 
-                // A user's program, which trains and evaluates the model, is the first key of the section learning.
-                text.Append(section == "learning" && program is not null
-                    ? $"  # What trains and scores\n  program: {program}\n"
-                    : "");
+                if (section == "learning" && program is not null)
+                {
+                    // The user's program trains and evaluates the model.
+                    text.Append(CultureInfo.InvariantCulture, $"  # What trains and scores\n  program: {program}\n");
+                }
             }
 
             var indent = section.Length == 0 ? "" : "  ";

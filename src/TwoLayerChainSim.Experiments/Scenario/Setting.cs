@@ -96,18 +96,17 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         SettingAttribute setting, PropertyInfo property, string section, object? initial)
     {
         var type = ItemType(property);
+        var isList = type != property.PropertyType;
         var choices = type.IsEnum ? KeyChoice.Of(type) : setting.Choices;
 
-        // The unit of the minimum, such as "1 ms", gives the dimension. By default, the key's name in its section (the
-        // leaf) is the property's name in kebab case, without a unit suffix.
+        // The unit of the minimum, such as "1 ms", gives the dimension.
         var dimension = type == typeof(SimTime) ? Dimension.Delay : Dimension.FindByQuantity(setting.Minimum);
-        var leaf =
-            setting.Name ?? KeyChoice.Word(dimension is null ? property.Name : UnitSuffix().Replace(property.Name, ""));
+        var nameWithoutUnit = dimension is null ? property.Name : UnitSuffix().Replace(property.Name, "");
+        var nameInSection = setting.Name ?? KeyChoice.Word(nameWithoutUnit); // Word converts to kebab case.
         return new ScenarioKey
         {
-            Path = section.Length == 0 ? leaf : $"{section}.{leaf}",
-            // The item type differs from the property's type only for a list.
-            Kind = type != property.PropertyType
+            Path = section.Length == 0 ? nameInSection : $"{section}.{nameInSection}",
+            Kind = isList
                 ? GetListKind(type, hasChoices: !choices.IsEmpty)
                 : GetScalarKind(type, setting, hasChoices: !choices.IsEmpty, hasUnit: dimension is not null),
             Default = FormatDefault(initial, dimension, setting),
@@ -158,7 +157,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     /// <summary>Formats the initial value of a property in the syntax of a scenario file.</summary>
     private static string FormatDefault(object? value, Dimension? dimension, SettingAttribute setting) => value switch
     {
-        // A null is an unset number, shown as its word (Name is the default form), or a missing file or folder.
+        // Null means no file or folder. For a number, which keeps the default Form, it means a word such as "all".
         null => setting.Form == TextForm.Name ? setting.Unset : "none",
         bool flag => flag ? "true" : "false",
         Enum member => KeyChoice.Word(member.ToString()),
@@ -170,13 +169,15 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         SimDuration time => dimension!.Write(time.TotalSeconds, setting),
         SimTime time => dimension!.Write(time.TotalSeconds, setting),
         _ when dimension is null => Convert.ToString(value, CultureInfo.InvariantCulture)!,
-
-        // Write expects SI units, so multiples of t are converted with the default length of t (UsualUnit).
-        _ => dimension.Write(
-            Convert.ToDouble(value, CultureInfo.InvariantCulture)
-                * (IsInTimeUnits(setting.Minimum) ? DelayDistribution.UsualUnit.TotalSeconds : 1),
-            setting),
+        _ => dimension.Write(ToSi(Convert.ToDouble(value, CultureInfo.InvariantCulture), setting), setting),
     };
+
+    /// <summary>Converts a default in multiples of <c>t</c> to seconds. Other numbers are already in SI.</summary>
+    private static double ToSi(double number, SettingAttribute setting)
+    {
+        var defaultTimeUnit = DelayDistribution.UsualUnit;
+        return IsInTimeUnits(setting.Minimum) ? number * defaultTimeUnit.TotalSeconds : number;
+    }
 
     /// <summary>Returns the item type of a list property, or else the property's own type.</summary>
     private static Type ItemType(PropertyInfo property) =>

@@ -13,9 +13,10 @@ internal sealed record ShippedScenario(string FileName)
     private const string GameFolder = "games/";
 
     /// <summary>
-    /// The commands that have their own section in a scenario. If a file has several, the first in this list counts.
+    /// The commands that have a section of the same name in a scenario. A file with several of these sections is meant
+    /// for the one that comes first in this list.
     /// </summary>
-    private static readonly string[] Sections = ["plan", "map", "sweep", "stress", "compare"];
+    private static readonly string[] CommandSections = ["plan", "map", "sweep", "stress", "compare"];
 
     /// <summary>All built-in files: first the scenarios and then the games, each sorted by name.</summary>
     public static ImmutableArray<ShippedScenario> All { get; } =
@@ -42,7 +43,7 @@ internal sealed record ShippedScenario(string FileName)
 
     /// <summary>The command that the file was written for.</summary>
     public string Command =>
-        IsGame ? "game" : Array.Find(Sections, section => FindRestOfLine($"{section}:") is not null) ?? "run";
+        IsGame ? "game" : Array.Find(CommandSections, section => FindRestOfLine($"{section}:") is not null) ?? "run";
 
     /// <summary>
     /// The question that the file answers: the description of a scenario, or the first comment of a game.
@@ -51,9 +52,9 @@ internal sealed record ShippedScenario(string FileName)
 
     /// <summary>Returns the built-in file that a command-line argument names; null for a file of the user's.</summary>
     /// <remarks>
-    /// An existing file always wins. The path <c>topologies/feng2022.yaml</c> names the built-in file only if the
-    /// working directory has no folder <c>topologies</c>. <c>feng2022.yaml</c> never names it: the user means a copy,
-    /// which may have been changed and must not be silently replaced by the original.
+    /// An existing file always wins. Otherwise <c>feng2022</c> names the built-in file, and so does
+    /// <c>topologies/feng2022.yaml</c> if the working directory has no folder <c>topologies</c>. A plain
+    /// <c>feng2022.yaml</c> always means the user's own copy, so it is an error if that copy is missing.
     /// </remarks>
     /// <param name="isGame">Whether to look for a game, whose name may then omit <c>games/</c>.</param>
     public static ShippedScenario? Find(string word, bool isGame)

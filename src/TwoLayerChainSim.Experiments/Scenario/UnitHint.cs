@@ -55,19 +55,27 @@ internal static partial class UnitHint
             return written;
         }
 
-        var prefix = match.Groups[1].Value;
-        return prefix + (match.Groups[2].Value is "b" or "bit" or "bits" ? "bit" : "bit/s");
+        var isRate = match.Groups["unit"].Value is not ("b" or "bit" or "bits");
+        return match.Groups["prefix"].Value + (isRate ? "bit/s" : "bit");
     }
 
     /// <summary>
     /// Compares two symbols, ignoring case except where it matters: m (milli) and M (mega), b (bit) and B (byte).
     /// </summary>
-    private static bool IsSame(string written, string symbol) =>
-        written.Equals(symbol, StringComparison.OrdinalIgnoreCase)
-        && (symbol[0] is not ('m' or 'M') || written[0] == symbol[0])
-        && symbol.EndsWith('B') == written.EndsWith('B');
+    private static bool IsSame(string written, string symbol)
+    {
+        if (!written.Equals(symbol, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
 
-    /// <summary>Matches a unit of bits or bits per second. Group 1 is the prefix and group 2 the rest.</summary>
-    [GeneratedRegex(@"\A([kKMGT]?)(b|bits?|bps|b/s|bits?/s|bits?/sec)\z", RegexOptions.CultureInvariant)]
+        var confusesMilliAndMega = symbol[0] is 'm' or 'M' && written[0] != symbol[0];
+        var confusesBitAndByte = symbol.EndsWith('B') != written.EndsWith('B');
+        return !confusesMilliAndMega && !confusesBitAndByte;
+    }
+
+    /// <summary>Matches a unit of bits or bits per second.</summary>
+    [GeneratedRegex(
+        @"\A(?<prefix>[kKMGT]?)(?<unit>b|bits?|bps|b/s|bits?/s|bits?/sec)\z", RegexOptions.CultureInvariant)]
     private static partial Regex Bits();
 }

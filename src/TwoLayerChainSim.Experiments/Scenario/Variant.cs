@@ -34,9 +34,13 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
         var stem = NonAlphanumeric().Replace(name.ToLowerInvariant(), "-").Trim('-');
         stem = NonTextValue().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;
 
-        // Take the first of "stem", "stem-2", "stem-3" and so on that no earlier variant has.
-        return Enumerable.Range(2, MaxCount).Select(number => $"{stem}-{number}").Prepend(stem)
-            .First(id => earlier.All(other => other.Id != id));
+        var id = stem;
+        for (var number = 2; earlier.Any(other => other.Id == id); number++)
+        {
+            id = $"{stem}-{number}";
+        }
+
+        return id;
     }
 
     [GeneratedRegex("[^a-z0-9]+")]

@@ -6,15 +6,9 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// The rules across the keys of the crowdsensing scheme. They report parameters for which its two games have no
-/// solution, or with which no data is traded.
+/// The rules across the keys of the crowdsensing scheme, in which devices sell data to servers. They report parameters
+/// for which its two games have no solution, or with which no data is traded.
 /// </summary>
-/// <remarks>
-/// In the submission game, a device sells one data item (a datum) to a server, which may leak it. The device names a
-/// value for the item and the server offers a payment. In the payment game, the player called the leader may use a
-/// zero-determinant strategy. It enforces a linear relation between both players' payoffs; chi is the slope of that
-/// relation and phi its scale.
-/// </remarks>
 internal sealed class CrowdsensingRules(
     ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
@@ -34,16 +28,7 @@ internal sealed class CrowdsensingRules(
 
     public override void Check()
     {
-        // Objection returns the parameter (chi or phi) that is invalid for the default payoffs, or null.
-        // Demand reports an error for the key unless the condition holds; its last arguments are the related keys.
-        if (Market.Settlement.Leader == LeaderPolicy.ZeroDeterminant
-            && Market.Settlement.ZeroDeterminant.Objection(game: new()) is var (parameter, allowed))
-        {
-            Demand(
-                holds: false, key: $"payment-game.{parameter}", problem: "no zero-determinant strategy", allowed,
-                Chi, Phi, Leader);
-        }
-
+        CheckPaymentGame();
         CheckSubmissionGame(Market.Submission);
         if (!Diagnostics.HasErrors && IsUsed)
         {
@@ -61,6 +46,32 @@ internal sealed class CrowdsensingRules(
     private void WarnForCrowdsensing(string key, string problem) => Diagnostics.Add(
         CreateWarning(key, problem) with { Scheme = CrowdsensingFl.Entry.Name });
 
+    /// <summary>Checks that the zero-determinant strategy exists, if the leading player of this game uses it.</summary>
+    /// <remarks>
+    /// Such a strategy enforces a linear relation between the two players' payoffs, with slope chi and scale phi.
+    /// </remarks>
+    private void CheckPaymentGame()
+    {
+        if (Market.Settlement.Leader != LeaderPolicy.ZeroDeterminant)
+        {
+            return;
+        }
+
+        // The objection is null if chi and phi suit a game with the default payoffs.
+        var objection = Market.Settlement.ZeroDeterminant.Objection(game: new());
+        if (objection is var (invalidParameter, allowed))
+        {
+            // Report an error for the key. The last arguments are the related keys.
+            Demand(
+                holds: false, key: $"payment-game.{invalidParameter}", problem: "no zero-determinant strategy", allowed,
+                Chi, Phi, Leader);
+        }
+    }
+
+    /// <summary>
+    /// Checks the game in which a device sells one data item (a datum) to a server, which may leak it. The device names
+    /// a value for the item, and the server offers a payment.
+    /// </summary>
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
         // The closed-form solution that Hu et al. 2021 published exists only for these parameters.
@@ -72,11 +83,13 @@ internal sealed class CrowdsensingRules(
             allowed: $"{Loss} above 1 and {Weight} above 0, or {Solution}: exact",
             Solution, Loss, Weight, MaxValue);
 
-        // An item is worth most to a server that leaks it fully. If a device's loss from leakage is at most 1 per unit
-        // of value, it asks for the maximum value. If that is no less than the item's worth, no server makes an offer.
+        // An item is worth most to a server that leaks it fully.
         var worth = (datum with { PrivacyLeakage = 1 }).Worth;
+
+        // A device asks for the maximum value if leakage costs it at most 1 per unit of value.
         var asksForMaximum = datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact;
-        if (IsUsed && asksForMaximum && worth <= datum.MaxValue && !HaveFailed(Solution, Loss, Weight, MaxValue))
+        var noServerOffers = asksForMaximum && worth <= datum.MaxValue;
+        if (IsUsed && noServerOffers && !HaveFailed(Solution, Loss, Weight, MaxValue))
         {
             WarnForCrowdsensing(Loss, string.Create(
                 CultureInfo.InvariantCulture,

@@ -10,9 +10,9 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// the user did not write.
 /// </summary>
 /// <remarks>
-/// It covers minimum and maximum pairs, link delay deviations, the number of generated samples, and the hot spot (the
-/// disc in which a cell's devices cluster). These stay unchanged in a scenario that is already valid. It also scales
-/// the incentives' frequencies to measured device speeds.
+/// It repairs pairs of minimum and maximum, the deviations of link delays, the number of generated samples, and the hot
+/// spot (the disc in which a cell's devices cluster), each only if it would be invalid. It also scales the CPU
+/// frequencies that incentives ask for to the measured speeds of the devices.
 /// </remarks>
 internal sealed class DependentDefaults
 {
@@ -28,29 +28,11 @@ internal sealed class DependentDefaults
     private readonly Dictionary<string, double> _changed = [];
     private readonly ResolvedScenario _scenario;
 
-    private DependentDefaults(ResolvedScenario scenario)
-    {
-        _scenario = scenario;
-        FitLimits("devices.cpu-min", "devices.cpu-max");
-        FitLimits("reputation.success-probability-min", "reputation.success-probability-max");
-        FitDeviation("backbone");
-        FitDeviation("d2d");
-        FitHotSpot(scenario.Settings.World.Placement.Kind == PlacementKind.HotSpot);
-        FitIncentives(scenario.Settings.World);
-
-        // Generate enough training samples for all devices and validation sets, unless that exceeds the limit.
-        var learning = scenario.Settings.World.Learning;
-        if (learning.Data == ImageOrigin.Generated && learning.Mode == LearningMode.Real
-            && ScenarioWork.SamplesNeeded(scenario.Settings.World) is var needed
-            && needed <= ScenarioWork.MaxGeneratedSamples)
-        {
-            Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
-        }
-    }
+    private DependentDefaults(ResolvedScenario scenario) => _scenario = scenario;
 
     /// <summary>
-    /// The keys that take part in such dependencies: those that this class adjusts, those that an environment sets, and
-    /// those that switch off an environment's value when a scenario sets them (<c>Unless</c>).
+    /// The keys whose defaults depend on other keys: those that this class adjusts and those that an environment sets.
+    /// It also has the keys that replace an environment's value (<see cref="EnvironmentValue.Unless"/>).
     /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
@@ -65,7 +47,7 @@ internal sealed class DependentDefaults
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
         scenario = RestorePortOfEnvironment(scenario);
-        var changed = new DependentDefaults(scenario)._changed;
+        var changed = new DependentDefaults(scenario).FitAll();
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
 
         ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
@@ -73,10 +55,39 @@ internal sealed class DependentDefaults
             : value;
     }
 
+    /// <summary>Computes all adjustments and returns the new values by key.</summary>
+    private Dictionary<string, double> FitAll()
+    {
+        var world = _scenario.Settings.World;
+        FitLimits("devices.cpu-min", "devices.cpu-max");
+        FitLimits("reputation.success-probability-min", "reputation.success-probability-max");
+        FitDeviation("backbone");
+        FitDeviation("d2d");
+        FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
+        FitIncentives(world);
+        FitTrainingSamples(world);
+        return _changed;
+    }
+
+    /// <summary>Generates enough samples for all devices and validation sets, unless that exceeds the limit.</summary>
+    private void FitTrainingSamples(WorldOptions world)
+    {
+        var generatesSamples = world.Learning.Data == ImageOrigin.Generated && world.Learning.Mode == LearningMode.Real;
+        var needed = ScenarioWork.SamplesNeeded(world);
+        if (generatesSamples && needed <= ScenarioWork.MaxGeneratedSamples)
+        {
+            Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
+        }
+    }
+
     /// <summary>
-    /// Gives a list of sites the environment's value of <c>backbone.port</c>. Any <c>backbone.file</c> switches that
-    /// value off, because a network has routers, but the sites of a list have the environment's links.
+    /// Restores the environment's <c>backbone.port</c> (whether a node's links share one network card) if
+    /// <c>backbone.file</c> is only a list of sites.
     /// </summary>
+    /// <remarks>
+    /// Setting <c>backbone.file</c> disables the environment's value, because a network file describes routers with one
+    /// port per link. A list of sites has no routers, so the value still applies.
+    /// </remarks>
     private static ResolvedScenario RestorePortOfEnvironment(ResolvedScenario scenario)
     {
         var port = scenario["backbone.port"];
@@ -163,8 +174,9 @@ internal sealed class DependentDefaults
             return;
         }
 
-        // Both keys range from 1 kHz to 1000 GHz. A contract's items ask for up to 0.7 frequency units, so the slowest
-        // device can take any item if a unit is 1.4 times its speed.
+        // Both keys range from 1 kHz to 1000 GHz. The pace is the CPU frequency that the Stackelberg incentive asks
+        // for. A contract asks for up to 0.7 frequency units, so the slowest device can accept any contract if one unit
+        // is 1.4 times its speed (0.7 × 1.4 < 1).
         const double minHz = 1e3, maxHz = 1e12, unitPerSlowestSpeed = 1.4;
         var slowestHz = Math.Max(minHz, Math.Round(world.Devices.SlowestHz));
         Set(StackelbergPace, slowestHz);

@@ -50,13 +50,15 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
-        // Start from the defaults, with a new selection of victims, and assign each written field by reflection.
-        // UsualUnit is the default length of the time unit t.
+        // Start from the defaults and assign each written field in place. Select, the selection of victims, is
+        // changed too, so each fault needs its own.
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
-        foreach (var setting in FaultKeys.Settings.Where(
-            setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path)))
+        var writtenSettings =
+            FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path));
+        var defaultTimeUnit = DelayDistribution.UsualUnit;
+        foreach (var setting in writtenSettings)
         {
-            setting.Set(spec, Values[setting.Key.Path], DelayDistribution.UsualUnit);
+            setting.Set(spec, Values[setting.Key.Path], defaultTimeUnit);
         }
 
         return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());

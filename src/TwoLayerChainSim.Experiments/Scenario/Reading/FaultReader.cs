@@ -135,8 +135,9 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 "times or episodes, not both");
         }
 
-        // A fault must not end before it begins. The message gives the allowed ends as "from <beginning> on".
-        foreach (var (first, last) in ((string, string)[])[("start", "stop"), ("from-episode", "to-episode")])
+        // A fault must not end before it begins.
+        (string First, string Last)[] ranges = [("start", "stop"), ("from-episode", "to-episode")];
+        foreach (var (first, last) in ranges)
         {
             if (fields.Values.TryGetValue(first, out var from) && fields.Values.TryGetValue(last, out var to)
                 && from.Number > to.Number)
@@ -154,8 +155,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
     private void CheckParameters(FaultFields fields, MisbehaviourEntry entry)
     {
         // Go through the parameters of all kinds, in order to also find those that this kind does not accept.
-        foreach (var parameter in MisbehaviourCatalog.Entries.SelectMany(other => other.Needs.Concat(other.Takes))
-            .Distinct())
+        var allParameters = MisbehaviourCatalog.Entries.SelectMany(other => other.Needs.Concat(other.Takes)).Distinct();
+        foreach (var parameter in allParameters)
         {
             var isGiven = fields.Origins.TryGetValue(parameter, out var origin);
             if (isGiven && !entry.Needs.Contains(parameter) && !entry.Takes.Contains(parameter))
@@ -173,6 +174,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             }
         }
 
+        var nodeSelector = Selectors.FirstOrDefault(name => name != "fraction" && fields.Origins.ContainsKey(name));
         if (!entry.Targets.Contains(fields.Target))
         {
             ReportError(
@@ -180,12 +182,11 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 $"found '{FaultKeys.Word(fields.Target)}' ({entry.Name} does not happen there)",
                 string.Join(", ", entry.Targets.Select(FaultKeys.Word)));
         }
-        else if (fields.Target == FaultTarget.Links
-            && Selectors.FirstOrDefault(name => name != "fraction" && fields.Origins.ContainsKey(name)) is { } selector)
+        else if (fields.Target == FaultTarget.Links && nodeSelector is not null)
         {
             // Links are not numbered like nodes, so only a fraction can select them.
             ReportError(
-                fields, fields.Origins[selector], $".{selector}", "links have no numbers",
+                fields, fields.Origins[nodeSelector], $".{nodeSelector}", "links have no numbers",
                 "fraction; or on: validators, mec-nodes, devices");
         }
     }

@@ -29,8 +29,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
         {
-            // Turn the value back into a node. Only Parse, the full YAML parser, removes the quotes of a text.
-            var node = value.Yaml.StartsWith('"')
+            // Turn the value back into a node. ParseValue would keep the quotes of a text, so Parse reads those.
+            var isQuoted = value.Yaml.StartsWith('"');
+            var node = isQuoted
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
                 : YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path);
 
@@ -103,9 +104,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
     private void TranslateOldValues()
     {
-        // The list oldValue once meant what newValue means now. newerKey was added together with that change, so a
-        // file without it has the old meaning.
-        foreach (var (key, oldValue, newValue, newerKey) in RenamedWords.Refined)
+        foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
         {
             var index = table.IndexOf(key);
             if (index < 0 || _written[index] is not { Node: ListNode list } written)
@@ -113,10 +112,11 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
                 continue;
             }
 
-            var isOldFile = _written[table.IndexOf(newerKey)] is null;
+            var isOldFile = _written[table.IndexOf(keyAddedWithChange)] is null;
             var text = $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]";
             if (isOldFile && text == oldValue)
             {
+                // The old list meant what the new list means now.
                 diagnostics.Add(
                     new(Severity.Warning, written.Origin, key, $"{oldValue} of an earlier version is {newValue} now"));
                 _written[index] =

@@ -39,22 +39,22 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
             Warn("consensus.fidelity", "has no effect: every message is simulated");
         }
 
-        // The values of these keys name other keys. The Holder is the key whose value is the Text.
-        IEnumerable<(string Holder, string Text)> texts =
+        // The values of these study keys name other keys, which may have been renamed.
+        IEnumerable<(string StudyKey, string Text)> texts =
         [
             .. Settings.Sweep.Axes.Select(text => ("sweep.axes", text)),
             .. Settings.Plan.Vary.Select(text => ("plan.vary", text)),
             .. Settings.Plan.Prices.Select(text => ("plan.prices", text)),
             ("map.x", Settings.Map.X), ("map.y", Settings.Map.Y), ("map.between", Settings.Map.Between),
         ];
-        foreach (var (holder, text) in texts)
+        foreach (var (studyKey, text) in texts)
         {
             // A text has the form "key=values", or "key1+key2=values" for keys that change together.
             foreach (var key in text.Split('=')[0].Split('+', StringSplitOptions.TrimEntries))
             {
                 if (RenamedWords.Find(key, ScenarioKeys.IsKey) is { } renamed)
                 {
-                    Diagnostics.WarnRenamed(Origin(holder), holder, renamed);
+                    Diagnostics.WarnRenamed(Origin(studyKey), studyKey, renamed);
                 }
             }
         }

@@ -27,15 +27,16 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             return [];
         }
 
-        // A result's config.yaml lists every key, so a key in it is no sign that the user set it. Only values from a
-        // file have a line number, so keys from the command line still get a warning.
-        var listsEveryKey = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
+        // A result's config.yaml lists every key, so a key in it is no sign that the user set it.
+        var listsEveryKey = scenario.Values.Count(value => IsInFile(value.Origin)) > KeyBinder.MaxHandwrittenKeys;
         return
             from key in WithoutEffect
             let origin = scenario[key].Origin
-            where origin != ValueOrigin.Default && !(listsEveryKey && origin.Line > 0)
+            where origin != ValueOrigin.Default && !(listsEveryKey && IsInFile(origin))
             select new ScenarioDiagnostic(
                 Severity.Warning, origin, key, $"has no effect here: {Program} controls its own training");
+
+        static bool IsInFile(ValueOrigin origin) => origin.Line > 0;
     }
 
     public override void Check()

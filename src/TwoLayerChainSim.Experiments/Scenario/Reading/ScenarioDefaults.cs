@@ -28,10 +28,12 @@ internal sealed class ScenarioDefaults
         _table = table;
         _written = written;
 
+        var environmentName = GetWrittenText(EnvironmentKey);
+        var writtenKeys = written.Count(value => value is not null);
+        _isOfFirstRelease = environmentName is null && writtenKeys > MaxHandwrittenKeys;
+
         // The default environment is that of the paper, Feng et al. 2022.
-        _isOfFirstRelease =
-            GetWrittenText(EnvironmentKey) is null && written.Count(value => value is not null) > MaxHandwrittenKeys;
-        _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == GetWrittenText(EnvironmentKey))
+        _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == environmentName)
             ?? EnvironmentCatalog.Feng2022;
     }
 

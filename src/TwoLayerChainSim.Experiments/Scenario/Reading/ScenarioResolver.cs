@@ -12,8 +12,8 @@ internal static class ScenarioResolver
     /// The cache of parsed defaults. It saves time, because a study resolves a scenario for each of its points. The
     /// cache key includes the length of the time unit <c>t</c>, in which a default may be written.
     /// </summary>
-    private static readonly ConcurrentDictionary<(string Path, KeyKind Kind, string Text,
-        double TimeUnit), ScenarioValue> Defaults = new();
+    private static readonly
+        ConcurrentDictionary<(string Path, KeyKind Kind, string Text, double TimeUnit), ScenarioValue> Defaults = new();
 
     /// <summary>Returns the complete scenario with its warnings, or all errors.</summary>
     /// <param name="written">
@@ -43,15 +43,14 @@ internal static class ScenarioResolver
     /// <param name="defaults">The values of omitted keys; null for the keys' own defaults.</param>
     public static ImmutableArray<ResolvedValue> ParseValues(
         ImmutableArray<ScenarioKey> keys, IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics,
-        HashSet<string> failed,
-        ScenarioDefaults? defaults = null)
+        HashSet<string> failed, ScenarioDefaults? defaults = null)
     {
         var parser = new ValueParser(diagnostics);
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
         foreach (var (key, given) in keys.Zip(written))
         {
-            // Known is a value that an earlier pass has parsed already.
-            var value = given is null ? null : given.Known ?? parser.Parse(key, given.Node, given.Folder);
+            var alreadyParsed = given?.Known;
+            var value = given is null ? null : alreadyParsed ?? parser.Parse(key, given.Node, given.Folder);
             if (given is not null && value is null)
             {
                 failed.Add(key.Path);
@@ -63,8 +62,7 @@ internal static class ScenarioResolver
                 Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
             });
 
-            // The keys after these two need them: time-unit to convert delays in t, and input-files to check the hashes
-            // of files.
+            // Later keys need the time unit to convert delays written in t, and the input files to check hashes.
             if (key.Path == "time-unit")
             {
                 parser.TimeUnitSeconds = value.Number;

@@ -22,15 +22,13 @@ internal static class ScenarioText
         var localCopy = $"{file}.yaml";
         if (ShippedScenario.Find(file, isGame) is not { } shipped)
         {
-            // The name is not built in. If the file is missing too, suggest it with ".yaml" or a similar built-in name.
-            return Load(
-                file, diagnostics, File.Exists(localCopy) ? localCopy : ShippedScenario.FindClosestName(file, isGame));
+            var suggestionIfMissing =
+                File.Exists(localCopy) ? localCopy : ShippedScenario.FindClosestName(file, isGame);
+            return Load(file, diagnostics, suggestionIfMissing);
         }
 
-        // A changed local copy must not be silently replaced by the built-in scenario. An unchanged copy has either the
-        // built-in text or that text adapted to the copy's name.
-        if (File.Exists(localCopy) && Load(localCopy, new DiagnosticList()) is var text
-            && text != shipped.Text && text != shipped.CopyNamed(file))
+        // A changed local copy must not be silently replaced by the built-in scenario.
+        if (File.Exists(localCopy) && !IsUnchangedCopy(localCopy, shipped, name: file))
         {
             diagnostics.Error(
                 new ValueOrigin(file), key: "", "is a built-in name, but this folder has a file that differs from it",
@@ -39,6 +37,13 @@ internal static class ScenarioText
         }
 
         return shipped.Text;
+    }
+
+    /// <summary>Returns whether a file has the built-in text, either verbatim or adapted to the given name.</summary>
+    private static bool IsUnchangedCopy(string path, ShippedScenario shipped, string name)
+    {
+        var text = Load(path, new DiagnosticList());
+        return text == shipped.Text || text == shipped.CopyNamed(name);
     }
 
     /// <summary>Returns the text of a file; null after an error was reported.</summary>

@@ -20,12 +20,14 @@ internal static class ScenarioWork
     private const int ModelsPerDevice = 3;
 
     /// <summary>Returns the processor cycles that an average device spends on training in one episode.</summary>
-    /// <remarks>
-    /// <c>OperationCount</c> is the number of multiply-adds in a forward pass of one sample. Training takes 6
-    /// operations for each: 2 in the forward pass and 4 in the backward pass.
-    /// </remarks>
-    public static double TrainingCycles(WorldOptions world) => 6.0 * world.Learning.SizeOfModel().OperationCount
-        * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
+    public static double TrainingCycles(WorldOptions world)
+    {
+        // Each multiply-add of the model takes 2 operations in the forward pass and 4 in the backward pass.
+        const double OperationsPerMultiplyAdd = 6;
+        var multiplyAddsPerSample = world.Learning.SizeOfModel().OperationCount;
+        return OperationsPerMultiplyAdd * multiplyAddsPerSample
+            * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
+    }
 
     /// <summary>
     /// Returns the samples that the devices and validation sets need together. No sample is used twice.

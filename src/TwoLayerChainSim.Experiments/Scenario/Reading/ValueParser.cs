@@ -5,7 +5,6 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <summary>
 /// The parser that converts the YAML node of a key to a validated value, or reports why it is invalid.
 /// </summary>
-/// <remarks>The parser adds 0.0 to each parsed number, which turns -0 into 0.</remarks>
 internal sealed partial class ValueParser(DiagnosticList diagnostics)
 {
     private const int ListLimit = 1_000;
@@ -54,7 +53,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.Choice => ParseChoice(key, text),
             KeyKind.Name when key.IsChoice(text.Value) => CreateWord(text.Value),
 
-            // Besides its choices, such a key takes the name of a site, which may be in any script.
+            // A name key with choices, such as a key that selects a site, also takes names in any alphabet.
             KeyKind.Name when !key.Choices.IsEmpty && text.Value.Length > 0 => ParseText(key, text),
             KeyKind.Name => NameRule.IsName(text.Value) ? Quoted(text.Value) : Reject(key, text),
             KeyKind.Text => ParseText(key, text),
@@ -65,8 +64,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private ScenarioValue? ParseQuantity(ScenarioKey key, TextNode node)
     {
         var parts = NumberAndUnit().Match(node.Value);
-        var number = parts.Groups[1].Value;
-        var symbol = parts.Groups[2].Value;
+        var number = parts.Groups["number"].Value;
+        var symbol = parts.Groups["unit"].Value;
         if (!parts.Success || number.Length == 0)
         {
             return Reject(key, node);
@@ -88,8 +87,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
         // Normalise the number to the text that config.yaml will contain, and convert that text to SI units. Reading
         // config.yaml then gives exactly the same double.
-        var written = NumberText.FormatShortest(double.Parse(number, CultureInfo.InvariantCulture) + 0.0);
-        var value = unit.ToSi(written, TimeUnitSeconds) + 0.0;
+        var written = NumberText.FormatShortest(ClearSignOfZero(double.Parse(number, CultureInfo.InvariantCulture)));
+        var value = ClearSignOfZero(unit.ToSi(written, TimeUnitSeconds));
         if (value < ParseQuantityBound(key, key.Minimum) || value > ParseQuantityBound(key, key.Maximum))
         {
             return Reject(key, node, "out of range");
@@ -103,10 +102,15 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         return new ScenarioValue(Yaml: $"{written} {unit.Symbol}", Text: written, value, Items: []);
     }
 
+    /// <summary>Turns -0 into 0 and leaves all other numbers unchanged.</summary>
+    private static double ClearSignOfZero(double number) => number + 0.0;
+
+    /// <summary>Converts a bound such as <c>10 ms</c> to SI units.</summary>
     private double ParseQuantityBound(ScenarioKey key, string bound)
     {
         var parts = bound.Split(' ');
-        return key.Dimension!.Units.First(unit => unit.Symbol == parts[1]).ToSi(parts[0], TimeUnitSeconds);
+        var (number, symbol) = (parts[0], parts[1]);
+        return key.Dimension!.Units.First(unit => unit.Symbol == symbol).ToSi(number, TimeUnitSeconds);
     }
 
     private ScenarioValue? ParseNumber(ScenarioKey key, TextNode node, bool isWhole)
@@ -123,7 +127,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, node, "not a whole number written with digits only");
         }
 
-        var value = double.Parse(node.Value, CultureInfo.InvariantCulture) + 0.0;
+        var value = ClearSignOfZero(double.Parse(node.Value, CultureInfo.InvariantCulture));
         return value < ParseNumberBound(key.Minimum) || value > ParseNumberBound(key.Maximum)
             ? Reject(key, node, "out of range")
             : new ScenarioValue(NumberText.FormatShortest(value), NumberText.FormatShortest(value), value, Items: []);
@@ -148,22 +152,23 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return CreateWord(node.Value);
         }
 
-        // Accept the former name of a choice, unless that name also implied another field (Adds). key.Objection gives
-        // the key's own reason against a word, if it has one.
-        if (RenamedWords.Find(node.Value, key.IsChoice) is not { Adds: "" } renamed)
+        // Accept the former name of a choice, unless replacing the name is not enough and a field must be added too.
+        var renamed = RenamedWords.Find(node.Value, key.IsChoice);
+        if (renamed is null || renamed.Adds.Length > 0)
         {
-            return Reject(
-                key, node, key.Objection(node.Value),
-                Suggestion.FindClosest(node.Value, key.Choices.Select(choice => choice.Name)));
+            var suggestion = Suggestion.FindClosest(node.Value, key.Choices.Select(choice => choice.Name));
+            return Reject(key, node, reason: key.Objection(node.Value), suggestion);
         }
 
         diagnostics.WarnRenamed(node.Origin, key.Path, renamed);
         return CreateWord(renamed.Name);
     }
 
-    private ScenarioValue? ParseText(ScenarioKey key, TextNode node) =>
-        FreeText().IsMatch(node.Value) && key.Objection(node.Value) is null ? Quoted(node.Value)
-            : Reject(key, node, key.Objection(node.Value));
+    private ScenarioValue? ParseText(ScenarioKey key, TextNode node)
+    {
+        var reason = key.Objection(node.Value);
+        return reason is null && FreeText().IsMatch(node.Value) ? Quoted(node.Value) : Reject(key, node, reason);
+    }
 
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
     {
@@ -264,9 +269,12 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             folder is null || Path.IsPathRooted(node.Value) ? Path.GetFileName(path) : node.Value.Replace('\\', '/');
         if (InputFiles.FindHash(name, RecordedFiles) is { } sha256)
         {
+            // Search upwards from the file's own folder, and then from the scenario's folder.
+            var scenarioFolder = folder ?? ".";
             var found = InputFiles.Find(Path.GetDirectoryName(path)!, Path.GetFileName(path), sha256)
-                ?? InputFiles.Find(folder ?? ".", node.Value, sha256);
-            if (found is null && (File.Exists(path) || InputFiles.IsChanged(folder ?? ".", $"{sha256} {node.Value}")))
+                ?? InputFiles.Find(scenarioFolder, node.Value, sha256);
+            var recordedItem = $"{sha256} {node.Value}";
+            if (found is null && (File.Exists(path) || InputFiles.IsChanged(scenarioFolder, recordedItem)))
             {
                 // The file exists with other content. The message tells the user how to accept the changed file.
                 return Reject(
@@ -313,7 +321,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     /// <summary>Splits a quantity into the number, including any exponent, and the unit.</summary>
     [GeneratedRegex(
-        @"\A\s*([^\sA-Za-z]*(?:[eE][+-]?[0-9]+)?)\s*([A-Za-z][A-Za-z/]*)?\s*\z", RegexOptions.CultureInvariant)]
+        @"\A\s*(?<number>[^\sA-Za-z]*(?:[eE][+-]?[0-9]+)?)\s*(?<unit>[A-Za-z][A-Za-z/]*)?\s*\z",
+        RegexOptions.CultureInvariant)]
     private static partial Regex NumberAndUnit();
 
     [GeneratedRegex(@"\A-?[0-9]+\z", RegexOptions.CultureInvariant)]

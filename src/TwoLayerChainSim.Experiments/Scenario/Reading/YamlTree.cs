@@ -208,7 +208,7 @@ internal sealed class YamlTree
                 throw new UnsupportedYamlException(origin, "a key that is a list or a section; keys are words");
             }
 
-            Next();
+            Next(); // The first event of the value.
             entries.Add((key, ReadNode(depth + 1)));
         }
 
@@ -226,10 +226,12 @@ internal sealed class YamlTree
             : new ValueOrigin(_source);
 
     /// <summary>Removes the prefix "(Line: ..., Col: ...): " from a message of YamlDotNet.</summary>
-    private static string StripLocationPrefix(string message) =>
-        message.Contains("): ", StringComparison.Ordinal)
-            ? message[(message.LastIndexOf("): ", StringComparison.Ordinal) + 3)..]
-            : message;
+    private static string StripLocationPrefix(string message)
+    {
+        const string PrefixEnd = "): ";
+        var index = message.LastIndexOf(PrefixEnd, StringComparison.Ordinal);
+        return index < 0 ? message : message[(index + PrefixEnd.Length)..];
+    }
 
     /// <summary>The error for YAML that scenarios do not support, such as aliases and tags.</summary>
     private sealed class UnsupportedYamlException(ValueOrigin origin, string problem) : Exception(problem)
