@@ -63,7 +63,10 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
             from measurement in target.Measure([.. taskReports.OrderBy(report => report.Episode)], indexed.Item)
             select measurement with { Task = taskReports.Key.ToString(CultureInfo.InvariantCulture) };
 
-    /// <summary>Adds up the episodes' delays up to the first episode that reaches the accuracy, or of all.</summary>
+    /// <summary>
+    /// Measures the time to an accuracy: the sum of the delays up to and including the first episode that reaches it,
+    /// or of all episodes if none does.
+    /// </summary>
     private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy)
     {
         var reached = Array.FindIndex(episodes, report => report.Accuracy >= accuracy);
@@ -108,12 +111,19 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
     /// <param name="rows">Rows of the metrics of a target.</param>
     public static TargetTimes FromRows(AccuracyTarget target, IEnumerable<MetricRow> rows)
     {
-        // Split the runs' times into two groups: censored (true) and reached (false). OfType drops missing times.
-        var timesByCensored = rows.GroupBy(row => row.Run).ToLookup(
-            run => run.Any(row => row.Measurement.Metric == target.Censored && row.Measurement.Value == 1),
-            run => run.FirstOrDefault(row => row.Measurement.Metric == target.Time)?.Measurement.Value);
-        return new TargetTimes(
-            Reached: [.. timesByCensored[false].OfType<double>().Order()],
-            CensoredDurations: [.. timesByCensored[true].OfType<double>()]);
+        var reached = new List<double>();
+        var censoredDurations = new List<double>();
+        foreach (var run in rows.GroupBy(row => row.Run, row => row.Measurement))
+        {
+            var isCensored = run.Any(measurement => measurement.Metric == target.Censored && measurement.Value == 1);
+            var time = run.FirstOrDefault(measurement => measurement.Metric == target.Time).Value;
+            if (time is not null)
+            {
+                var times = isCensored ? censoredDurations : reached;
+                times.Add(time.Value);
+            }
+        }
+
+        return new TargetTimes([.. reached.Order()], [.. censoredDurations]);
     }
 }

@@ -13,16 +13,12 @@ internal static class MetricCatalog
 
     static MetricCatalog()
     {
-        // Join the common metrics, each scheme's own metrics, and those that a user's program added (OwnEntries).
-        // The terminal's table of episodes has the Shown metrics; the Others appear only in result files.
-        var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>();
-        EpisodeMetrics =
-        [
-            .. Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others)
-                .Concat(schemeMetrics.SelectMany(own => own.Shown.Concat(own.Others)))
-                .Concat(OwnEntries.After<Metric<EpisodeReport>>())
-                .Distinct(),
-        ];
+        // The terminal shows the Shown metrics after each episode; the Others appear only in result files.
+        var commonMetrics = Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others);
+        var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>()
+            .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
+        var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
+        EpisodeMetrics = [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct()];
         ByName =
             RunMetrics.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
     }
@@ -82,7 +78,7 @@ internal record TrialReport
     public int? Size { get; init; }
 
     /// <summary>
-    /// The number of Byzantine members that it tolerates; null if each trial has several committees.
+    /// The number of Byzantine members that the committee tolerates; null if each trial has several committees.
     /// </summary>
     public int? Tolerated { get; init; }
 

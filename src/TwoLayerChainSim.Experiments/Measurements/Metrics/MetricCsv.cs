@@ -27,7 +27,8 @@ internal static class MetricCsv
     public static MetricTable Read(Stream text)
     {
         var rows = new List<MetricRow>();
-        return new MetricTable(Read(text, rows.Add), rows);
+        var sweptKeys = Read(text, rows.Add);
+        return new MetricTable(sweptKeys, rows);
     }
 
     /// <summary>
@@ -43,6 +44,7 @@ internal static class MetricCsv
         {
             if (row.Run != run)
             {
+                // A new run begins. Collect the previous run's last rows, which also empties the filter.
                 rows.AddRange(last.Take());
                 run = row.Run;
             }

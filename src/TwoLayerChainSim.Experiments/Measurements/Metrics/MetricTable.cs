@@ -40,9 +40,8 @@ internal sealed class MetricTable
         var runs = rows.GroupBy(row => row.Run).ToArray();
         foreach (var run in runs)
         {
-            // Swept values are structs, so "not found" is a default value whose Key is null.
-            var unknown = run.Key.Swept.FirstOrDefault(swept => !SweptKeys.Contains(swept.Key));
-            Require.That(unknown.Key is null, $"swept key {unknown.Key} of run {run.Key.RunId} is not a column");
+            var unknownKey = run.Key.Swept.Select(swept => swept.Key).FirstOrDefault(key => !SweptKeys.Contains(key));
+            Require.That(unknownKey is null, $"swept key {unknownKey} of run {run.Key.RunId} is not a column");
         }
 
         Array.Sort(runs, (a, b) => RowOrder.CompareRuns(a.Key, b.Key, SweptKeys));

@@ -60,11 +60,7 @@ internal sealed class PointNumbers(RunKey first)
     {
         EndRun();
 
-        // Every planned run has one row of the metric "completed", even if it failed, so these rows count the runs.
-        // Each distinct list of labels is searched once; its count is multiplied by the runs that share it.
-        var planned = _runs.CountBy(run => run.Labels)
-            .Sum(runsPerList =>
-                runsPerList.Value * runsPerList.Key.Count(label => label.Metric == Metrics.Completed));
+        var planned = CountPlannedRuns();
         foreach (var (label, values) in MergeRuns())
         {
             var (metric, _, episode, task) = label;
@@ -76,8 +72,7 @@ internal sealed class PointNumbers(RunKey first)
                 metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).ClipToRange(metric);
             var row = new SummaryRow(first.Scheme, first.Swept, task, metric, episode, estimate, planned)
             {
-                // Without censored runs, TargetTimes gives the ordinary median.
-                Median = values.Count == 0 ? null : new TargetTimes([.. values.Order()], CensoredDurations: []).Median,
+                Median = ComputeMedian(values),
             };
             if (episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target && metric == target.Time)
             {
@@ -88,6 +83,23 @@ internal sealed class PointNumbers(RunKey first)
             yield return row;
         }
     }
+
+    /// <summary>Counts the rows of the metric "completed", which every planned run has even if it failed.</summary>
+    private int CountPlannedRuns()
+    {
+        // Runs share their lists of labels, so each distinct list is searched only once.
+        var planned = 0;
+        foreach (var (labels, runCount) in _runs.CountBy(run => run.Labels))
+        {
+            planned += runCount * labels.Count(label => label.Metric == Metrics.Completed);
+        }
+
+        return planned;
+    }
+
+    /// <summary>Returns the ordinary median, which is that of times of which none is censored.</summary>
+    private static double? ComputeMedian(List<double> values) =>
+        values.Count == 0 ? null : new TargetTimes([.. values.Order()], CensoredDurations: []).Median;
 
     /// <summary>
     /// Summarises times to an accuracy by their median only. A mean would be biased, because slow runs never reach the

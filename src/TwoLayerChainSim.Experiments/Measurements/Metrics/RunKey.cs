@@ -23,8 +23,8 @@ internal readonly record struct SweptValue(string Key, string Value)
 /// <summary>The identity of a run: one scheme at one point of the sweep in one replication.</summary>
 internal sealed record RunKey
 {
-    /// <summary>The number of digits in a <see cref="RunId"/> after the configuration prefix.</summary>
-    private const int DigitsOfRun = 16;
+    /// <summary>The number of hexadecimal digits of the hash with which a <see cref="RunId"/> ends.</summary>
+    private const int HashDigits = 16;
 
     /// <param name="scheme">Name of the scheme as it appears in files, e.g. <c>two-layer-capped</c>.</param>
     /// <param name="swept">
@@ -75,7 +75,7 @@ internal sealed record RunKey
         init
         {
             field = value;
-            RunId = value + RunId[^DigitsOfRun..];
+            RunId = value + RunId[^HashDigits..];
         }
     }
     = string.Empty;
@@ -98,7 +98,7 @@ internal sealed record RunKey
     public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 
     /// <summary>Returns the configuration prefix of a run id; empty if there is none.</summary>
-    public static string GetConfiguration(string runId) => runId[..Math.Max(0, runId.Length - DigitsOfRun)];
+    public static string GetConfiguration(string runId) => runId[..Math.Max(0, runId.Length - HashDigits)];
 
     /// <summary>Compares the run ids. That is enough, because an id is derived from all other members.</summary>
     public bool Equals(RunKey? other) => other is not null && RunId == other.RunId;

@@ -35,24 +35,25 @@ internal static class Summary
     /// <summary>Summarises rows that come in table order, with only one point in memory at a time.</summary>
     public static IEnumerable<SummaryRow> Compute(IEnumerable<MetricRow> rows)
     {
-        // The current point: its first run, and the collector of its measurements.
-        (RunKey Run, PointNumbers Numbers)? point = null;
+        RunKey? firstRunOfPoint = null;
+        PointNumbers? point = null; // Collects the measurements of the current point.
         foreach (var row in rows)
         {
-            if (point is not { } current || !AreAtOnePoint(current.Run, row.Run))
+            if (firstRunOfPoint is null || !AreAtOnePoint(firstRunOfPoint, row.Run))
             {
-                foreach (var summary in point?.Numbers.Summarise() ?? [])
+                foreach (var summary in point?.Summarise() ?? [])
                 {
                     yield return summary;
                 }
 
-                point = (row.Run, new PointNumbers(row.Run));
+                firstRunOfPoint = row.Run;
+                point = new PointNumbers(row.Run);
             }
 
-            point.Value.Numbers.Add(row);
+            point!.Add(row);
         }
 
-        foreach (var summary in point?.Numbers.Summarise() ?? [])
+        foreach (var summary in point?.Summarise() ?? [])
         {
             yield return summary;
         }
@@ -102,7 +103,8 @@ internal static class SummaryCsv
         {
             if (sweptKeys is null)
             {
-                sweptKeys = RunColumns.SweptKeys(cells, before: 1, Columns); // Only the scheme precedes them.
+                // The first line is the header, in which only the scheme precedes the swept keys.
+                sweptKeys = RunColumns.SweptKeys(cells, before: 1, Columns);
             }
             else
             {
@@ -112,18 +114,18 @@ internal static class SummaryCsv
     }
 
     /// <summary>
-    /// Reads the rows that reports need: the last rows of each point (see <see cref="LastRows{TRow}"/>), the accuracy
-    /// of every episode, and the first row that matches each of <paramref name="fewReplications"/>.
+    /// Reads only the rows that reports need: those of each point's last episode and whole runs, and the accuracy and
+    /// backdoor success of every episode.
     /// </summary>
     /// <param name="fewReplications">
-    /// Tests of a row's replication count. A report warns if any row has too few replications, so one such row must be
-    /// kept for each test.
+    /// Tests of whether a number of replications is too small. The first row that satisfies each test is kept too, so
+    /// that the report can warn of it.
     /// </param>
     public static IReadOnlyList<SummaryRow> ReadForReport(
         Stream text, params IReadOnlyList<Func<int, bool>> fewReplications)
     {
         // Each row keeps its index, so that the file's order can be restored at the end.
-        var shown = new List<(int Index, SummaryRow Row)>();
+        var kept = new List<(int Index, SummaryRow Row)>();
         var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
         var unmatchedTests = fewReplications.ToList();
         SummaryRow? previous = null;
@@ -133,7 +135,7 @@ internal static class SummaryCsv
                 && !(previous.Scheme == row.Scheme && previous.Swept.SequenceEqual(row.Swept));
             if (startsNewPoint)
             {
-                shown.AddRange(last.Take());
+                kept.AddRange(last.Take());
             }
 
             previous = row;
@@ -145,7 +147,7 @@ internal static class SummaryCsv
             var isDrawnByEpisode = row.Metric == Metrics.Accuracy || row.Metric == Metrics.BackdoorSuccess;
             if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
             {
-                shown.Add((index, row));
+                kept.Add((index, row));
             }
             else
             {
@@ -153,7 +155,7 @@ internal static class SummaryCsv
             }
         }
 
-        return [.. shown.Concat(last.Take()).OrderBy(row => row.Index).Select(row => row.Row)];
+        return [.. kept.Concat(last.Take()).OrderBy(row => row.Index).Select(row => row.Row)];
     }
 
     private static Measurement ToMeasurement(SummaryRow row) =>

@@ -97,8 +97,8 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         const double libraryLimit = 800;
         var tail = Math.Min(probability, 1 - probability);
 
-        // The first two arguments are the location 0 and the scale 1 of the standard t distribution.
-        if (StudentT.CDF(0, 1, freedom, -libraryLimit) < tail)
+        var isWithinLibraryLimit = StudentT.CDF(location: 0, scale: 1, freedom, -libraryLimit) < tail;
+        if (isWithinLibraryLimit)
         {
             return StudentT.InvCDF(0, 1, freedom, probability);
         }

@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal readonly record struct PairedComparison(Estimate Difference, int Unpaired)
 {
     /// <summary>The relative tolerance within which differences count as equal.</summary>
-    private const double Rounding = 1e-12;
+    private const double EqualityTolerance = 1e-12;
 
     /// <summary>Computes the difference over the replications that both dictionaries contain.</summary>
     /// <typeparam name="TKey">The identifier of a replication, such as its index.</typeparam>
@@ -36,7 +36,8 @@ internal readonly record struct PairedComparison(Estimate Difference, int Unpair
         // Equal differences give a t interval of zero width, which would make even two pairs significant. Keep that
         // interval only if a two-sided sign test is significant too. If n differences have the same sign, its p-value
         // is 2 × (1/2)^n.
-        var areAllEqual = difference.StandardDeviation <= Rounding * Math.Max(1, Math.Abs(difference.Mean ?? 0));
+        var scale = Math.Max(1, Math.Abs(difference.Mean ?? 0));
+        var areAllEqual = difference.StandardDeviation <= EqualityTolerance * scale;
         var signTestPValue = Math.Pow(2, 1 - differences.Length);
         if (areAllEqual && signTestPValue > alpha)
         {

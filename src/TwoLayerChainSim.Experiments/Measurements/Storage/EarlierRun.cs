@@ -28,7 +28,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
                 : null;
         }
 
-        if (Content(Manifest.FileName) is not { } manifestJson || Content(ResultFolder.ConfigName) is not { } config)
+        if (ReadIfExists(Manifest.FileName) is not { } manifestJson
+            || ReadIfExists(ResultFolder.ConfigName) is not { } config)
         {
             return null;
         }
@@ -44,8 +45,11 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             return null;
         }
 
-        byte[]? Content(string name) =>
-            Path.Combine(folder, name) is var path && store.GetKind(path) == EntryKind.File ? store.Read(path) : null;
+        byte[]? ReadIfExists(string name)
+        {
+            var path = Path.Combine(folder, name);
+            return store.GetKind(path) == EntryKind.File ? store.Read(path) : null;
+        }
     }
 
     private static List<KeptRun> ReadKeptRuns(string journal, IResultStore store)
@@ -71,15 +75,17 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     /// </summary>
     public static bool IsOfAnEarlierVersion(string folder, IResultStore store)
     {
-        // Each mark is a text that this program has always written near the beginning of that file.
-        (string File, string Mark)[] marks =
-        [
-            (Manifest.FileName, "\"TwoLayerChainSim\""),
-            (ResultFolder.ConfigName, ResolvedScenario.FirstLine),
-            (ReplicationJournal.FileName, "{\"Scenario\":\""),
-        ];
-        return marks.Any(mark => Path.Combine(folder, mark.File) is var path && store.GetKind(path) == EntryKind.File
-            && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(mark.Mark)) >= 0);
+        // The texts are signatures that this program writes, or once wrote, near the beginning of each file.
+        return HasSignature(Manifest.FileName, "\"TwoLayerChainSim\"")
+            || HasSignature(ResultFolder.ConfigName, ResolvedScenario.FirstLine)
+            || HasSignature(ReplicationJournal.FileName, "{\"Scenario\":\"");
+
+        bool HasSignature(string fileName, string signature)
+        {
+            var path = Path.Combine(folder, fileName);
+            return store.GetKind(path) == EntryKind.File
+                && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(signature)) >= 0;
+        }
     }
 
     private static byte[] ReadPrefix(IResultStore store, string path)
@@ -105,16 +111,13 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
             return;
         }
 
-        // The message names the journal's build, if known, and this one. DescribeAgainst gives a build's commit, and
-        // adds its model hash if the commit does not tell it from the other build.
-        throw new ResultFolderException(
-            Build is null
-                ? $"{errorPrefix}: its runs are of a version that did not record its commit, this is "
-                    + $"{build.DescribeAgainst(build)}, and {objection()}"
-                : $"{errorPrefix}: its runs are of another build ({Build.DescribeAgainst(build)}), and this is "
-                    + $"{build.DescribeAgainst(Build)}, "
-                    + "whose numbers may differ",
-            isBadInput: true);
+        // DescribeAgainst names a build by its commit, with more detail if that does not tell it from the other build.
+        var thisBuild = build.DescribeAgainst(Build ?? build);
+        var problem = Build is null
+            ? $"its runs are of a version that did not record its commit, this is {thisBuild}, and {objection()}"
+            : $"its runs are of another build ({Build.DescribeAgainst(build)}), and this is {thisBuild}, "
+                + "whose numbers may differ";
+        throw new ResultFolderException($"{errorPrefix}: {problem}", isBadInput: true);
     }
 
     /// <summary>Checks that the earlier command had the same settings.</summary>

@@ -18,10 +18,10 @@ internal static class FileLines
         var filled = 0; // The end of the valid bytes.
         while (true)
         {
-            var end = buffer.AsSpan(searched, filled - searched).IndexOf((byte)'\n');
-            if (end >= 0)
+            var lineFeedOffset = buffer.AsSpan(searched, filled - searched).IndexOf((byte)'\n');
+            if (lineFeedOffset >= 0)
             {
-                end += searched;
+                var end = searched + lineFeedOffset;
                 yield return (bufferOffset + begin, buffer.AsMemory(begin, end - begin));
                 begin = searched = end + 1;
                 continue;

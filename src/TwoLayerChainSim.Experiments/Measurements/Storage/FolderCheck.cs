@@ -13,7 +13,7 @@ internal static class FolderCheck
     public static IReadOnlyList<string> FindProblems(string folder, out int files)
     {
         var store = new DiskStore();
-        if (EarlierRun.Read(folder, store) is not { Finished: { } manifest })
+        if (EarlierRun.Read(folder, store)?.Finished is not { } manifest)
         {
             throw new ResultFolderException(
                 $"{folder} has no finished results with a {Manifest.FileName}", isBadInput: true);

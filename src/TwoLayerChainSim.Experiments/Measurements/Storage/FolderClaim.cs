@@ -102,11 +102,10 @@ internal static class FolderClaim
 
         if (!location.Resume)
         {
-            // Prints "... holds an unfinished run; --resume continues it, --force moves the folder aside", or
-            // "... holds results; --force moves the folder aside".
-            var found = earlier.Finished is null ? "an unfinished run; --resume continues it, " : "results; ";
-            throw new ResultFolderException(
-                $"the output folder {path} holds {found}--force moves the folder aside", isBadInput: true);
+            var contentsAndAdvice = earlier.Finished is null
+                ? "an unfinished run; --resume continues it, --force moves the folder aside"
+                : "results; --force moves the folder aside";
+            throw new ResultFolderException($"the output folder {path} holds {contentsAndAdvice}", isBadInput: true);
         }
     }
 

@@ -29,11 +29,7 @@ internal static class ResultBasis
     public static string GetConfigYaml(string basis) => basis.Split('\n', 3)[^1];
 
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
-    /// <remarks>
-    /// The version number is ignored, because the caller compares the builds (<see cref="ToolBuild"/>). A key that the
-    /// earlier version lacked is no difference if it now has either its default or the value that reproduces that
-    /// version. If it has a default that behaves differently, <see cref="HasChangedDefaults"/> reports that.
-    /// </remarks>
+    /// <remarks>The version number is ignored, because the caller compares the builds.</remarks>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
         var earlier = ReadEntries(earlierBasis);
@@ -44,7 +40,8 @@ internal static class ResultBasis
             var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
 
-            // The list of input files is filled in automatically, so it is no difference that old results lack it.
+            // A key that the earlier version lacked is no difference at its default; HasChangedDefaults tests whether
+            // that default changes the results. The list of input files is filled in automatically.
             var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
             if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
             {
@@ -119,7 +116,7 @@ internal static class ResultBasis
                 // The items of a list together are the value of its key.
                 entries[section] = entries.GetValueOrDefault(section) + line;
             }
-            else if (line.Split(": ", 2) is [{ Length: > 0 } name, var value])
+            else if (line.Split(": ", 2) is [var name, var value] && name.Length > 0)
             {
                 var isInSection = name[0] == ' ';
                 var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{name.Trim()}" : name);

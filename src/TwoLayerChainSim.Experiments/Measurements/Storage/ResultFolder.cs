@@ -70,8 +70,8 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Creates and locks the folder, or resumes the work that an earlier command left in it.</summary>
     /// <param name="clock">The wall clock, for the name of the folder and timing.json only.</param>
     /// <param name="objection">
-    /// Called with the runs of an old journal that does not record its build. It returns the reason against adding
-    /// runs, or null. By default, such a journal gets no further runs.
+    /// Decides whether to continue a journal that does not say which build of the simulator wrote it. It gets the
+    /// journal's runs and returns the reason for refusing, or null to continue. By default, such a journal is refused.
     /// </param>
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public static ResultFolder Create(
@@ -145,7 +145,7 @@ internal sealed class ResultFolder : IDisposable
     }
 
     /// <summary>Streams the rows of metrics.csv in order, so that they need not fit into memory.</summary>
-    /// <param name="seen">Called for each run with its measurements.</param>
+    /// <param name="seen">A callback that gets each run and its measurements before their rows are yielded.</param>
     public IEnumerable<MetricRow> Rows(Action<ReplicationResult, IEnumerable<Measurement>> seen) =>
         Results().SelectMany(result =>
         {
@@ -170,7 +170,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Writes a file from bytes and returns its entry in the manifest.</summary>
     public WrittenFile Write(string name, byte[] content, int? rows = null)
     {
-        WriteWhole(GetFullPath(name), content);
+        WriteAtomically(GetFullPath(name), content);
         return AddToManifest(new(name, content.Length, FileHash.Compute(content), rows));
     }
 
@@ -179,19 +179,19 @@ internal sealed class ResultFolder : IDisposable
     public WrittenFile Write(string name, Func<Stream, int> write)
     {
         var rows = 0;
-        var (length, sha256) = WriteWhole(GetFullPath(name), text => rows = write(text));
+        var (length, sha256) = WriteAtomically(GetFullPath(name), text => rows = write(text));
         return AddToManifest(new(name, length, sha256, rows));
     }
 
     /// <summary>Writes a picture, which no manifest lists: its bytes depend on the fonts of the machine.</summary>
     /// <exception cref="ResultFolderException">The file cannot be written.</exception>
-    public void WritePicture(string name, byte[] content) => WriteWhole(GetFullPath(name), content);
+    public void WritePicture(string name, byte[] content) => WriteAtomically(GetFullPath(name), content);
 
     /// <summary>Reads back a file that was written here.</summary>
     public T Read<T>(string name, Func<Stream, T> read)
     {
         T content = default!;
-        Attempt("read", GetFullPath(name), () =>
+        WrapDiskErrors("read", GetFullPath(name), () =>
         {
             using var file = _store.Open(GetFullPath(name));
             content = read(file);
@@ -216,7 +216,7 @@ internal sealed class ResultFolder : IDisposable
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow(), Engine = EngineName };
         Write(RunTiming.FileName, ResultJson.Write(timing));
         var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);
-        WriteWhole(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
+        WriteAtomically(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
         if (!facts.IsInterrupted)
         {
             Delete(ReplicationJournal.FileName);
@@ -225,7 +225,7 @@ internal sealed class ResultFolder : IDisposable
         if (_hasDefaultLayout)
         {
             var latest = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(Path)!, "latest");
-            WriteWhole(latest, Encoding.UTF8.GetBytes(Path + "\n"));
+            WriteAtomically(latest, Encoding.UTF8.GetBytes(Path + "\n"));
         }
     }
 
@@ -247,7 +247,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
-        // The basis is the text of all settings that determine the runs.
+        // The basis is the text of all settings that determine the runs. It must not have changed.
         var earlier = EarlierRun.Read(Path, _store);
         earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
 
@@ -261,17 +261,18 @@ internal sealed class ResultFolder : IDisposable
         // Run ids begin with a hash of the configuration. An earlier version with fewer keys computed another hash for
         // the same settings, so the kept runs get the current one.
         KeptRun[] kept =
-            [
-                .. (earlier?.Kept ?? []).Select(
-                    run => run with { Result = run.Result.WithConfiguration(Plan.Configuration) }),
-            ];
+        [
+            .. (earlier?.Kept ?? [])
+                .Select(run => run with { Result = run.Result.WithConfiguration(Plan.Configuration) }),
+        ];
         var build = ToolVersion.Build;
         if (earlier is not null && kept.Length > 0)
         {
             ReplicationResult[] results = [.. kept.Select(run => run.Result)];
             var needsMoreRuns = Plan.IsOpen || Plan.Runs.Except(results.Select(result => result.Run)).Any();
 
-            // Require the same build if runs will be added, or if keys that are new since then change the results.
+            // Runs of two builds must not be mixed. Nor may the kept runs be reported under the default of a newer key
+            // that would have changed their results.
             if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
             {
                 earlier.RequireSameBuild(
@@ -279,8 +280,7 @@ internal sealed class ResultFolder : IDisposable
                     () => objection(results));
             }
 
-            // If this build adds no run, keep the earlier build and its config.yaml on record, since it made the
-            // results.
+            // If the earlier build made all runs, the folder keeps that build's identity and config.yaml.
             if (!needsMoreRuns && earlier.Build != ToolVersion.Build)
             {
                 Plan = Plan with { ConfigYaml = ResultBasis.GetConfigYaml(earlier.Basis) };
@@ -302,7 +302,7 @@ internal sealed class ResultFolder : IDisposable
     {
         var path = GetFullPath(ReplicationJournal.FileName);
         var copied = new List<KeptRun>();
-        (_journalLength, _) = WriteWhole(path, journal =>
+        (_journalLength, _) = WriteAtomically(path, journal =>
         {
             journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, build));
             copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
@@ -325,7 +325,7 @@ internal sealed class ResultFolder : IDisposable
         var journal = GetFullPath(ReplicationJournal.FileName);
         try
         {
-            Attempt("write", journal, () =>
+            WrapDiskErrors("write", journal, () =>
             {
                 _store.Append(journal, line);
                 _store.Sync(journal);
@@ -340,18 +340,19 @@ internal sealed class ResultFolder : IDisposable
 
     private string GetFullPath(string name) => System.IO.Path.Combine([Path, .. name.Split('/')]);
 
-    private void Delete(string name) => Attempt("delete", GetFullPath(name), () => _store.Delete(GetFullPath(name)));
+    private void Delete(string name) =>
+        WrapDiskErrors("delete", GetFullPath(name), () => _store.Delete(GetFullPath(name)));
 
-    private void WriteWhole(string path, byte[] content) => WriteWhole(path, file => file.Write(content));
+    private void WriteAtomically(string path, byte[] content) => WriteAtomically(path, file => file.Write(content));
 
-    private (long Length, string Sha256) WriteWhole(string path, Action<Stream> write)
+    private (long Length, string Sha256) WriteAtomically(string path, Action<Stream> write)
     {
         (long, string) written = default;
-        Attempt("write", path, () => written = StoreStream.WriteAtomically(_store, path, write));
+        WrapDiskErrors("write", path, () => written = StoreStream.WriteAtomically(_store, path, write));
         return written;
     }
 
-    private static void Attempt(string verb, string path, Action step)
+    private static void WrapDiskErrors(string verb, string path, Action step)
     {
         try
         {

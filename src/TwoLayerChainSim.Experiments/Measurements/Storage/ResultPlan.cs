@@ -16,7 +16,8 @@ internal sealed record ResultPlan
     {
         NameRule.RequireName(scenario, "scenario");
 
-        // The list has the fixed columns of both tables and each swept key once, so a second match is a clash.
+        // The list has the fixed columns of metrics.csv and summary.csv, and one column for each swept key. A key whose
+        // name occurs twice therefore clashes with another column.
         Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns([])];
         foreach (var key in sweptKeys)
         {
