@@ -70,7 +70,8 @@ internal sealed class DataDownload(NamedDataSet dataSet, string folder, Action<l
         using var body = await response.Content.ReadAsStreamAsync(idleTimer.Token);
         using var content = new MemoryStream();
         var buffer = new byte[1 << 16];
-        while (await body.ReadAsync(buffer, idleTimer.Token) is > 0 and var count)
+        int count;
+        while ((count = await body.ReadAsync(buffer, idleTimer.Token)) > 0)
         {
             idleTimer.CancelAfter(IdleTimeout); // Restarts the timer.
             content.Write(buffer, 0, count);

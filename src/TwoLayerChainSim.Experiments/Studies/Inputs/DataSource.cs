@@ -24,8 +24,11 @@ internal sealed record DataSource(string Name, DigitData Images)
     /// Returns whether the data can be loaded yet. Data from the user's training program is known only after that
     /// program has started and described itself, which sets <c>ProgramFacts</c>.
     /// </summary>
-    internal static bool IsKnown(ResolvedScenario scenario) =>
-        scenario.Settings.World.Learning is not { Data: ImageOrigin.Program, ProgramFacts: null };
+    internal static bool IsKnown(ResolvedScenario scenario)
+    {
+        var learning = scenario.Settings.World.Learning;
+        return learning.Data != ImageOrigin.Program || learning.ProgramFacts is not null;
+    }
 
     /// <summary>Loads or generates the images that a scenario asks for.</summary>
     /// <exception cref="InputException">The files of the data directory cannot be used.</exception>
@@ -47,11 +50,13 @@ internal sealed record DataSource(string Name, DigitData Images)
             "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
-            // Despite its name, the origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.
             // The split selects one of several data sets in the folder, such as EMNIST's digits.
-            var images = CifarReader.FolderIn(directory) is { } folder
-                ? CifarReader.LoadDirectory(folder)
-                : IdxReader.LoadDirectory(directory, classCount: 10, learning.Split == "none" ? null : learning.Split);
+            var split = learning.Split == "none" ? null : learning.Split;
+
+            // The origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.
+            var images = CifarReader.FolderIn(directory) is { } cifarFolder
+                ? CifarReader.LoadDirectory(cifarFolder)
+                : IdxReader.LoadDirectory(directory, classCount: 10, split);
             var source = new DataSource(ChooseName(scenario, directory), images);
             _ = learning.CreateModel(source.Images.Train.FeatureCount); // Throws if the model does not fit the images.
             return source.VerifyHash(scenario, directory);
@@ -62,7 +67,10 @@ internal sealed record DataSource(string Name, DigitData Images)
         }
     }
 
-    /// <summary>The SHA-256 of the features, labels and owners of the training and test sets, in hexadecimal.</summary>
+    /// <summary>
+    /// The hexadecimal SHA-256 of all features and labels, and of the samples' owners if the data name them (such as
+    /// the writer of each digit).
+    /// </summary>
     public string Sha256 => field ??= Hash();
 
     /// <summary>

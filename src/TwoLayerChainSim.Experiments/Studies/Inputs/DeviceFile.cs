@@ -56,7 +56,8 @@ internal static class DeviceFile
                 + "exchanged, or use more sites (network.mec-nodes, backbone.sites)");
         }
 
-        // Tasks that share MEC nodes repeat their episodes until all have finished, and an empty episode takes no time.
+        // With load.tasks, each task repeats episodes until all tasks have finished. A task without devices would
+        // repeat forever, because its episodes take no simulated time.
         if (world.Load.Tasks > 0 && FindTaskWithoutDevices(topology, world) is { } task)
         {
             throw CreateError(scenario, $"task {task} gets no device; lower load.tasks, or raise load.task-cells");
@@ -80,6 +81,7 @@ internal static class DeviceFile
         }
 
         var topology = CreateFirstTopology(scenario, world);
+        // The distance that a base station serves is set as a multiple of the cell radius.
         var reachMetres = world.Sites.ReachRadii * world.Placement.CellRadiusMetres;
         if (DescribeDevicesBeyond(reachMetres, topology, world) is { } problem)
         {
@@ -88,11 +90,12 @@ internal static class DeviceFile
                 + "remove these devices");
         }
 
-        if (FindTaskWithoutDevices(topology, world) is { } task)
+        // Validate has rejected an empty task under load.tasks. Otherwise each task is one shard of the global chain.
+        if (FindTaskWithoutDevices(topology, world) is { } shard)
         {
             yield return CreateWarning(
-                $"shard {task} gets no device, so its episodes are empty and lower the mean delay; use fewer "
-                    + $"gmuc.shards");
+                $"shard {shard} gets no device, so its episodes are empty and lower the mean delay; use fewer "
+                + "gmuc.shards");
         }
 
         if (!world.Movement.Moves && list.Devices.Any(device => device.MetresPerSecond > 0))
@@ -105,7 +108,10 @@ internal static class DeviceFile
         ScenarioDiagnostic CreateWarning(string text) => new(Severity.Warning, scenario[Key].Origin, Key, text);
     }
 
-    /// <summary>Places the devices as in replication 0. Other replications differ only if sites are drawn.</summary>
+    /// <summary>
+    /// Places the devices as in replication 0. The other replications have the same placement, unless the sites of the
+    /// MEC nodes are chosen at random.
+    /// </summary>
     private static Topology CreateFirstTopology(ResolvedScenario scenario, WorldOptions world) =>
         WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, 0));
 

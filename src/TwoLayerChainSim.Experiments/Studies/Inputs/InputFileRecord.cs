@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// file whose content has changed.
 /// </summary>
 /// <remarks>
-/// Each item of that list is a hash followed by a name. The list also covers learning programs that a variant or an
-/// axis sets. Data sets and the scenario's own learning program have separate keys.
+/// Each item of that list is a hash followed by a name. A user's learning program is listed too if a variant or an
+/// axis sets it. Data sets and the base scenario's program are not listed: their hashes have keys of their own.
 /// </remarks>
 internal static class InputFileRecord
 {
