@@ -14,8 +14,8 @@ internal static class Divergence
     private const string Mark = "The model diverged under attack";
 
     /// <summary>
-    /// A model has diverged when its largest absolute parameter exceeds that of the initial model by this factor. An
-    /// initial value below 1 counts as 1.
+    /// A model has diverged when its largest absolute parameter exceeds this factor times that of the initial model, or
+    /// this factor itself if the initial model's parameters are all below 1.
     /// </summary>
     private const float GrowthFactor = 1e6f;
 

@@ -40,15 +40,15 @@ internal sealed class LearningProgram(
     private uint? _frozenChecksum;
 
     /// <summary>
-    /// The number of devices that is announced, in <c>TWOLAYERCHAIN_DEVICES</c>, to processes that serve no particular
-    /// run.
+    /// The number of devices that a process is told to expect (in <c>TWOLAYERCHAIN_DEVICES</c>) if it is shared between
+    /// runs and so has no exact number.
     /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
-    /// <summary>Starts the program, asks it to describe itself, and runs a check on that first process.</summary>
+    /// <summary>Starts the program, asks it to describe itself, and checks that first process.</summary>
     /// <param name="check">
-    /// Tests the process, given its description of itself (its hello), and returns the final description. The test
-    /// may train, so the process is discarded afterwards.
+    /// Tests the process and returns the program's final description. The <see cref="ProgramHello"/> is the program's
+    /// own description. The test may train, so the process is discarded afterwards.
     /// </param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
@@ -59,16 +59,16 @@ internal sealed class LearningProgram(
             return facts;
         }
 
-        // Start again, this time with the frozen layers as part of the transmitted model.
+        // The check saw "frozen" layers change. Start again, this time with them as part of the transmitted model.
         _transmitsFrozenLayers = true;
         return IntroduceProcess(check);
     }
 
     /// <summary>Returns the initial model of a replication.</summary>
     /// <remarks>
-    /// Only the program knows which parameters are random and which are pretrained, so it is started once more with
-    /// the model's seed. That process never trains, because a program also draws its data from its seed, and all
-    /// runs must train on the data of the study's seed.
+    /// Only the program knows which parameters are random and which are pretrained, so a new process is started with
+    /// <paramref name="modelSeed"/> to create the model. That process is then ended: a process draws its data from the
+    /// same seed, and training must use the data drawn from the study's seed.
     /// </remarks>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public float[] GetInitialModel(ulong modelSeed)
@@ -154,7 +154,7 @@ internal sealed class LearningProgram(
         lock (_gate)
         {
             _isStopped = true;
-            _all.ForEach(process => process.End(isLate: false)); // isLate would report a timeout.
+            _all.ForEach(process => process.End(isLate: false)); // The reason is not a timeout.
         }
     }
 
@@ -194,8 +194,8 @@ internal sealed class LearningProgram(
             var hello = ProgramHello.Request(process, command);
             _firstModel = hello.InitialModel;
 
-            // Only a program that supports the optional inspection requests can report this checksum.
-            _frozenChecksum = hello.Inspects ? ProgramHello.RequestFrozenChecksum(process) : null;
+            var canReportChecksum = hello.Inspects;
+            _frozenChecksum = canReportChecksum ? ProgramHello.RequestFrozenChecksum(process) : null;
             return check(process, hello);
         }
         finally

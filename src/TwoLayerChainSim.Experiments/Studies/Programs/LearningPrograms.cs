@@ -26,7 +26,7 @@ internal sealed class LearningPrograms : IDisposable
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
 
-    /// <summary>Counts the runs that a program aggregates for, to give each of them a unique number.</summary>
+    /// <summary>The last unique number given to a run that uses a program's own aggregation rule.</summary>
     private int _aggregatingRuns;
 
     /// <param name="cancellation">Kills all processes at once.</param>
@@ -65,22 +65,16 @@ internal sealed class LearningPrograms : IDisposable
             return known;
         }
 
-        var recorded = _hashes.VerifyAndRecord(scenario);
-        var facts = GetOrStart(recorded).Facts;
+        var hashed = _hashes.VerifyAndRecord(scenario);
+        var facts = GetOrStart(hashed).Facts;
         ValidateFit(scenario, facts);
-        facts = facts.KeepsState ? AddMismatches(scenario, facts) : facts;
-        if (facts.Data is { } data)
+        if (facts.KeepsState)
         {
-            // The program's data may have fewer classes than the default of the targeted label attack assumes.
-            recorded = TargetedClasses.FitDefault(recorded, data.Train.ClassCount);
-            if (!data.Owners.IsEmpty && recorded[PartitionKey].Origin == ValueOrigin.Default)
-            {
-                // Data that name the owner of each sample are divided by owner, unless the user chose a partition.
-                recorded = recorded.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!;
-            }
+            facts = AddMismatches(scenario, facts);
         }
 
-        return _introduced[scenario] = recorded.WithProgramFacts(facts);
+        var fitted = facts.Data is null ? hashed : FitDefaultsToData(hashed, facts.Data);
+        return _introduced[scenario] = fitted.WithProgramFacts(facts);
     }
 
     /// <summary>
@@ -110,7 +104,7 @@ internal sealed class LearningPrograms : IDisposable
 
     /// <summary>
     /// Creates the program's own aggregation for one run. Returns null if a built-in rule aggregates, or if the program
-    /// keeps state, because its session aggregates then.
+    /// keeps state, in which case the process from <see cref="CreateSession"/> aggregates.
     /// </summary>
     /// <param name="trainer">The run's trainer, from <see cref="CreateTrainer"/>.</param>
     public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, ITrainer trainer)
@@ -147,12 +141,25 @@ internal sealed class LearningPrograms : IDisposable
     private static (ProgramCommand Command, ulong Seed) GetKey(ResolvedScenario scenario) =>
         (scenario.Settings.World.Learning.Program, scenario.Seed);
 
+    /// <summary>Adapts the keys that the user left unset to a program's own data.</summary>
+    private static ResolvedScenario FitDefaultsToData(ResolvedScenario scenario, DigitData data)
+    {
+        // The default target class of the targeted label attack may not exist in these data.
+        var fitted = TargetedClasses.FitDefault(scenario, data.Train.ClassCount);
+
+        // If the data name the owner of each sample, divide them by owner: the "natural" partition.
+        return !data.Owners.IsEmpty && fitted[PartitionKey].Origin == ValueOrigin.Default
+            ? fitted.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
+            : fitted;
+    }
+
     /// <summary>
     /// Returns whether attacks, faults or privacy noise can corrupt the model. A model that diverges is then a result
     /// of the run, not an error of the program.
     /// </summary>
     private static bool CanCorruptModel(WorldOptions world) =>
-        world.Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true } or { MalfunctioningMecNodes: > 0 }
+        (world.Attacks.MaliciousFraction > 0 && world.Attacks.SpoilsUpdates)
+        || world.Attacks.MalfunctioningMecNodes > 0
         || world.Attacks.MaliciousMecNodes > 0
         || !world.Faults.Faults.IsEmpty
         || world.Privacy.Noise != PrivacyNoise.None;
@@ -199,9 +206,12 @@ internal sealed class LearningPrograms : IDisposable
     private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)
     {
         string[] mismatches = [.. SessionTrial.FindMismatches(scenario, facts)];
-        foreach (var mismatch in mismatches.Where(_reportedMismatches.Add))
+        foreach (var mismatch in mismatches)
         {
-            Notify?.Invoke($"warning: {mismatch}");
+            if (_reportedMismatches.Add(mismatch))
+            {
+                Notify?.Invoke($"warning: {mismatch}");
+            }
         }
 
         return facts with { Warnings = [.. facts.Warnings, .. mismatches] };
@@ -216,7 +226,8 @@ internal sealed class LearningPrograms : IDisposable
             {
                 Scenario = scenario,
 
-                // A run of consensus trials does not use the model, so its estimated cost stays the same.
+                // Size is the estimate of the run's cost. It stays the same for a run that only tests consensus
+                // (Trials), which uses no model.
                 Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
             };
     }

@@ -8,12 +8,12 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </summary>
 internal static class ProgramAlternatives
 {
-    /// <summary>The keys whose values are axes, written as <c>key=a,b,c</c>.</summary>
+    /// <summary>The scenario keys that hold axes. An axis is written as <c>varied-key=a,b,c</c>.</summary>
     private static readonly string[] AxisKeys = ["sweep.axes", "plan.vary", "map.x", "map.y"];
 
     /// <summary>
-    /// Returns one copy of the scenario for each alternative program, with that program set. The alternatives of all
-    /// commands are listed. Invalid scenarios are left out.
+    /// Returns one copy of the scenario for each alternative program, with that program set, whichever command (such as
+    /// sweep or plan) would use it. Invalid scenarios are left out.
     /// </summary>
     public static IEnumerable<ResolvedScenario> List(ResolvedScenario scenario)
     {
@@ -40,7 +40,8 @@ internal static class ProgramAlternatives
     /// <summary>Returns whether a variant, a what-if or an axis gave a key of a run's scenario its value.</summary>
     public static bool SetsKey(ResolvedScenario scenario, string key)
     {
-        // The origin says where a value was written. For an axis it is "--axis" or ends in the key that holds the axis.
+        // The origin says where a value was written. A value from an axis has the source "--axis" (the command line),
+        // or a source that ends in the key that holds the axis, such as ": sweep.axes".
         var origin = scenario[key].Origin;
         return ListVariantChanges(scenario).Any(change => change.Key.Path == key && change.Origin == origin)
             || origin.Source == "--axis"
@@ -66,7 +67,8 @@ internal static class ProgramAlternatives
             }
             catch (InputException)
             {
-                // The key is unset, or the command that uses it reports the error before any program starts.
+                // The text is no axis: the key is unset or malformed. A malformed axis is reported by the command that
+                // uses it.
                 continue;
             }
 

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A learning program's answer to the first request, in which it describes itself.</summary>
 /// <remarks>
-/// Each message, or frame, has a letter for its kind; this one has <c>H</c>. docs/write-your-own.md lists them.
+/// Each request to a program and its answer begin with the same letter, here <c>H</c>. docs/write-your-own.md lists the
+/// letters.
 /// </remarks>
 /// <param name="Facts">The size of its model, its arithmetic operations per sample, and its data's labels.</param>
 /// <param name="InitialModel">The parameters that it drew from the seed of its process.</param>
@@ -25,8 +26,10 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     /// </summary>
     private const int Version = 1;
 
-    // Byte offsets in the answer, which begins with the version. The header is followed by the parameters, as floats,
-    // by the training and test labels, one byte each, and optionally by each training sample's owner, as an integer.
+    // Byte offsets in the header of the answer. Offset 0 holds the version. After the header come:
+    // - the parameters, as floats;
+    // - the training labels, then the test labels, one byte each;
+    // - with HasOwnersFlag, the number of the user who owns each training sample, as an integer.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -37,7 +40,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int AggregatesFlag = 1;
     private const int HasDataFlag = 2;
     private const int InspectsFlag = 4;
-    private const int ReadsMaliciousFlag = 8;
+    private const int ReadsMaliciousFlag = 8; // Training requests must tell the program whether a device is malicious.
     private const int HasOwnersFlag = 16;
     private const int KeepsStateFlag = 256;
 
@@ -82,7 +85,8 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
         var isDeclared = double.IsFinite(declared) && declared > 0;
 
-        // Without a stated number, assume that each parameter takes part in one multiply-add of the forward pass.
+        // Without a stated number, assume one multiply-add per parameter in the forward pass. The constant converts
+        // these to the operations of a whole training step.
         var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
         var ownersOffset = answer.Length - (int)ownerBytes;
         var labels = answer[(ownersOffset - trainCount - testCount)..ownersOffset];

@@ -4,8 +4,8 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// Completes a program's description of itself, its hello, with the results of a self-check. The check is a short trial
-/// of training and scoring before the study.
+/// Completes a program's description of itself (<see cref="ProgramHello"/>) with the results of a self-check, a short
+/// trial of training and scoring before the study.
 /// </summary>
 internal static class ProgramIntroduction
 {
@@ -61,9 +61,15 @@ internal static class ProgramIntroduction
     {
         var learning = scenario.Settings.World.Learning;
         var expectsProgramData = learning.Data == ImageOrigin.Program;
-        if (expectsProgramData || facts.Data is not null)
+        var programHasData = facts.Data is not null;
+        if (expectsProgramData != programHasData)
         {
-            return expectsProgramData ? facts.Data : null;
+            return null;
+        }
+
+        if (programHasData)
+        {
+            return facts.Data;
         }
 
         if (learning.Data == ImageOrigin.Idx)
@@ -93,19 +99,17 @@ internal static class ProgramIntroduction
     private static string DescribeSize(ProgramFacts facts, LearningOptions learning, string operationsSource)
     {
         // The keys learning.parameters and learning.operations, if above 0, override the program's own numbers.
-        // OperationCount is the number of multiply-adds in one forward pass.
         var size = learning.Counted(facts);
-        var operations = ProgramFacts.OperationsPerMultiplyAdd * size.OperationCount;
-
-        // The first parenthesis of the sentence holds the overriding key, or else the size in bytes.
-        var sizeRemark =
+        var forwardMultiplyAdds = size.OperationCount;
+        var operations = ProgramFacts.OperationsPerMultiplyAdd * forwardMultiplyAdds;
+        var overridingKeyOrBytes =
             learning.Parameters > 0 ? "learning.parameters" : $"{sizeof(float) * (long)size.ParameterCount:N0} B";
         if (learning.Parameters > 0 || learning.Operations > 0)
         {
             operationsSource = learning.Operations > 0 ? "from learning.operations" : "from learning.parameters";
         }
 
-        return $"'{facts.Command}' transmits {size.ParameterCount:N0} parameters ({sizeRemark}) and trains with "
-            + $"{operations:N0} operations per sample ({operationsSource})";
+        return $"'{facts.Command}' transmits {size.ParameterCount:N0} parameters ({overridingKeyOrBytes}) "
+            + $"and trains with {operations:N0} operations per sample ({operationsSource})";
     }
 }

@@ -22,10 +22,8 @@ internal static class ProgramLocator
         var command = scenario.Settings.World.Learning.Program;
         var expectedHash = ProgramRecord.FindExpectedHash(scenario);
 
-        // Origin.Source is the file in which the program's command was written.
-        var isInResult = ResultMarkers.Any(name => File.Exists(Path.Combine(command.Folder, name)))
-            && Path.GetFileName(scenario[ProgramRecord.ProgramKey].Origin.Source) == ResultFolder.ConfigName;
-        if (expectedHash is null && !isInResult)
+        var hasCertainFolder = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
+        if (hasCertainFolder)
         {
             return command;
         }
@@ -33,22 +31,30 @@ internal static class ProgramLocator
         // Another folder is a candidate only if it holds more of the program's files than the scenario's folder.
         var ownCount = CountFiles(command);
         var nearby = ListCandidates(SourceFolders.ListAncestors(command.Folder).Append(Environment.CurrentDirectory));
-        if (expectedHash is not null && !HasHash(command, expectedHash))
+        if (expectedHash is null)
         {
-            var below = ListCandidates(SourceFolders.ListTree(Environment.CurrentDirectory));
-            var match = nearby.Concat(below).FirstOrDefault(candidate => HasHash(candidate, expectedHash));
-
-            // Without a match, return the nearest candidate. The caller's hash check then fails, and its error names
-            // the folder in which the program has probably been changed.
-            return match ?? nearby.FirstOrDefault() ?? command;
+            return nearby.FirstOrDefault() ?? command;
         }
 
-        // Either the scenario's folder has the expected hash, or there is no hash and the nearest candidate is taken.
-        return expectedHash is null ? (nearby.FirstOrDefault() ?? command) : command;
+        var below = ListCandidates(SourceFolders.ListTree(Environment.CurrentDirectory));
+        var match = nearby.Concat(below).FirstOrDefault(candidate => HasHash(candidate, expectedHash));
+
+        // Without a match, return the nearest candidate. The caller's hash check then fails, and its error names the
+        // folder in which the program has probably been changed.
+        return match ?? nearby.FirstOrDefault() ?? command;
 
         IEnumerable<ProgramCommand> ListCandidates(IEnumerable<string> folders) =>
             folders.Select(folder => command with { Folder = folder })
                 .Where(candidate => CountFiles(candidate) > ownCount);
+    }
+
+    /// <summary>Returns whether the program's command was read from the config.yaml of a result folder.</summary>
+    private static bool IsFromResultFolder(ResolvedScenario scenario)
+    {
+        var folder = scenario.Settings.World.Learning.Program.Folder;
+        var scenarioFile = scenario[ProgramRecord.ProgramKey].Origin.Source;
+        return ResultMarkers.Any(name => File.Exists(Path.Combine(folder, name)))
+            && Path.GetFileName(scenarioFile) == ResultFolder.ConfigName;
     }
 
     private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);

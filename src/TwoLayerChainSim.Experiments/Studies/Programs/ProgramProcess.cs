@@ -30,8 +30,8 @@ internal sealed class ProgramProcess : IDisposable
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// The time allowed for last output: that of a program that was told to terminate, or that of the children of a
-    /// program that has exited.
+    /// The time to wait for the last error output after the program has exited or has been told to terminate. Its child
+    /// processes may still be writing.
     /// </summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
 
@@ -39,7 +39,8 @@ internal sealed class ProgramProcess : IDisposable
     private static readonly TimeSpan MinimumStartTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The time to wait for a signal that ended the program, such as Ctrl+C, to reach the simulator too.
+    /// The time to wait for cancellation after the program has ended. Ctrl+C reaches both the program and the
+    /// simulator, and the program may react first.
     /// </summary>
     private static readonly TimeSpan SignalDelay = TimeSpan.FromMilliseconds(300);
 
@@ -87,18 +88,16 @@ internal sealed class ProgramProcess : IDisposable
     /// </summary>
     public float[]? HeldParameters { get; set; }
 
-    /// <summary>The number of the run for which the process aggregates; -1 for none.</summary>
-    public long Run { get; set; } = -1;
-
-    private TimeSpan CurrentTimeout => _hasAnswered || _timeout > MinimumStartTimeout ? _timeout : MinimumStartTimeout;
+    /// <summary>The configured timeout, raised to <see cref="MinimumStartTimeout"/> until the first answer.</summary>
+    private TimeSpan CurrentTimeout => !_hasAnswered && _timeout < MinimumStartTimeout ? MinimumStartTimeout : _timeout;
 
     /// <summary>Sends a request without waiting for an answer.</summary>
-    /// <param name="doing">The activity for failure messages, such as <c>training of device 3</c>.</param>
+    /// <param name="activity">The activity for failure messages, such as <c>training of device 3</c>.</param>
     /// <param name="bytes">The start of the body.</param>
     /// <param name="vectors">The rest of the body.</param>
     /// <exception cref="ProgramException">The program exited or did not read the request in time.</exception>
     public void Send(
-        char kind, string doing, ReadOnlySpan<byte> bytes, params ReadOnlySpan<ReadOnlyMemory<float>> vectors)
+        char kind, string activity, ReadOnlySpan<byte> bytes, params ReadOnlySpan<ReadOnlyMemory<float>> vectors)
     {
         long length = bytes.Length;
         foreach (var vector in vectors)
@@ -108,7 +107,8 @@ internal sealed class ProgramProcess : IDisposable
 
         if (length > uint.MaxValue)
         {
-            throw new ProgramException($"'{_command}', {doing}: {length} bytes are more than one request holds (4 GB)");
+            throw new ProgramException(
+                $"'{_command}', {activity}: {length} bytes are more than one request holds (4 GB)");
         }
 
         Span<byte> header = stackalloc byte[HeaderBytes];
@@ -128,7 +128,7 @@ internal sealed class ProgramProcess : IDisposable
         }
         catch (Exception exception) when (IsBrokenPipe(exception))
         {
-            throw CreateFailure(doing, Exited);
+            throw CreateFailure(activity, Exited);
         }
         finally
         {
@@ -138,10 +138,10 @@ internal sealed class ProgramProcess : IDisposable
 
     /// <summary>Waits for an answer of any length and returns its body.</summary>
     /// <exception cref="ProgramException">The program exited, timed out or sent another kind of frame.</exception>
-    public byte[] ReceiveAnswer(char kind, string doing)
+    public byte[] ReceiveAnswer(char kind, string activity)
     {
         byte[] body = [];
-        Receive(kind, doing, length =>
+        Receive(kind, activity, length =>
         {
             body = new byte[length];
             _pipes.ReadExactly(body);
@@ -153,15 +153,15 @@ internal sealed class ProgramProcess : IDisposable
     /// <param name="bytes">Receives the start of the body.</param>
     /// <param name="vector">Receives the rest of the body.</param>
     /// <exception cref="ProgramException">The program exited, timed out or sent another kind or length.</exception>
-    public void ReceiveAnswer(char kind, string doing, byte[] bytes, Memory<float> vector)
+    public void ReceiveAnswer(char kind, string activity, byte[] bytes, Memory<float> vector)
     {
         var expected = bytes.Length + ((long)vector.Length * sizeof(float));
-        Receive(kind, doing, length =>
+        Receive(kind, activity, length =>
         {
             if (length != expected)
             {
                 throw CreateFailure(
-                    doing, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
+                    activity, $"it answered {length} bytes; {expected} are right for {vector.Length} parameters");
             }
 
             _pipes.ReadExactly(bytes);
@@ -174,12 +174,12 @@ internal sealed class ProgramProcess : IDisposable
     /// <exception cref="OperationCanceledException">
     /// The study was cancelled, so the program is not at fault.
     /// </exception>
-    public ProgramException CreateFailure(string doing, string problem)
+    public ProgramException CreateFailure(string activity, string problem)
     {
         _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         if (problem == Exited && _family.Leader.WaitForExit(ExitTimeout))
         {
-            // A signal sent to both processes may end the program before the simulator has cancelled the study.
+            // If Ctrl+C ended the program, let the cancellation arrive, so that no failure is reported.
             _cancellation.WaitHandle.WaitOne(SignalDelay);
             problem += $" with exit code {_family.Leader.ExitCode}";
         }
@@ -189,7 +189,7 @@ internal sealed class ProgramProcess : IDisposable
         _cleanup.Wait(ExitTimeout, CancellationToken.None);
         var lines = _errorOutput.GetLines();
         var output = lines.Length > 0 ? $"; it wrote: {string.Join(" | ", lines)}" : "";
-        return new ProgramException($"'{_command}', {doing}: {_abortReason ?? problem}{output}");
+        return new ProgramException($"'{_command}', {activity}: {_abortReason ?? problem}{output}");
     }
 
     /// <summary>Aborts the current request and terminates the program with its descendants. Does not wait.</summary>
@@ -258,7 +258,7 @@ internal sealed class ProgramProcess : IDisposable
     }
 
     /// <summary>Reads the header of an answer and passes the body's length to a function that reads the body.</summary>
-    private void Receive(char kind, string doing, Action<uint> readBody)
+    private void Receive(char kind, string activity, Action<uint> readBody)
     {
         _timeoutTimer.Change(CurrentTimeout, Timeout.InfiniteTimeSpan);
         try
@@ -271,7 +271,7 @@ internal sealed class ProgramProcess : IDisposable
                 // The header is not the expected one, most likely because the program printed text. The Python package
                 // twolayerchain redirects such text to standard error once it is imported.
                 throw CreateFailure(
-                    doing,
+                    activity,
                     $"its standard output, which belongs to the simulator, begins with '{ToPrintable(header)}'; "
                         + "import twolayerchain first, then what it prints goes to standard error");
             }
@@ -280,7 +280,7 @@ internal sealed class ProgramProcess : IDisposable
         }
         catch (Exception exception) when (IsBrokenPipe(exception))
         {
-            throw CreateFailure(doing, Exited);
+            throw CreateFailure(activity, Exited);
         }
         finally
         {
@@ -302,12 +302,13 @@ internal sealed class ProgramProcess : IDisposable
         var exited = _family.Leader.WaitForExitAsync(CancellationToken.None);
         await exited.WaitAsync(_abort.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        // Standard error closes when the last process that inherited it has exited.
+        // Allow time for last output. Standard error closes when all processes that inherited it have exited.
         await Task.WhenAll(exited, errorOutputClosed).WaitAsync(GracePeriod, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _family.Kill();
         End(isLate: false);
 
+        // A process that escaped the kill could keep standard error open forever.
         stopReading.CancelAfter(GracePeriod);
         await errorOutputClosed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }

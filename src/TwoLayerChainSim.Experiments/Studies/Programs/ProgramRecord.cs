@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The hashes by which a result identifies its learning programs, so that a changed one is rejected.</summary>
 /// <remarks>
-/// <see cref="HashKey"/> holds the hash of the scenario's own program. An alternative program, which a variant, a
-/// what-if or an axis sets, is recorded as an item <c>HASH COMMAND (program)</c> of the list in the scenario key
-/// <c>input-files</c>.
+/// The key <c>learning.program-sha256</c> holds the hash of the scenario's own program. A variant, a what-if or an
+/// axis may set another program. Its hash is recorded in the list <c>input-files</c>, as an item that reads
+/// <c>HASH COMMAND (program)</c>.
 /// </remarks>
 /// <param name="location">The destination of the results; null if none are written.</param>
 internal sealed class ProgramRecord(ResultLocation? location)
@@ -24,7 +24,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private const int MaximumCommandLength = 120;
 
     /// <summary>
-    /// The text of the configuration stored in the result folder that <c>--resume</c> continues; otherwise null.
+    /// With <c>--resume</c>, the text of the configuration stored in the result folder; otherwise null.
     /// </summary>
     private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
 
@@ -47,7 +47,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
     public static string? FindItem(ResolvedScenario scenario)
     {
         var name = GetItemName(scenario.Settings.World.Learning.Program);
-        return scenario.Settings.InputFiles.FirstOrDefault(item => item.Split(' ', 2)[^1] == name);
+        return scenario.Settings.InputFiles.FirstOrDefault(item => RemoveHash(item) == name);
+
+        static string RemoveHash(string item) => item.Split(' ', 2)[^1];
     }
 
     /// <summary>Locates and verifies a scenario's program; returns the scenario with its folder and hash.</summary>
@@ -62,9 +64,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
 
         var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
 
-        // A resumed study must keep its stored configuration. Earlier releases wrote no items for programs, so add one
-        // only in a new study, or if the stored configuration has such items.
-        var recordsItems = _resumedConfiguration.Value?.Contains(ItemSuffix, StringComparison.Ordinal) ?? true;
+        // Resuming must not change the stored configuration, and those of earlier releases have no items for programs.
+        var resumed = _resumedConfiguration.Value;
+        var recordsItems = resumed is null || resumed.Contains(ItemSuffix, StringComparison.Ordinal);
         if (recordsItems && ProgramAlternatives.SetsKey(scenario, ProgramKey))
         {
             var item = $"{program.Hash} {GetItemName(program.Command)}";
@@ -110,19 +112,26 @@ internal sealed class ProgramRecord(ResultLocation? location)
         // The key that holds the expected hash, and the value of that key that turns the check off.
         var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
 
-        // Decide whether the program is missing or has changed. A file that the command names by absolute path, such
-        // as the interpreter, is found from any folder, so it does not show that this is the program's folder. A
-        // script that is named by absolute path cannot have been looked for in the wrong folder.
-        var hasFilesInFolder = files.Named.Concat(files.Imported).Any(file => !command.Words.Contains(file));
-        var hasAbsoluteArgument = command.Words.Skip(1).Any(Path.IsPathRooted);
-        var isMissing = !hasFilesInFolder && !hasAbsoluteArgument;
-        var problem = isMissing
+        var problem = SeemsMissing(command, files)
             ? $"the files of '{command}' are missing or changed: the recorded ones were not found in {command.Folder}, "
                 + "above it or below the current folder; run this command from the program's folder"
             : $"'{command}' in {command.Folder} is not the program that produced the results: it or a module that it "
                 + $"imports has changed, and its SHA-256 is now {files.ComputeHash()}; "
                 + $"restore it, or accept it with --set {key}={acceptAny}";
         return new InputException([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
+    }
+
+    /// <summary>Returns whether a wrong hash suggests a wrong folder rather than an edited program.</summary>
+    private static bool SeemsMissing(ProgramCommand command, ProgramFiles files)
+    {
+        if (command.Words.Skip(1).Any(Path.IsPathRooted))
+        {
+            return false; // A script that is named by its absolute path is found from any folder.
+        }
+
+        // The paths of the found files are absolute. One that is itself a word of the command, such as
+        // /usr/bin/python3, owes nothing to the folder. If all are like that, the folder holds none of the files.
+        return files.Named.Concat(files.Imported).All(file => command.Words.Contains(file));
     }
 
     /// <summary>

@@ -24,7 +24,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Returns the name of a training request in error messages.</summary>
     public static string Describe(TrainingTask task)
     {
-        // Trainer is a device number, or -1 - m for MEC node m.
+        // A negative Trainer stands for a MEC node: -1 for node 0, -2 for node 1, and so on.
         var trainer = task.Trainer >= 0 ? $"device {task.Trainer}" : $"MEC node {-1 - task.Trainer}";
         return $"training of {trainer} in episode {task.Episode}";
     }
@@ -134,7 +134,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
             }
         }
 
-        // A program with its own trigger reports the success under the name of the built-in metric.
+        // A program that runs its own backdoor attack reports the success rate under the built-in metric's name.
         var successName = Metrics.BackdoorSuccess.Name;
         if (values.Remove(successName, out var success))
         {
@@ -163,8 +163,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
-        // facts.Data is null unless the program has data of its own, in which case it needs no images.
-        if (facts.Data is null && process.Data != data)
+        var programHasOwnData = facts.Data is not null;
+        if (!programHasOwnData && process.Data != data)
         {
             var (train, test) = data;
             var sizes = Encode(train.Count, test.Count, train.FeatureCount, train.ClassCount);

@@ -33,9 +33,9 @@ internal sealed class ProgramSelfCheck
 
     private readonly ProgramProcess _process;
     private readonly ProgramHello _hello;
+    private readonly ProgramRequests _requests;
 
     /// <summary>The training samples of the tested device.</summary>
-    private readonly ProgramRequests _requests;
     private readonly TrainingShard _shard;
     private readonly int _device;
     private readonly List<string> _warnings = [];
@@ -68,7 +68,10 @@ internal sealed class ProgramSelfCheck
     /// <summary>Operations per sample that the program measured; null if it measured none.</summary>
     public double? MeasuredOperations { get; private set; }
 
-    /// <summary>True if training changed parameters that the program does not transmit; the check then stops.</summary>
+    /// <summary>
+    /// True if training changed layers that the program declares frozen. The check then skips the search for defects,
+    /// and the caller repeats it with these layers as part of the model.
+    /// </summary>
     public bool TrainsFrozenLayers { get; private set; }
 
     /// <summary>Runs the check.</summary>
@@ -79,14 +82,15 @@ internal sealed class ProgramSelfCheck
         string? defect = null;
         try
         {
-            // Inspects is true if the program supports the optional requests for operations, checksums and remarks.
-            if (_hello.Inspects)
+            // The requests for operation counts, checksums and remarks are optional.
+            var supportsInspection = _hello.Inspects;
+            if (supportsInspection)
             {
                 MeasureOperations();
             }
 
             defect = trains && !TrainsFrozenLayers ? FindDefect() : null;
-            if (_hello.Inspects)
+            if (supportsInspection)
             {
                 CollectProgramRemarks();
             }
@@ -125,13 +129,14 @@ internal sealed class ProgramSelfCheck
         var isScoreRepeatable = AreClose(score, ScoreInitialModel());
         var repeatedUpdate = Train();
 
-        // If a repeatable score of the same model changes after a training, the training left state in the program.
+        // If scoring is repeatable, but the same model scores differently after a training, then the training has left
+        // state in the program.
         var hasHiddenState = isScoreRepeatable && !AreClose(score, ScoreInitialModel());
 
         if (!IsValidAccuracy(score.Accuracy))
         {
-            // Before rejecting the program, confirm with the request that every run makes: the score of a trained model
-            // on the test set, which empty indices select.
+            // An accuracy on training samples may never be needed. Reject the program only if it also fails the request
+            // that every run makes: scoring a trained model on the test set (no indices).
             var trained = new float[update.Length];
             TensorPrimitives.Add(_hello.InitialModel, update, trained);
             var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
@@ -184,8 +189,9 @@ internal sealed class ProgramSelfCheck
     {
         foreach (var line in Inspect().Lines)
         {
-            var isWarning = line.StartsWith("warning: ", StringComparison.Ordinal);
-            (isWarning ? _warnings : _notes).Add(line.Split(": ", count: 2)[^1]);
+            var text = line.Split(": ", count: 2)[^1]; // Without the prefix "warning: " or "note: ".
+            var remarks = line.StartsWith("warning: ", StringComparison.Ordinal) ? _warnings : _notes;
+            remarks.Add(text);
         }
     }
 

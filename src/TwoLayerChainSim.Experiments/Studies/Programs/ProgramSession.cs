@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
 /// <remarks>
 /// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
-/// cannot pass between runs or depend on the number of threads. The cells of the task may call concurrently and in any
-/// order, but only for their quality checks (to train a reference update or to compute a validation loss), and those
-/// requests change no state.
+/// cannot pass between runs. Nor does it depend on the number of threads: only the quality checks of the task's cells
+/// call concurrently, and their requests (a reference update, a validation loss) change no state.
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="devices">Number of devices in the run.</param>
@@ -29,8 +28,8 @@ internal sealed class ProgramSession(
     public IModelSize Model => facts;
 
     /// <summary>
-    /// The task's process, started on first use. It is seeded like the initial model, because the program's strategy
-    /// (its server-side aggregation) may keep a copy of the initial model that it creates.
+    /// The task's process, started on first use. It gets the seed of the initial model, so that it creates that same
+    /// model: the program's strategy (Flower's term for server-side aggregation) may keep a copy of it.
     /// </summary>
     private ProgramProcess Process
     {
@@ -86,8 +85,8 @@ internal sealed class ProgramSession(
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Copies the parameters. A model is sent only if its array is not the one sent last, and the caller refills the
-    /// same array with other models.
+    /// Passes on a copy of the parameters. The caller reuses its array for other models, and an array that the process
+    /// has just received would not be sent again.
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices)
     {

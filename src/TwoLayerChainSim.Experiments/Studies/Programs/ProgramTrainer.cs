@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// Trains, scores and aggregates the models of one run with a user's program, and validates its answers.
 /// </summary>
 /// <remarks>
-/// An answer with NaN normally fails the run. In a run under attack, the NaN is accepted if the corrupted model that
-/// was sent to the program caused it. The aggregation then drops the update, as it does for the built-in models.
+/// An answer with NaN normally fails the run. Under attack, however, the program may have been sent a corrupted model.
+/// A NaN that such a model caused is accepted, and the aggregation drops the update, as it does for built-in models.
 /// </remarks>
 /// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
@@ -52,9 +52,11 @@ internal sealed class ProgramTrainer(
     /// <inheritdoc/>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters)
     {
-        // A single task runs on the calling thread. A task may bring its own model to start from.
-        return ParallelLoop.Array(
-            tasks.Count, i => TrainDevice(tasks[i], tasks[i].Start ?? parameters), small: 1, threads);
+        // A task may bring its own model to start from.
+        TrainingReport TrainTask(int index) => TrainDevice(tasks[index], tasks[index].Start ?? parameters);
+
+        // Up to "small" tasks run on the calling thread.
+        return ParallelLoop.Array(tasks.Count, TrainTask, small: 1, threads);
     }
 
     /// <inheritdoc/>
@@ -62,8 +64,8 @@ internal sealed class ProgramTrainer(
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Copies the parameters. A model is sent to a process only if its array is not the one sent last, and the caller
-    /// refills the same array with other models.
+    /// Passes on a copy of the parameters. The caller reuses its array for other models, and an array that a process
+    /// has just received would not be sent again.
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
@@ -113,7 +115,7 @@ internal sealed class ProgramTrainer(
         var samples = _requests.Train(process, task, seed, start);
         if (samples < 1 || samples > task.Shard.Count)
         {
-            // "train" is the function in the user's script, and the shard is the device's samples.
+            // The user's function "train" may return its number of samples, at most those of the device (Shard).
             throw process.CreateFailure(
                 ProgramRequests.Describe(task),
                 $"it reports using {samples} of {task.Shard.Count} samples; an integer that train returns is read as "

@@ -69,7 +69,8 @@ internal sealed partial class PythonImports
 
         foreach (Match module in ModuleOption().Matches(text))
         {
-            // "python -m name" runs name.py or name/__main__.py; AddModule tries both.
+            // "python -m name" runs name.py or name/__main__.py. AddModule looks up each prefix of a dotted name, so
+            // "name.__main__" finds both.
             AddModule(_roots, $"{module.Groups["name"].Value}.__main__");
         }
     }

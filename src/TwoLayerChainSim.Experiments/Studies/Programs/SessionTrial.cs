@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// The trial training that replaces the usual self-check before a study if the user's program keeps state between
 /// requests, as a Flower app does.
 /// </summary>
-/// <remarks>The request has the kind <c>Q</c>. The program trains on its own and answers in JSON.</remarks>
+/// <remarks>On the request with the letter <c>Q</c>, the program trains on its own and answers in JSON.</remarks>
 internal static class SessionTrial
 {
     private const string Activity = "trial training";
@@ -59,8 +59,8 @@ internal static class SessionTrial
                 + "reach it; use attacks.update-attack, or train on task.samples and task.labels";
         }
 
-        // The app's data partitions differ in size, so only a factor of 2 or more suggests that the user forgot to set
-        // learning.samples-per-device.
+        // The trial saw only one device, and devices differ in their amounts of data. Warn only if the numbers differ
+        // by a factor of 2 or more, which suggests that learning.samples-per-device was not set.
         var samples = world.Learning.SamplesPerDevice;
         if (facts.ExamplesOfOneDevice is { } examples
             && Math.Max(examples, samples) >= 2L * Math.Min(examples, samples))
