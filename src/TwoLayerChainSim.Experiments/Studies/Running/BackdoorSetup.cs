@@ -11,8 +11,8 @@ internal static class BackdoorSetup
     private const string TargetKey = "attacks.target-to";
 
     /// <summary>
-    /// Returns the data with stamped copies of their images. Returns null if the scenario has no backdoor, or if a
-    /// user's program ignores the simulator's images.
+    /// Returns the data extended by copies of the images that are stamped with the backdoor's trigger, a small pixel
+    /// pattern. Returns null if the scenario has no backdoor, or if a user's program ignores the simulator's images.
     /// </summary>
     /// <exception cref="InputException">The trigger cannot be stamped on these data.</exception>
     public static BackdoorData? Prepare(ResolvedScenario scenario, DigitData data)
@@ -32,7 +32,7 @@ internal static class BackdoorSetup
         }
 
         var features = data.Train.FeatureCount;
-        if (BackdoorData.FindShape(features) is not var (side, _))
+        if (BackdoorData.FindShape(features) is not { } shape)
         {
             throw CreateError(
                 AttackKey,
@@ -40,6 +40,7 @@ internal static class BackdoorSetup
                 allowed: "another attack, or square images");
         }
 
+        var (side, _) = shape; // The width and height in pixels, and the number of channels.
         var size = world.Attacks.TriggerSize;
         if (size > side)
         {
@@ -54,6 +55,7 @@ internal static class BackdoorSetup
                 TargetKey, $"found {target}, but the data have {classes} classes", allowed: $"0 to {classes - 1}");
         }
 
+        // One array holds the training images and the stamped copies of the training and test images.
         var extendedBytes = (2L * data.Train.Pixels.Length) + data.Test.Pixels.Length;
         if (extendedBytes > Array.MaxLength)
         {

@@ -4,12 +4,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The summary of the audits of all ledgers (blockchains) in the finished runs of a study.</summary>
-/// <remarks>
-/// A ledger is safe if its replicas did not diverge, and live if it did not stop making progress. A stall is a period
-/// without progress. A ledger is outvoted if malicious devices kept its committee from deciding on the last block. A
-/// consensus decision is captured if the committee decided on the proposal of a malicious coalition. A ChainVerdict is
-/// the audit result of one ledger, while a Verdict is the report's conclusion about all of them.
-/// </remarks>
+/// <remarks>A ledger is safe if its replicas did not diverge, and live if it did not stop making progress.</remarks>
 /// <param name="expected">
 /// The audit results that the scenario accepts; null if the command reports the results without judging them.
 /// </param>
@@ -18,14 +13,18 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>The maximum number of failed ledgers that the supporting sentence lists.</summary>
     private const int MaximumListedProblems = 5;
 
+    /// <summary>The number of consensus decisions in which a malicious coalition's proposal won.</summary>
     private readonly int _capturedDecisions = results.Sum(result => result.Captured);
 
-    /// <summary>The rows of verdicts.csv, in no particular order.</summary>
+    /// <summary>
+    /// The audit result (<see cref="ChainVerdict"/>) of each ledger, in no particular order. These are the rows of
+    /// verdicts.csv.
+    /// </summary>
     public LedgerRow[] Rows { get; } =
         [.. results.SelectMany(result => result.Ledgers, (result, verdict) => new LedgerRow(result.Run, verdict))];
 
     /// <summary>
-    /// The single verdict on the claim that every ledger is safe and live; empty if there are no ledgers.
+    /// The report's one conclusion on the claim that every ledger is safe and live; empty if there are no ledgers.
     /// </summary>
     public IReadOnlyList<Verdict> Verdicts
     {
@@ -48,7 +47,8 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     public ResultTable Table => CreateTable(Rows.Select(entry => entry.Verdict));
 
     /// <summary>
-    /// The table of the ledgers that failed, stalled or lost entries submitted to them, for text output.
+    /// The table, for text output, of the ledgers that failed, lost entries submitted to them, or had a stall: a period
+    /// without progress.
     /// </summary>
     public ResultTable Failed => CreateTable(Rows.Select(entry => entry.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
@@ -95,9 +95,9 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>Returns clauses, each starting with "; ", to append to the supporting sentence; may be empty.</summary>
     private string DescribeStallsAndCaptures()
     {
-        // A ledger that stopped or was outvoted did not recover from its last stall.
-        var recovered = Rows.Sum(entry => entry.Verdict.Stalls)
-            - Rows.Count(entry => entry.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
+        // A ledger that stopped, or whose last decision malicious devices blocked, did not recover from its last stall.
+        var unrecovered = Rows.Count(entry => entry.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
+        var recovered = Rows.Sum(entry => entry.Verdict.Stalls) - unrecovered;
         var stalls = recovered switch
         {
             0 => string.Empty,
@@ -109,6 +109,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             : $"{stalls}; captured by a coalition: {_capturedDecisions} of the decisions";
     }
 
+    /// <summary>Returns whether malicious devices kept a ledger's committee from deciding on its last block.</summary>
     private static bool IsOutvoted(LedgerRow problem) => problem.Verdict.Kind == VerdictKind.Outvoted;
 
     /// <summary>Names only the affected schemes, because outvoted ledgers are common under attack.</summary>
@@ -121,7 +122,8 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>Lists the first few failed ledgers, sorted by kind of failure and then by run.</summary>
     private static string ListProblems(LedgerRow[] problems)
     {
-        // Runs with swept values have long names, so only one of them is listed.
+        // In a study that varies keys, each run is named with its values of those keys (Swept). Such names are long, so
+        // only one run is listed.
         var limit = problems.Any(problem => problem.Run.Swept.Count > 0) ? 1 : MaximumListedProblems;
         var listed = problems
             .OrderByDescending(problem => problem.Verdict.Kind)

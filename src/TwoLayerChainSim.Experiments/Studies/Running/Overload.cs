@@ -26,12 +26,8 @@ internal static class Overload
     /// <param name="run">A run that has not started.</param>
     public static string? FindReason(SchemeRun run)
     {
-        // Returns the highest whole transaction rate that a resource sustains. Its utilisation is the load divided by
-        // the capacity. Rounding to 6 decimals removes floating-point error before the floor.
-        double GetCapacity(double utilisation) =>
-            Math.Floor(Math.Round(run.World.Options.Transactions.Rate / utilisation, 6));
-
-        // "Lasting" traffic is the constant background load, as opposed to the messages of episodes.
+        // A utilisation is the load divided by the capacity. "Lasting" marks the constant background load, as opposed
+        // to the messages of episodes.
         var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
 
         // The utilisation of the workers that check transactions at the busiest MEC node.
@@ -44,10 +40,20 @@ internal static class Overload
                     + $"(consensus.entry-processing, consensus.workers)");
         }
 
-        return linkUtilisation <= 1 ? null : string.Create(
+        if (linkUtilisation <= 1)
+        {
+            return null;
+        }
+
+        return string.Create(
             CultureInfo.InvariantCulture,
             $"{ReasonPrefix}the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "
-                + $"the slowest is {link}");
+            + $"the slowest is {link}");
+
+        // Returns the highest whole transaction rate that a resource sustains. Rounding to 6 decimals keeps
+        // floating-point error from turning 900 into 899.
+        double GetCapacity(double utilisation) =>
+            Math.Floor(Math.Round(run.World.Options.Transactions.Rate / utilisation, 6));
     }
 
     /// <summary>
@@ -69,15 +75,16 @@ internal static class Overload
 
     /// <summary>Returns one message per distinct overload, which lists the points that it affects.</summary>
     /// <remarks>
-    /// A censored run is one without results. An example message: "Overloaded and not run: two-layer, ...; flchain,
-    /// .... There the links carry at most 900 transactions/s; the slowest is ...".
+    /// For example: "Overloaded and not run: two-layer; flchain. There the links carry at most 900 transactions/s".
     /// </remarks>
     public static IEnumerable<string> Summarise(IEnumerable<ReplicationResult> results) =>
         from result in results
-        where result.CensoredBecause is { } reason && IsReason(reason)
-        group result.Run by result.CensoredBecause![ReasonPrefix.Length..] into runsWithReason
-        let points = runsWithReason.Select(DescribePoint).Distinct()
-        select $"Overloaded and not run: {string.Join("; ", points)}. There {runsWithReason.Key}.";
+        let skipReason = result.CensoredBecause // Null if the run has results.
+        where skipReason is not null && IsReason(skipReason)
+        group result.Run by skipReason[ReasonPrefix.Length..] into overload
+        let points = overload.Select(DescribePoint).Distinct()
+        let capacityClause = overload.Key
+        select $"Overloaded and not run: {string.Join("; ", points)}. There {capacityClause}.";
 
     /// <summary>Creates the error for a study in which every point is overloaded.</summary>
     public static InputException CreateError(ResolvedScenario point, string reason) => new(

@@ -29,7 +29,8 @@ internal static class PartScenario
     {
         // Prefer the original if it still has the stored settings. Unlike the stored YAML, it holds the paths of the
         // input files and tells which keys the user left at their defaults.
-        var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
+        var versionAndSettings = part.Journal.Basis;
+        var yaml = ResultBasis.GetConfigYaml(versionAndSettings);
         if (original is not null && ResultBasis.HasSameSettings(yaml, original))
         {
             return original;
@@ -83,7 +84,7 @@ internal static class PartScenario
         };
     }
 
-    /// <summary>Marks a key as not set by the user if it would get the same value by default.</summary>
+    /// <summary>Unsets each key whose default depends on other keys, if that leaves all values the same.</summary>
     /// <remarks>
     /// config.yaml writes out defaults that depend on other keys, such as the number of samples. Left as explicit
     /// values, they would stay fixed when an axis of the study changes the keys that they depend on.
@@ -94,8 +95,8 @@ internal static class PartScenario
         bool hasChanged;
         do
         {
-            // Unsetting one key can change the default of another, such as a value that the environment supplies.
-            // Repeat until nothing changes.
+            // Unsetting one key can change the default of another, which may then be unset too. Repeat until nothing
+            // changes.
             hasChanged = false;
             foreach (var index in DependentDefaults.Keys.Select(ScenarioKeys.IndexOf).Order())
             {

@@ -56,7 +56,7 @@ internal sealed record Preparation(
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
-        // Leave out the consensus trials of the command stress, which simulate no scheme.
+        // A run with Trials only tests single consensus decisions (the command stress) and simulates no scheme.
         var schemeRuns = runs.Where(run => run.Trials is null).ToArray();
         CheckPlacement(schemeRuns, factories);
         foreach (var point in schemeRuns.Select(run => run.Scenario).Distinct())
@@ -86,13 +86,8 @@ internal sealed record Preparation(
         foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].PlacementKey)))
         {
             var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
-            bool Check()
-            {
-                factories[largest.Scenario].CheckPlacement(largest.Key.Replication);
-                return true; // AttributeErrors needs a result; a failed check throws.
-            }
-
-            AttributeErrors(largest.Scenario, Check, PlacementKeys);
+            var factory = factories[largest.Scenario];
+            AttributeErrors(largest.Scenario, () => factory.CheckPlacement(largest.Key.Replication), PlacementKeys);
         }
     }
 
@@ -112,10 +107,22 @@ internal sealed record Preparation(
         factory.HeavyLoadWarning = Overload.FindHeavyLoadWarning(run);
     }
 
+    /// <summary>Runs a step without a result, and reports its input errors as errors of scenario keys.</summary>
+    private static void AttributeErrors(ResolvedScenario scenario, Action step, params IEnumerable<string> keys)
+    {
+        bool RunStep()
+        {
+            step();
+            return true;
+        }
+
+        _ = AttributeErrors(scenario, RunStep, keys);
+    }
+
     /// <summary>Runs a step, and converts an input error that names no scenario key into one that does.</summary>
     /// <param name="keys">
-    /// The keys that may cause the error. The message names the first of them. Its file and line are those of the
-    /// first key that the user has set.
+    /// The keys that may cause the error. The message always names the first key, but it points to the file and line
+    /// of the first one that the user has set.
     /// </param>
     private static T AttributeErrors<T>(ResolvedScenario scenario, Func<T> step, params IEnumerable<string> keys)
     {

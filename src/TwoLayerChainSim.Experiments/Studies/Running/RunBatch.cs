@@ -32,8 +32,8 @@ internal sealed class RunBatch
         _factories = factories;
         _progress = progress;
 
-        // Sort by the binary logarithm of the work, so that runs of similar length tie, and then by replication. This
-        // keeps the schemes of one replication together, so that they can reuse each other's training results.
+        // Sort by the binary logarithm of the work, so that runs of similar length tie, and then by replication. The
+        // schemes of one replication then run at about the same time and can reuse each other's training results.
         _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
     }
 
@@ -94,8 +94,8 @@ internal sealed class RunBatch
 
     private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
     {
-        // Skip a point whose background transactions exceed the capacity of a link or a chain. Consensus trials (single
-        // decisions, for the command stress) have no such load.
+        // Skip a run whose background transactions exceed the capacity of a link or a chain. A run with Trials only
+        // tests single consensus decisions (the command stress) and has no such load.
         if (planned.Trials is null && _factories[planned.Scenario].OverloadReason is { } reason)
         {
             store(ReplicationResult.Censored(planned.Key, reason));
@@ -104,8 +104,8 @@ internal sealed class RunBatch
 
         try
         {
-            var result = planned.Trials is { } point
-                ? RunTrials(planned, point, cancellation)
+            var result = planned.Trials is { } trials
+                ? RunTrials(planned, trials, cancellation)
                 : RunScheme(planned, cancellation);
             store(result);
         }
@@ -141,11 +141,12 @@ internal sealed class RunBatch
             },
             _threadsPerRun);
 
-        // The time to reach the target accuracies, and the metrics of a run in which tasks share MEC nodes.
-        var targets = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
-        var load = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
+        var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
+
+        // Load is null unless several tasks share the MEC nodes.
+        var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         return ReplicationResult.Finished(
-            planned.Key, [.. setUp, .. Measurement.Collect(reports), .. targets, .. load]) with
+            planned.Key, [.. setUp, .. Measurement.Collect(reports), .. timesToAccuracy, .. loadMetrics]) with
         {
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
@@ -213,18 +214,16 @@ internal sealed class RunBatch
         var end = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
         var firstMove = trace.FirstMovementSeconds(world.Topology.Devices.Length, movement.TraceOffset.TotalSeconds);
 
-        // firstMove is null if no device ever moves, which makes this comparison false.
-        if (firstMove < end)
+        if (firstMove is not null && firstMove < end)
         {
             return string.Empty;
         }
 
-        // Prints "No device moved in this run of 90 s: in movement.trace-file the first does after 120 s (...)."
-        var detail = firstMove is null
-            ? "nobody does."
-            : FormattableString.Invariant($"the first does after {firstMove:0} s (movement.trace-offset).");
-        return FormattableString.Invariant(
-            $"No device moved in this run of {end:0} s: in movement.trace-file {detail}");
+        var firstMoveClause = firstMove is null
+            ? "in movement.trace-file nobody does"
+            : FormattableString.Invariant(
+                $"in movement.trace-file the first does after {firstMove:0} s (movement.trace-offset)");
+        return FormattableString.Invariant($"No device moved in this run of {end:0} s: {firstMoveClause}.");
     }
 
     /// <summary>Runs the consensus trials of one point of the command <c>stress</c>.</summary>

@@ -52,8 +52,8 @@ internal sealed class RunFactory(
     }
 
     /// <summary>
-    /// An equality key of the settings that determine device positions, apart from the number of devices and the
-    /// replication.
+    /// A value that is equal for two factories if they place devices in the same way, whatever their numbers of
+    /// devices.
     /// </summary>
     internal object PlacementKey => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
 
@@ -101,7 +101,8 @@ internal sealed class RunFactory(
         var world = CreateWorld(replication, options, threads, topology);
         var episodes = change?.Episodes ?? scenario.Settings.Episodes;
 
-        // A user's processes act like faults, so neither the setup run nor a scheme that ignores faults has them.
+        // A C# program that uses the simulator as a library may have registered simulated processes of its own. They
+        // are treated like faults: a run of only the setup and a scheme that ignores faults do not get them.
         if (episodes > 0 && !entry.IgnoresAttacks)
         {
             foreach (var process in OwnEntries.After<IWorldProcess>())
@@ -110,24 +111,24 @@ internal sealed class RunFactory(
             }
         }
 
-        // Set up the learning: real training, or only its timing. A run cannot train yet if the data belong to a user's
-        // program that has not started. The material is everything that training needs: the model, each device's data,
-        // the training options and the aggregation rule.
+        // A run cannot train yet if the data belong to a user's program that has not started.
         var isDataUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
-        var trains = scenario.Trains && !isDataUnknown && change is not { Episodes: 0 };
+        var isSetUpOnly = change is { Episodes: 0 };
+        var trains = scenario.Trains && !isDataUnknown && !isSetUpOnly;
+
+        // The material is the model, each device's data, the training options and the aggregation rule.
         var material = trains ? CreateMaterial(world, threads) : null;
 
         // Trainer is set only if a user's program trains. That program may also bring its own aggregation.
         var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
-        ILearningTask learning = material is null
+        ILearningTask sharedLearning = material is null
             ? CreateTimedLearning(world)
             : CreateRealLearning(material, world, threads);
 
-        // All tasks share that learning object, with two exceptions. A program that keeps state gets a session, a
-        // process of its own, for each task. A program's own aggregation must be told which task it serves.
         var sessions = new List<ProgramSession>();
         ILearningTask CreateLearning(int task)
         {
+            // A program that keeps state gets a session, a process of its own, for each task.
             if (material?.Trainer is not null && programs!.CreateSession(scenario, world, material.Data) is { } session)
             {
                 sessions.Add(session);
@@ -137,9 +138,10 @@ internal sealed class RunFactory(
 
             if (aggregation is null)
             {
-                return learning;
+                return sharedLearning;
             }
 
+            // A program's own aggregation must be told which task it serves.
             var taskMaterial = material! with
             {
                 Aggregation = (model, updates) => aggregation.Aggregate(task, model, updates),
@@ -156,9 +158,8 @@ internal sealed class RunFactory(
                 Compression = new(options.Compression),
             })];
 
-        // Zip pairs each task with its instance of the scheme.
-        var schemes = entry.Create(new(world, tasks, scenario.Settings.Schemes));
-        return new SchemeRun(world, [.. tasks.Zip(schemes)], episodes)
+        var schemeOfEachTask = entry.Create(new(world, tasks, scenario.Settings.Schemes));
+        return new SchemeRun(world, [.. tasks.Zip(schemeOfEachTask)], episodes)
         {
             AtEnd = () =>
             {
@@ -200,8 +201,8 @@ internal sealed class RunFactory(
         scenario.Settings.World.Learning.ValidationSamples,
         _world.Learning.Passes)
     {
-        // Without a model to test, the quality check's verdicts on updates are simulated. A device's StableId, unlike
-        // its Id, does not depend on the number of devices, so its random draws stay the same across points.
+        // Without a model to test, the quality check's verdicts on updates are drawn at random. The draws use a
+        // device's StableId, which, unlike its Id, stays the same when a study varies the number of devices.
         Verdicts = new(
             world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId, world.Streams),
     };
@@ -228,8 +229,8 @@ internal sealed class RunFactory(
         var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 
-        // Each cell of a task gets a validation set, even if no listed device is nearest to it.
-        int[] occupiedCells =
+        // Every cell that belongs to a task gets a validation set, even a cell without devices.
+        int[] taskCells =
             [.. FederatedTask.CellsOfTasks(world.Options).SelectMany(cells => cells).Distinct().Order()];
         var partition = DataPartition.Create(
             data.Train,
@@ -237,7 +238,7 @@ internal sealed class RunFactory(
             {
                 Devices = topology.PhysicalDeviceCount,
                 SamplesPerDevice = scenario.Settings.World.Learning.SamplesPerDevice,
-                ValidationSets = occupiedCells.Length,
+                ValidationSets = taskCells.Length,
                 ValidationSize = scenario.Settings.World.Learning.ValidationSamples,
             },
             scenario.Settings.World.Learning.Partitioner,
@@ -250,10 +251,12 @@ internal sealed class RunFactory(
             LocalEpochs = _world.Learning.Passes, // 1 for a user's program, which runs its epochs itself.
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
+
+        // A Sybil identity is a fake device. It trains on the samples of the real device that owns it.
         var shardByDevice = topology.Devices.ToDictionary(
             device => device.Id,
             device => CreateShard(world, device, partition.Devices[device.SybilOwner ?? device.Id], backdoor));
-        var validationSetByCell = occupiedCells.Index()
+        var validationSetByCell = taskCells.Index()
             .ToDictionary(cell => cell.Item, cell => partition.ValidationSets[cell.Index]);
         return new LearningMaterial(
             model,
@@ -269,14 +272,15 @@ internal sealed class RunFactory(
             MaliciousDevices = shardByDevice.Keys.Where(device => world.IsMalicious[device]).ToHashSet(),
             SybilOwners = topology.Devices.Where(device => device.SybilOwner is not null)
                 .ToDictionary(device => device.Id, device => device.SybilOwner!.Value),
-            PoisonedReferences = occupiedCells.Where(world.MaliciousMecNodes.PoisonsReference)
+            PoisonedReferences = taskCells.Where(world.MaliciousMecNodes.PoisonsReference)
                 .ToDictionary(cell => cell, cell => PoisonReference(world, cell, validationSetByCell[cell], backdoor)),
         };
     }
 
     /// <summary>
-    /// Poisons the samples on which a malicious MEC node trains its reference update. The node applies the label attack
-    /// of the malicious devices, so that their updates resemble the reference. Without such an attack it flips labels.
+    /// Poisons the samples on which a malicious MEC node trains its reference update, with which the quality check
+    /// compares the devices' updates. The node applies the label attack of the malicious devices, so that their updates
+    /// resemble the reference. Without such an attack it flips labels.
     /// </summary>
     private TrainingShard PoisonReference(
         SimulatedWorld world, int cell, ImmutableArray<int> samples, BackdoorData? backdoor)
