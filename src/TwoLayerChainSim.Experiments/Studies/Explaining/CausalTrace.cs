@@ -9,8 +9,8 @@ internal sealed record TraceSpan(string Words, string Kind, string Resource, Sim
 
 /// <summary>A collector of the spans within a time window, with the causal links between them.</summary>
 /// <remarks>
-/// The simulator records a step for each event, linked to the earlier step that determined its time. A step's cause
-/// labels the time between the two, and that interval is its span.
+/// The simulator records a step for each event. <c>Before</c> links it to the earlier step that determined its time.
+/// The interval between the two is a span, and the later step's cause says what happened in it.
 /// </remarks>
 /// <param name="wanted">Node names, such as "device 3". A span must mention one of them; empty to keep all.</param>
 internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IReadOnlyCollection<string> wanted)
@@ -52,7 +52,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
 
         _spanIndexes[step] = _spans.Count;
 
-        // What is the description's template. Without node numbers, it stands for all resources of the kind.
+        // A cause's What is a template such as "the processor of device {0}". A cause made of the template alone,
+        // without node numbers, stands for all resources of that kind.
         var kind = new Cause(cause.Resource.What);
         _spans.Add(new TraceSpan(
             words,

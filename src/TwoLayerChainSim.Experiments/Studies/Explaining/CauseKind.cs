@@ -19,9 +19,9 @@ internal enum Activity
 
 /// <summary>A family of delay causes, recognised by phrases in their description templates.</summary>
 /// <remarks>
-/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". The
-/// placeholders are node numbers: {n0} is a MEC node or a device, and {b0} a backbone node. A test runs every scheme
-/// and fails on a cause that belongs to no family.
+/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". Each
+/// placeholder stands for a node; {n0} is a MEC node or a device, and {b0} is a backbone node. A test checks that every
+/// cause of a built-in scheme belongs to a family.
 /// </remarks>
 /// <param name="Noun">The family's name, as in the report's phrase "mainly because of local training".</param>
 /// <param name="Phrases">The phrases of which a cause's template contains at least one.</param>
@@ -56,19 +56,20 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
     ];
 
     /// <summary>
-    /// The kinds of resource that an activity can occupy. Each has the first characters of its template ("the stor"
-    /// matches "the store" and "the storing") and a name for all resources of that kind.
+    /// The kinds of resource that an activity can occupy. A resource has a template too, such as "the processor of
+    /// device {0}". Each entry has the start of a template and a name for all resources of that kind.
     /// </summary>
     private static readonly (string Start, string Plural)[] Resources =
     [
         ("the processor of device", "computing on devices"), ("the processor of MEC", "computing on MEC nodes"),
         ("edge server", "training on edge servers"), ("the message processor", "vote processing"),
-        ("the way", "vote delivery"),
+        ("the way", "vote delivery"), // The path of a message between two committee members.
         ("the radio link", "cellular links"), ("the access network", "cellular access"),
         ("the D2D link", "D2D propagation"),
         ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"),
         ("the transmitter", "backbone transfers"),
-        ("the port", "backbone transfers"), ("the relay", "relaying"), ("the stor", "block storage"),
+        ("the port", "backbone transfers"), ("the relay", "relaying"),
+        ("the stor", "block storage"), // Matches "the store" and "the storing".
         ("the checker", "entry checks"),
     ];
 

@@ -7,9 +7,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// The formatter that fills the description template of a <see cref="Cause"/> with the node names of a simulated world.
 /// </summary>
 /// <remarks>
-/// A cause has a template, <c>What</c>, such as "device {0} sent to MEC node {1}", and up to two numbers. The
-/// placeholder {0} takes <c>Who</c> and {1} takes <c>Whom</c>. A letter selects a numbering: in {n0} the number is a
-/// ledger node (all MEC nodes are numbered first, then all devices), and in {b0} it is a backbone node.
+/// A cause has a template, <c>What</c>, such as "device {0} sent to MEC node {1}". The placeholder {0} takes the node
+/// number <c>Who</c>, and {1} takes <c>Whom</c>. A placeholder without a noun has a letter instead:
+/// <list type="bullet">
+/// <item>{n0} is a ledger node. These are numbered with all MEC nodes first, then all devices.</item>
+/// <item>{b0} is a backbone node: a MEC node or a router.</item>
+/// </list>
 /// </remarks>
 internal sealed partial class CauseNames(SimulatedWorld world)
 {
@@ -61,11 +64,10 @@ internal sealed partial class CauseNames(SimulatedWorld world)
             : $"if {Describe(suspect.Resource)} took no time";
     }
 
-    /// <summary>Returns, for each placeholder of a template, a function that maps a cause to a ledger node.</summary>
-    /// <returns>
-    /// Functions that give a negative number for nodes that the report's map of the cells does not show: routers,
-    /// clients and miners.
-    /// </returns>
+    /// <summary>
+    /// Returns one function per placeholder of a template. Given a cause with that template, the function returns the
+    /// ledger node that fills the placeholder, or a negative number for a router, a client or a miner.
+    /// </summary>
     public ImmutableArray<Func<Cause, int>> CreateNodeLocators(string words) =>
         [.. Placeholder().Matches(words).Select(CreateLocator)];
 
@@ -74,16 +76,25 @@ internal sealed partial class CauseNames(SimulatedWorld world)
         var numbering = placeholder.Groups["numbering"].Value;
         var noun = placeholder.Groups["noun"].Value;
 
-        // A cell, its MEC node and that node's ledger node all have the same number.
-        Func<int, int> toLedgerNode = (numbering, noun) switch
-        {
-            ("b", _) => number => _cellsByBackboneNode[number].FirstOrDefault(-1),
-            ("n", _) or (_, "MEC node" or "edge server") => number => number,
-            (_, "device") => world.NodeOfDevice,
-            _ => _ => -1,
-        };
         var takesWho = placeholder.Groups["index"].Value == "0";
-        return cause => toLedgerNode(takesWho ? cause.Who : cause.Whom);
+        return cause => ToLedgerNode(takesWho ? cause.Who : cause.Whom, numbering, noun);
+    }
+
+    /// <summary>Converts the number in a placeholder to that of a ledger node; -1 if it is none.</summary>
+    private int ToLedgerNode(int number, string numbering, string noun)
+    {
+        // A cell, its MEC node and that node's ledger node all have the same number.
+        if (numbering == "b")
+        {
+            return _cellsByBackboneNode[number].FirstOrDefault(-1);
+        }
+
+        if (numbering == "n" || noun is "MEC node" or "edge server")
+        {
+            return number;
+        }
+
+        return noun == "device" ? world.NodeOfDevice(number) : -1;
     }
 
     /// <summary>Matches a placeholder together with the noun before it, if any, as in "device {0}" or "{n1}".</summary>

@@ -37,7 +37,7 @@ internal sealed class Explainer(
 
         // Start the user's learning program, if there is one, to learn the size of its model.
         scenario = programs.Introduce(scenario);
-        Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
+        _ = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns()); // Only its checks are needed.
         return new Explainer(scenario, replication: 0);
     }
 
@@ -153,7 +153,12 @@ internal sealed class Explainer(
         var calendar = new CauseRecorder(new LadderCalendar(), changes) { Remembers = false };
         var run = CreateRun(calendar, explained.Episode, world);
         run.EpisodeCompleted += report =>
-            again = report.Episode == explained.Episode && report.Task == explained.Task ? report : again;
+        {
+            if (report.Episode == explained.Episode && report.Task == explained.Task)
+            {
+                again = report;
+            }
+        };
         run.Execute(cancellation);
         return again!;
     }
@@ -181,11 +186,9 @@ internal sealed class Explainer(
 
         foreach (var fault in faults.Where(fault => fault.FirstEpisode <= episode && fault.LastEpisode >= episode))
         {
-            yield return ($"without the fault {(fault.Name.Length > 0 ? fault.Name : fault.Kind.Name)}", world =>
-                world with
-                {
-                    Faults = new(faults.Replace(fault, fault with { LastEpisode = episode - 1 })),
-                });
+            var name = fault.Name.Length > 0 ? fault.Name : fault.Kind.Name;
+            var shortenedFaults = faults.Replace(fault, fault with { LastEpisode = episode - 1 });
+            yield return ($"without the fault {name}", world => world with { Faults = new(shortenedFaults) });
         }
     }
 

@@ -47,8 +47,8 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         select block.Header;
 
     /// <summary>
-    /// Adds an activity that has just ended, clipped to the episode. It lasted from the preceding step of the
-    /// simulation's chain of causes until this step.
+    /// Adds an activity that has just ended, clipped to the episode. It began at <c>step.Before</c>, the event that led
+    /// to this one, and ended at <c>step</c>.
     /// </summary>
     public void Add(CausalStep step, Cause cause)
     {
@@ -74,7 +74,9 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     }
 
     /// <summary>An evenly spaced sample of the events that share one cause template.</summary>
-    /// <param name="nodes">For each node that the template mentions, a function that finds it in a cause.</param>
+    /// <param name="nodes">
+    /// One function for each node placeholder of the template. It returns the number of that node in a given cause.
+    /// </param>
     private sealed class Series(Activity activity, ImmutableArray<Func<Cause, int>> nodes)
     {
         private long _stride = 1;

@@ -26,8 +26,8 @@ internal static class Suspects
     private const int MaxOffPath = 2;
 
     /// <summary>
-    /// The number of kinds to try. One is too few, because the first may be a timer or a mining race, which a what-if
-    /// run cannot speed up.
+    /// The number of whole kinds of resource to try. One is too few, because the kind that takes the most time may be a
+    /// timer or a mining race, which a what-if run cannot speed up.
     /// </summary>
     private const int MaxKinds = 2;
 
@@ -46,13 +46,15 @@ internal static class Suspects
             meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value).ToDictionary(kind => kind.Key!, Median);
         var labelled = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
 
+        // The factor that shortens a cause's mean duration to the median of its kind; 1 if it is not above the median.
+        double GetFactorToMedian(Cause cause) => Math.Min(1, medians[cause.What!] / meanSeconds[cause]);
+
         // Resources on the path, ranked by the time that they would save at the median speed of their kind.
         var onPath =
             from segment in labelled
             group segment by segment.Cause.Resource into used
             let seconds = used.Sum(segment => segment.Time.TotalSeconds)
-            let secondsAtMedian = used.Sum(segment =>
-                segment.Time.TotalSeconds * Math.Min(1, medians[segment.Cause.What!] / meanSeconds[segment.Cause]))
+            let secondsAtMedian = used.Sum(segment => segment.Time.TotalSeconds * GetFactorToMedian(segment.Cause))
             where seconds - secondsAtMedian > 1e-9
             orderby seconds - secondsAtMedian descending
             select new Suspect(used.Key, secondsAtMedian / seconds);
@@ -60,13 +62,15 @@ internal static class Suspects
         // The slowest resource of each kind, if it takes over twice the median. Even off the path it can delay others,
         // as a late vote does, or a sender that occupies a shared radio band.
         var offPath =
-            from mean in meanSeconds
-            group mean by mean.Key.What into kind
+            from causeAndMean in meanSeconds
+            group causeAndMean by causeAndMean.Key.What into kind
             where kind.Count() >= MinSampleSize
-            let worst = kind.MaxBy(mean => mean.Value)
-            where worst.Value > 2 * medians[kind.Key!]
-            orderby worst.Value - medians[kind.Key!] descending
-            select new Suspect(worst.Key.Resource, medians[kind.Key!] / worst.Value);
+            let median = medians[kind.Key!]
+            let slowest = kind.MaxBy(causeAndMean => causeAndMean.Value)
+            let slowestSeconds = slowest.Value
+            where slowestSeconds > 2 * median
+            orderby slowestSeconds - median descending
+            select new Suspect(slowest.Key.Resource, median / slowestSeconds);
 
         // Whole kinds, ranked by their time on the path.
         var kinds =
