@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>The simulation of the rows of a measurements file, for the command <c>calibrate</c>.</summary>
 /// <remarks>
-/// A setup is the set of scenario values in a row; rows with the same setup share their runs. A trial is one set of
-/// values for the fitted constants. All trials use the same random numbers.
+/// Each row gives a measured value and its setup: the scenario values under which it was measured. Rows with the same
+/// setup share their runs. The fit tries sets of values for the constants; each set is a trial. All trials use the same
+/// random numbers.
 /// </remarks>
 internal sealed class CalibrationRuns(
     ResolvedScenario scenario, MeasuredFile file, ExperimentSettings settings, LearningPrograms programs,
@@ -31,7 +32,7 @@ internal sealed class CalibrationRuns(
         var results = new ConcurrentDictionary<RunKey, ReplicationResult>();
         PlannedRun[] all = [.. runs.Values.SelectMany(replications => replications)];
 
-        // Calling the later replications done makes only the first one run.
+        // Run only replication 0, by reporting the others as done.
         var data = Execute(all, isDone: run => run.Replication > 0, keep: result => results[result.Run] = result);
         foreach (var row in file.Rows)
         {
@@ -67,7 +68,8 @@ internal sealed class CalibrationRuns(
         }
         catch (InputException)
         {
-            // The rows passed the check, so the constants are invalid. NaN makes the fit take a shorter step.
+            // Check has accepted the rows, so this trial's constants must be invalid. On NaN, the fit tries again with
+            // a smaller change.
             return [.. rows.Select(_ => double.NaN)];
         }
     }
@@ -102,11 +104,14 @@ internal sealed class CalibrationRuns(
             rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
             {
                 var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
-                var line = file.Rows.First(first => first.Setup == row.Setup).Line;
+            var firstLineOfSetup = file.Rows.First(other => other.Setup == row.Setup).Line;
 
                 // Identify the runs by trial and line, in the way that other studies identify them by axis values.
                 SweptValue[] swept =
-                    [new SweptValue(Columns[0], $"{GetTrialNumber(constants)}"), new SweptValue(Columns[1], $"{line}")];
+            [
+                new SweptValue(Columns[0], $"{GetTrialNumber(constants)}"),
+                new SweptValue(Columns[1], $"{firstLineOfSetup}"),
+            ];
                 return Study.FromScenario(read.Scenario ?? throw new InputException(read.Diagnostics)).PlanRuns()
                     .Select(run => run with
                     {

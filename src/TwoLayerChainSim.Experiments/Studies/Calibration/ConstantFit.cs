@@ -7,12 +7,11 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// </summary>
 /// <remarks>
 /// A simulation is only piecewise smooth and each evaluation is costly. Slopes therefore come from large finite
-/// differences, and values are rounded to three significant digits, which ends the search. Values stay within the
-/// ranges of their keys. A row is one measurement, and a constant's effect is the vector by which the rows' errors
-/// change when the constant moves by one finite-difference step.
+/// differences. Values are rounded to three significant digits, so the search ends once its steps are smaller than
+/// that. Values stay within the ranges of their keys.
 /// </remarks>
 /// <param name="errors">
-/// Computes the relative error of each fitted row; NaN for a row without a simulated value.
+/// Computes the relative error of each fitted row of the measurements file; NaN for a row without a simulated value.
 /// </param>
 internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> errors)
 {
@@ -20,7 +19,9 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     private const int MaxHalvings = 6;
 
     /// <summary>
-    /// The minimum share of a constant's effect that must be orthogonal to the effects of the chosen constants.
+    /// A constant's effect is the vector by which the errors change when the constant moves by one finite-difference
+    /// step. A constant is fitted only if at least this share of its effect is orthogonal to the effects of the
+    /// constants chosen before it.
     /// </summary>
     private const double MinOwnEffect = 0.05;
 
@@ -68,16 +69,15 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             // Subtract the projections on the basis. The rest is the part that no chosen constant can imitate.
             var ownEffect = basis.Aggregate(effect, (rest, unit) => rest - (rest.DotProduct(unit) * unit));
 
-            // Both remarks begin like this, and continue with what the rows cannot do.
-            var remarkStart = $"{constant.Key.Path} stays at {constant.Text}: the fitted rows";
+            var notFitted = $"{constant.Key.Path} stays at {constant.Text}";
             if (effect.L2Norm() < MinEffect)
             {
-                Remarks.AddRange(areNamed ? [$"{remarkStart} do not depend on it."] : []);
+                Remarks.AddRange(areNamed ? [$"{notFitted}: the fitted rows do not depend on it."] : []);
             }
             else if (ownEffect.L2Norm() < MinOwnEffect * effect.L2Norm())
             {
                 var chosenKeys = string.Join(" and ", chosen.Select(other => other.Key.Path));
-                Remarks.Add($"{remarkStart} cannot tell it apart from {chosenKeys}.");
+                Remarks.Add($"{notFitted}: the fitted rows cannot tell it apart from {chosenKeys}.");
             }
             else if (areNamed || chosen.Length < 2)
             {
@@ -96,7 +96,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     {
         var residuals = ComputeErrors(constants);
 
-        // A slope is the change of the errors for one upward step of a constant: a column of the Jacobian.
+        // A slope, a column of the Jacobian, is the change of the errors when a constant rises by one step. Step is
+        // negative near the top of the range, so its sign is removed.
         var slopes = constants.Select(
             (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)));
         var free = slopes.Where(column => CanMove(constants[column.Index], column.Slope)).ToArray();
@@ -113,8 +114,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             var next = constants;
             foreach (var ((index, _), move) in free.Zip(moves))
             {
-                next = next.SetItem(
-                    index, next[index].WithValue(next[index].Value + (move * Math.Abs(next[index].Step))));
+                var constant = constants[index];
+                next = next.SetItem(index, constant.WithValue(constant.Value + (move * Math.Abs(constant.Step))));
             }
 
             if (ComputeErrors(next).L2Norm() < residuals.L2Norm())

@@ -26,9 +26,9 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     {
         get
         {
-            // 10 % of 0 would be no step, so a time moves by at least 10 microseconds, and any other 0 by 0.1.
-            var stepFromZero = Value == 0 ? 0.1 : 0;
-            var size = Math.Max(0.1 * Math.Abs(Value), IsTime ? 1e-5 : stepFromZero);
+            // 10 % of 0 would be no step. A time moves by at least 10 microseconds, and any other value of 0 by 0.1.
+            var minimumSize = IsTime ? 1e-5 : 0;
+            var size = Value == 0 && !IsTime ? 0.1 : Math.Max(0.1 * Math.Abs(Value), minimumSize);
             return Value + size > Maximum ? -size : size;
         }
     }
@@ -67,8 +67,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     /// </summary>
     public FitConstant WithValue(double value)
     {
-        var wholeIfSize = Key.Dimension == Dimension.DataSize ? Math.Round(value) : value;
-        return this with { Value = Math.Clamp(Round(wholeIfSize, digits: 3), Minimum, Maximum) };
+        var allowed = Key.Dimension == Dimension.DataSize ? Math.Round(value) : value; // Data sizes are whole.
+        return this with { Value = Math.Clamp(Round(allowed, digits: 3), Minimum, Maximum) };
     }
 
     private static double Round(double value, int digits) =>

@@ -6,7 +6,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// <summary>The column headings that a file of measurements may have.</summary>
 internal static class MeasuredColumns
 {
-    /// <summary>The minimum length of a heading that counts as a key's last part despite one typing error.</summary>
+    /// <summary>
+    /// The minimum length of a name in which one typing error is tolerated when it is compared with the last part of a
+    /// key, such as <c>mec-nodes</c> in <c>network.mec-nodes</c>.
+    /// </summary>
     private const int MinimumLengthForTypo = 7;
 
     private static readonly string[] MeasurementColumns = ["metric", "value", "unit", "fit"];

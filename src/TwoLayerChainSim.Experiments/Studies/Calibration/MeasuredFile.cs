@@ -24,11 +24,12 @@ internal sealed record MeasuredRow(
     public string ValueOf(string key) =>
         Keys.Where(setting => setting.Key == key).Select(setting => setting.Value).FirstOrDefault("");
 
-    /// <summary>Converts from the unit of the metric to that of this row.</summary>
-    /// <remarks>
-    /// ToSi gives the size of one unit. Its second argument, the length of the time unit t, is unused.
-    /// </remarks>
-    public double InOwnUnit(double value) => value / Unit.ToSi("1", 0);
+    /// <summary>Converts a value from the unit of the metric to the unit in which the file gives this row.</summary>
+    public double InOwnUnit(double value)
+    {
+        var unitSize = Unit.ToSi("1", timeUnitSeconds: 0);
+        return value / unitSize;
+    }
 }
 
 /// <summary>
@@ -37,6 +38,8 @@ internal sealed record MeasuredRow(
 internal sealed partial class MeasuredFile
 {
     private const int MaxRows = 1000;
+    private const double MinValue = 1e-15;
+    private const double MaxValue = 1e18;
 
     /// <summary>The words that R, pandas and spreadsheets write for a missing value.</summary>
     private static readonly string[] MissingValues = ["NA", "N/A", "#N/A", "<NA>", "NaN", "nan"];
@@ -70,8 +73,11 @@ internal sealed partial class MeasuredFile
 
         _numbers = new([.. body.SelectMany(line => line.Cells)], separator);
         var rows = body.ConvertAll(line => ReadRow(line.Number, line.Cells));
-        HasMarks = rows.Exists(row => row.IsFitted);
-        Rows = [.. rows.Select((row, index) => HasMarks ? row : row with { IsFitted = index % 2 == 0 })];
+        var marksFittedRows = rows.Exists(row => row.IsFitted);
+        HasMarks = marksFittedRows;
+
+        // If the column "fit" marks no row, fit every second one.
+        Rows = marksFittedRows ? [.. rows] : [.. rows.Select((row, index) => row with { IsFitted = index % 2 == 0 })];
     }
 
     public string Path { get; }
@@ -195,15 +201,7 @@ internal sealed partial class MeasuredFile
         var symbol = Cell("unit").Replace('µ', 'u').Replace('μ', 'u');
         var unit = units.FirstOrDefault(unit => unit.Symbol == (symbol.Length == 0 ? "1" : symbol))
             ?? throw Error(line, "unit", DescribeCell(symbol), string.Join(", ", units.Select(unit => unit.Symbol)));
-        var text = Cell("value");
-
-        // Reject a number such as 1,234 whose separator is ambiguous, one of implausible size, or one with a unit.
-        if (_numbers.IsAmbiguous(text) || _numbers.Read(text) is not (>= 1e-15 and <= 1e18 and var value)
-            || char.IsLetter(text[^1]))
-        {
-            throw Error(line, "value", DescribeCell(text), "a number above 0, without unit or thousands separators");
-        }
-
+        var value = ReadValue(line, Cell("value"));
         var isFitted = RemoveZeroFraction(Cell("fit")).ToLowerInvariant() switch
         {
             "yes" or "y" or "true" or "1" or "x" => true,
@@ -211,11 +209,29 @@ internal sealed partial class MeasuredFile
             _ => throw Error(line, "fit", DescribeCell(Cell("fit")), "yes, no or an empty cell"),
         };
         return new MeasuredRow(
-            line, metric, unit.ToSi(NumberText.FormatShortest(value), 0), unit, isFitted,
+            line, metric, unit.ToSi(NumberText.FormatShortest(value), timeUnitSeconds: 0), unit, isFitted,
             [
                 .. Keys.Where(key => Cell(key).Length > 0)
                     .Select(key => new ScenarioOverride(key, ToScenarioText(key, Cell(key)), $"{Path}:{line}")),
             ]);
+    }
+
+    /// <summary>Parses the cell of the column <c>value</c>.</summary>
+    private double ReadValue(int line, string text)
+    {
+        // In a number such as 1,234 it may be unclear whether the comma separates decimals or thousands.
+        if (!_numbers.IsAmbiguous(text) && _numbers.Read(text) is double value)
+        {
+            var isPlausible = value >= MinValue && value <= MaxValue;
+            if (isPlausible && !EndsWithUnit(text))
+            {
+                return value;
+            }
+        }
+
+        throw Error(line, "value", DescribeCell(text), "a number above 0, without unit or thousands separators");
+
+        static bool EndsWithUnit(string number) => char.IsLetter(number[^1]);
     }
 
     /// <summary>Rewrites a key's cell from the number format of a spreadsheet or pandas to that of scenarios.</summary>
