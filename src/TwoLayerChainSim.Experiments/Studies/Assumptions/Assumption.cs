@@ -49,10 +49,13 @@ internal sealed record Assumption(string Key, string Reason)
 
     public Affects Affects { get; init; } = Affects.Delay;
 
-    /// <summary>The adverse direction of a fact about the deployment. <c>plan</c> tries those that have one.</summary>
+    /// <summary>
+    /// For a fact about the deployment, such as a link's rate, the direction in which it makes episodes longer. The
+    /// command <c>plan</c> tests its answer against the settings for which this is known.
+    /// </summary>
     public SlowerWhen SlowerWhen { get; init; }
 
-    /// <summary>A condition for the setting to act, in addition to the condition of its key.</summary>
+    /// <summary>A condition for the setting to have an effect, in addition to its key's <c>When</c>.</summary>
     public Func<ResolvedScenario, bool> Condition { get; init; } = _ => true;
 
     /// <summary>Returns false if the setting is known to have no effect in a scenario.</summary>
@@ -88,9 +91,14 @@ internal sealed record Assumption(string Key, string Reason)
         var value = SettingText.Format(Key, number);
         var current = GetNumber(scenario);
         ImmutableArray<ScenarioOverride> changes = [Override(Key, value)];
-        if (Companion is not null && current != 0 && scenario[Companion].Value.Number is > 0 and var companion)
+        if (Companion is not null && current != 0)
         {
-            changes = changes.Add(Override(Companion, SettingText.Format(Companion, companion * number / current)));
+            var companionNumber = scenario[Companion].Value.Number;
+            if (companionNumber > 0)
+            {
+                var scaled = companionNumber * number / current;
+                changes = changes.Add(Override(Companion, SettingText.Format(Companion, scaled)));
+            }
         }
 
         return new Alternative(this, value, changes);

@@ -31,7 +31,10 @@ internal static class AssumptionCatalog
     /// <summary>Marks a setting that changes both delay and accuracy.</summary>
     public static Assumption WithAccuracy(this Assumption assumption) => assumption with { Affects = Affects.Both };
 
-    /// <summary>Marks settings that act only in the given schemes, and perhaps in those that a user adds.</summary>
+    /// <summary>
+    /// Marks settings that have an effect only in the given schemes. Schemes that a user has added count too, because
+    /// they may read any setting.
+    /// </summary>
     public static IEnumerable<Assumption> RestrictToSchemes(
         SchemeEntry[] schemes, params IEnumerable<Assumption> assumptions) =>
             assumptions.Select(assumption => assumption with

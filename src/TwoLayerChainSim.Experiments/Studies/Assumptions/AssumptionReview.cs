@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-/// <summary>The effect of an alternative on the baseline's conclusion. assumptions.csv uses these names.</summary>
+/// <summary>
+/// The effect of an alternative value of a setting on the conclusion of the baseline, the comparison of designs
+/// (schemes or variants) with the scenario's own settings. assumptions.csv uses these names.
+/// </summary>
 internal enum AlternativeOutcome
 {
     /// <summary>
@@ -23,7 +26,7 @@ internal enum AlternativeOutcome
 
 /// <summary>The result of trying one alternative.</summary>
 /// <param name="Ranking">
-/// The measurements with the most replications; null if the alternative failed or is invalid.
+/// The ranking of the designs from the last and largest measurement; null if the alternative failed or is invalid.
 /// </param>
 internal sealed record AlternativeResult(Alternative Alternative, AlternativeOutcome Outcome, Ranking? Ranking)
 {
@@ -36,7 +39,10 @@ internal sealed record AlternativeResult(Alternative Alternative, AlternativeOut
     /// </summary>
     public double? Lead { get; init; }
 
-    /// <summary>The crossover between baseline and alternative; null unless a number reverses a winner.</summary>
+    /// <summary>
+    /// The value of the setting, between the baseline's and the alternative's, at which the winner loses its lead; null
+    /// unless the setting is numeric and the alternative defeats the winner.
+    /// </summary>
     public Crossover? Crossover { get; init; }
 
     /// <summary>The reason why the alternative failed or is invalid; otherwise empty.</summary>

@@ -2,22 +2,24 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The search for the alternatives that change which design (scheme or variant) wins.</summary>
 /// <remarks>
-/// Each alternative is screened alone, in one replication with the baseline's random numbers. Those that might change
-/// the conclusion are confirmed with more replications. The leader is the baseline's best design; it is the winner only
-/// if it clearly beats all others. Leads are in points: percent of the longer delay, or percentage points of accuracy.
+/// The baseline is the comparison with the scenario's own settings. Each alternative value of a setting is first
+/// screened in one replication, with the baseline's random numbers. An alternative that might change the conclusion is
+/// then confirmed with more replications.
 /// </remarks>
 internal sealed class AssumptionSearch
 {
-    /// <summary>The smallest lead of a winner that one replication can settle, even in a constant baseline.</summary>
+    // A lead of one design over another is in percent of the longer delay, or in percentage points of accuracy.
+
+    /// <summary>The lead that a winner must keep in the screening to be safe without confirmation.</summary>
     private const double MinSafeLead = 5;
 
-    /// <summary>The number of the baseline's standard deviations that one replication must exceed to count.</summary>
-    private const double SafeDeviations = 2;
+    /// <summary>A lead or a change within this many standard deviations of the baseline counts as noise.</summary>
+    private const double NoiseDeviations = 2;
 
-    /// <summary>The share of the winner's lead below which a paired change is negligible.</summary>
+    /// <summary>An alternative that changes the winner's lead by at most this share needs no confirmation.</summary>
     private const double NegligibleShare = 0.1;
 
-    /// <summary>The distance behind the rival beyond which a design is left out of a confirmation.</summary>
+    /// <summary>A design that trails the winner's closest rival by this lead is left out of a confirmation.</summary>
     private const double HopelessLead = 25;
 
     /// <summary>The replications after which a confirmation stops early if the winner is clearly ahead.</summary>
@@ -26,6 +28,8 @@ internal sealed class AssumptionSearch
     private readonly RankingQuestion _question;
     private readonly MeasureProbes _measure;
     private readonly Ranking _baseline;
+
+    /// <summary>The baseline's best design. It is also the winner only if it clearly beats all others.</summary>
     private readonly string _leader;
 
     private AssumptionSearch(RankingQuestion question, MeasureProbes measure, Ranking baseline)
@@ -52,7 +56,8 @@ internal sealed class AssumptionSearch
         Probe[] screening = [.. alternatives.Select(one => new Probe(one, _question.Designs.Values, Replications: 1))];
         var results = alternatives.Zip(_measure(screening), Evaluate).ToArray();
 
-        // Confirm the doubtful results. Most alternatives keep the winner, which a few replications can show.
+        // Confirm the doubtful results. A few replications usually show that the winner stays; only the other
+        // alternatives get all replications.
         var doubtful = Enumerable.Range(0, results.Length).Where(index => NeedsConfirmation(results[index])).ToList();
         if (_baseline.Winner is not null && EarlyReplications < _question.Replications)
         {
@@ -84,11 +89,14 @@ internal sealed class AssumptionSearch
             return new AlternativeResult(alternative, failure, Ranking: null) { Problem = result.Problem };
         }
 
-        // One replication is noisy, so its paired change is added to the baseline's lead, which is known better.
         var rival = ChooseRival(ranking);
+
+        // One replication gives a noisy lead, but a good estimate of the change, because it shares the baseline's
+        // random numbers. So add that change to the baseline's lead, which rests on all replications.
         var lead = ranking.Replications == 1
             ? _baseline.ComputeLead(_leader, rival) + ComputeChange(ranking, rival)
             : ranking.ComputeLead(_leader, rival);
+        // A result with fewer replications counts as unchanged; if it is doubtful, a confirmation replaces it.
         var isConfirmed = ranking.Replications == _question.Replications;
         var outcome = isConfirmed ? Classify(ranking, rival) : AlternativeOutcome.Holds;
         return new AlternativeResult(alternative, outcome, ranking)
@@ -111,7 +119,8 @@ internal sealed class AssumptionSearch
             return bestOther;
         }
 
-        // A tie also ends if one of the tied designs falls behind, so take the one that is furthest from the leader.
+        // Without a winner, the conclusion is a tie. It ends if a design pulls ahead of the leader or a tied one falls
+        // behind, so take the candidate that is furthest from the leader in either direction.
         return ranking.Designs.Select(design => design.Id)
             .Where(id => id != _leader)
             .Where(id => IsTiedInBaseline(id) || id == bestOther)
@@ -136,24 +145,28 @@ internal sealed class AssumptionSearch
     /// <summary>Returns whether the one replication of the screening leaves the conclusion in doubt.</summary>
     private bool NeedsConfirmation(AlternativeResult screened)
     {
-        if (screened is not { Lead: { } pairedLead, Ranking: { } ranking, Rival: { } rival })
+        if (screened is not { Lead: { } estimatedLead, Ranking: { } ranking, Rival: { } rival })
         {
             return false;
         }
 
         var change = Math.Abs(ComputeChange(ranking, rival));
-        var noise = SafeDeviations * (_baseline.EstimateLead(_leader, rival).StandardDeviation ?? 0);
+        var noise = NoiseDeviations * (_baseline.EstimateLead(_leader, rival).StandardDeviation ?? 0);
         if (_baseline.Winner is null)
         {
             return change > Math.Max(Ranking.TiePoints, noise);
         }
 
-        var smallerLead = Math.Min(pairedLead, ranking.ComputeLead(_leader, rival));
+        var leadInScreening = ranking.ComputeLead(_leader, rival);
+        var smallerLead = Math.Min(estimatedLead, leadInScreening);
         var isFarAhead = smallerLead > Math.Max(MinSafeLead, noise);
         return !isFarAhead && change > NegligibleShare * _baseline.ComputeLead(_leader, rival);
     }
 
-    /// <summary>Requests more replications of the leader, its rival and, in a race, those close behind.</summary>
+    /// <summary>
+    /// Requests more replications of the leader and its rival. If the baseline has a winner, the designs close behind
+    /// the rival are included.
+    /// </summary>
     private Probe CreateConfirmation(AlternativeResult earlier, int replications)
     {
         bool IsContender(string design) => design == _leader || design == earlier.Rival

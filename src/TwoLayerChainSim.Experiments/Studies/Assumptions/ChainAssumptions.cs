@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// <summary>The alternatives to the settings of consensus and of the individual schemes.</summary>
 /// <remarks>
 /// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
-/// factor, and <c>Choose</c> gives values or, without any, all other choices. See <see cref="AssumptionCatalog"/>.
+/// factor, and <c>Choose</c> gives values or, without any, all other choices. <c>AsCost</c> says that more is slower,
+/// and <c>WithAccuracy</c> that accuracy changes as well as delay. See <see cref="AssumptionCatalog"/>.
 /// </remarks>
 internal static class ChainAssumptions
 {

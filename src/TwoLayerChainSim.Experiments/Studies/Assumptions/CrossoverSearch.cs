@@ -72,8 +72,9 @@ internal static class CrossoverSearch
             }
         }
 
-        var share = ahead.Lead / (ahead.Lead - behind.Lead);
-        var number = ahead.Number + (share * (behind.Number - ahead.Number));
+        // Interpolate to the value at which the lead is 0.
+        var shareOfInterval = ahead.Lead / (ahead.Lead - behind.Lead);
+        var number = ahead.Number + (shareOfInterval * (behind.Number - ahead.Number));
         var isAbove = behind.Number > ahead.Number;
         var nearestLosing = isAbove ? Math.Ceiling(number) : Math.Floor(number);
         return new Crossover(isWhole ? nearestLosing : number, isAbove);

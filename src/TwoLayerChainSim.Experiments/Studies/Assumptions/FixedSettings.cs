@@ -1,7 +1,10 @@
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The settings that a review of assumptions does not vary, grouped by the reason.</summary>
-/// <remarks>Most are part of the question. Every scenario key is here or in <see cref="AssumptionCatalog"/>.</remarks>
+/// <remarks>
+/// Most define what is being compared, so they are not assumptions. Every scenario key is here or in
+/// <see cref="AssumptionCatalog"/>.
+/// </remarks>
 internal static class FixedSettings
 {
     /// <summary>The groups. Each reason completes a sentence that starts with "The setting".</summary>

@@ -22,7 +22,7 @@ internal static class LearningAssumptions
     [
         new Assumption("learning.parameters", "from a small classifier to a larger network")
         {
-            Factors = [0.25, 4, 0.04],
+            Factors = [0.25, 4, 0.04], // Low, high, and an additional very small model.
             Companion = "learning.operations",
             SlowerWhen = SlowerWhen.Higher,
         },

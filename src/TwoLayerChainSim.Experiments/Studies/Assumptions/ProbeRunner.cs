@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-/// <summary>A request to measure some designs with one alternative.</summary>
+/// <summary>A request to measure some designs (schemes or variants) with an alternative value of one setting.</summary>
 /// <param name="Alternative">The change to the baseline; null for the baseline itself.</param>
 /// <param name="Designs">The ids of at least two schemes or variants.</param>
 internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications);
@@ -26,7 +26,9 @@ internal sealed class ProbeRunner(
     IProgress<ExperimentProgress> progress,
     CancellationToken cancellation)
 {
-    /// <summary>The metrics that are stored. All metrics of a thousand runs would bury the result.</summary>
+    /// <summary>
+    /// The only metrics that are stored, to keep the tables small: a review has about a thousand runs.
+    /// </summary>
     private static readonly Metric[] StoredMetrics = [Metrics.Delay, Metrics.Accuracy, Metrics.Aggregated];
 
     /// <summary>Executes probes in parallel and returns their results in the same order.</summary>
@@ -100,7 +102,9 @@ internal sealed class ProbeRunner(
             design.Key, [.. design.Select(run => GetValue(run, metric)!.Value)], updates.Average(one => one.Value));
     }
 
-    /// <summary>Plans the runs of a probe, with the hash of the settings that begins the folder's run ids.</summary>
+    /// <summary>
+    /// Plans the runs of a probe. Their keys get the hash of the folder's settings, as the keys of stored runs have.
+    /// </summary>
     private PlannedRun[] Plan(RankingQuestion question, Probe probe) =>
     [
         .. question.PlanRuns(probe.Alternative, probe.Designs, probe.Replications)

@@ -21,10 +21,15 @@ internal sealed partial class RankingQuestion(
 
     public Affects Subject { get; } = subject;
 
-    /// <summary>The scenario at the last point of the comparison's figure, without <c>compare.defence</c>.</summary>
+    /// <summary>
+    /// The scenario at the last point on the x axis of the comparison's figure. The common defence of all designs
+    /// (<c>compare.defence</c>) is applied later, because an alternative may change it.
+    /// </summary>
     public ResolvedScenario Baseline { get; } = baseline;
 
-    /// <summary>The compared schemes or variants, without the ideal reference.</summary>
+    /// <summary>
+    /// The compared schemes or variants, without the idealised scheme that serves only as a reference.
+    /// </summary>
     public Axis Designs { get; } = designs;
 
     /// <summary>The number of replications of the baseline and of a full confirmation.</summary>
@@ -49,14 +54,14 @@ internal sealed partial class RankingQuestion(
                 + "incentives; give one, or make each a variant: --variant \"NAME: incentive=contract\"");
         }
 
-        // Take the environment (compare.edge) and the data (compare.partition) that the comparison itself takes.
-        var edge = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
-        var (timed, timedDesigns) = Comparison.FindLastPoint(edge, trains: false);
+        // Apply the environment (compare.edge) and the data partition (compare.partition), as the comparison does.
+        var compared = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
+        var (timed, timedDesigns) = Comparison.FindLastPoint(compared, trains: false);
         var delayReplications = Math.Max(MinDelayReplications, settings.Compare.DelayReplications);
         List<RankingQuestion> questions = [new RankingQuestion(Affects.Delay, timed, timedDesigns, delayReplications)];
         if (scenario.Trains)
         {
-            var (trained, designs) = Comparison.FindLastPoint(edge, trains: true);
+            var (trained, designs) = Comparison.FindLastPoint(compared, trains: true);
             var episodes = Math.Min(MaxTrainedEpisodes, settings.Episodes).ToString(CultureInfo.InvariantCulture);
             var shortened = trained.Changed(new ScenarioOverride("episodes", episodes));
             var replications = Math.Max(MinAccuracyReplications, settings.Replications);
@@ -70,7 +75,7 @@ internal sealed partial class RankingQuestion(
                 + "list them in compare.delay-schemes, or give --variant twice");
     }
 
-    /// <summary>Lists the alternatives to every setting that acts in some design and is not fixed by it.</summary>
+    /// <summary>Lists the alternatives to every setting that can change the runs of at least one design.</summary>
     public ImmutableArray<Alternative> ListAlternatives() =>
     [
         .. AssumptionCatalog.All
@@ -113,9 +118,12 @@ internal sealed partial class RankingQuestion(
     [GeneratedRegex("[^A-Za-z0-9.]+")]
     private static partial Regex Separators();
 
-    /// <summary>Returns whether a setting acts in a run of the baseline. A variant's own keys never change.</summary>
-    private bool CanChange(Assumption assumption, PlannedRun run) =>
-        assumption.ActsIn(run.Scenario) && Designs.FindVariant(run.Key.Scheme)?.Sets(assumption.Key) != true;
+    /// <summary>Returns whether a setting has an effect in a run and is not overridden by the run's variant.</summary>
+    private bool CanChange(Assumption assumption, PlannedRun run)
+    {
+        var isSetByVariant = Designs.FindVariant(run.Key.Scheme)?.Sets(assumption.Key) ?? false;
+        return assumption.ActsIn(run.Scenario) && !isSetByVariant;
+    }
 
     /// <summary>Plans runs with an alternative, or with none, and labels them in the <see cref="Columns"/>.</summary>
     private IEnumerable<PlannedRun> PlanStudy(Alternative? alternative, IEnumerable<string> designs, int replications)

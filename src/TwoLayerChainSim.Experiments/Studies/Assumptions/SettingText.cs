@@ -5,7 +5,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// <summary>Formatting of computed values of settings in scenario syntax, such as <c>2.5 Gbit/s</c>.</summary>
 internal static class SettingText
 {
-    /// <summary>Units that are not used for output: the scenario's time unit, and those that are not decimal.</summary>
+    /// <summary>
+    /// Units that are not used for output: the scenario's time unit, and those that are no power of ten times the
+    /// second or the bit.
+    /// </summary>
     private static readonly string[] UnusedUnits = ["t", "min", "h", "B", "kB", "MB", "GB"];
 
     /// <summary>Returns whether the value of a key is always a single number.</summary>
@@ -36,7 +39,9 @@ internal static class SettingText
         return $"{FormatDigits(number / size, digits)} {symbol}";
     }
 
-    /// <summary>Rounds to significant digits. Uses no exponent, because whole numbers may not have one.</summary>
+    /// <summary>
+    /// Rounds to significant digits. Writes no exponent, because keys for whole numbers do not accept one.
+    /// </summary>
     private static string FormatDigits(double number, int digits)
     {
         var culture = CultureInfo.InvariantCulture;
