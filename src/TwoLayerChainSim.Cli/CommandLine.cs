@@ -97,11 +97,10 @@ internal sealed class CommandLine(
             .Append(SharedOptions.Quiet.Name)
             .Append("--help")
             .ToList();
-        var unknown = parsed.UnmatchedTokens
-            .Concat(parsed.Tokens.Where(token => token.Type == TokenType.Argument).Select(token => token.Value))
-            .Where(word => parsed.UnmatchedTokens.Contains(word) || word.StartsWith('-'))
-            .Distinct();
-        foreach (var unknownWord in unknown)
+        var optionLikeArguments = parsed.Tokens
+            .Where(token => token.Type == TokenType.Argument && token.Value.StartsWith('-'))
+            .Select(token => token.Value);
+        foreach (var unknownWord in parsed.UnmatchedTokens.Union(optionLikeArguments))
         {
             if (Suggestion.FindClosest(unknownWord, known) is { } suggestion)
             {

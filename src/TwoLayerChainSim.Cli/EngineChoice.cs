@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Cli;
 
 /// <summary>The choices of <c>--engine</c>: implementations of the event calendar that give the same results.</summary>
 /// <remarks>
-/// An event costs more on Sim# than on the built-in calendar. The choice <c>auto</c> therefore takes Sim#, unless a
-/// study has many events and spends most of its time on them.
+/// An event costs more time on Sim# (a simulation library) than on the built-in calendar. The choice <c>auto</c>
+/// prefers Sim#, but takes the built-in calendar if a study has many events and spends most of its time on them.
 /// </remarks>
 internal static class EngineChoice
 {
@@ -23,13 +23,13 @@ internal static class EngineChoice
     /// <param name="name">One of <see cref="Names"/>, or null for the default.</param>
     /// <param name="runs">
     /// The runs of the study, or null for a search such as <c>plan</c>, whose runs are not known in advance. A search
-    /// simulates delays again and again, so it counts as rich in events.
+    /// is assumed to spend most of its time on events.
     /// </param>
     public static Func<IEventCalendar> GetCalendarFactory(string? name, IReadOnlyList<PlannedRun>? runs)
     {
         var usesSimSharp = (name ?? Auto) switch
         {
-            Auto => runs is not null && !IsRichInEvents(runs),
+            Auto => runs is not null && !IsDominatedByEvents(runs),
             BuiltIn => false,
             SimSharp => true,
             _ => throw new InvariantException($"unknown engine {name}"),
@@ -37,7 +37,7 @@ internal static class EngineChoice
         return usesSimSharp ? () => new SimSharpCalendar() : () => new LadderCalendar();
     }
 
-    private static bool IsRichInEvents(IReadOnlyList<PlannedRun> runs)
+    private static bool IsDominatedByEvents(IReadOnlyList<PlannedRun> runs)
     {
         var events = runs.Sum(run => run.Size.Events);
         var secondsForEvents = new WorkEstimate(events).Seconds;

@@ -23,6 +23,7 @@ internal static class SharedOptions
     public static Option<string?> Scheme { get; } = WithCompletions(
         CreateTextOption("--scheme", "Scheme to simulate (key scheme); see list", "name"), GetChoices("scheme"));
 
+    /// <summary>The option of the command <c>why</c> that names further schemes to show side by side.</summary>
     public static Option<string[]> Beside { get; } = WithCompletions(
         new Option<string[]>("--beside")
         {
@@ -47,6 +48,7 @@ internal static class SharedOptions
         HelpName = "\"NAME: key=value, ...\"",
     };
 
+    /// <summary>The option that caps the replications of each kind of study and the trials of <c>stress</c>.</summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
         Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
@@ -248,7 +250,7 @@ internal static class SharedOptions
         {
             result =>
             {
-                if (result.Tokens is [{ Value: ['-', ..] word }])
+                if (result.Tokens is [{ Value: var word }] && word.StartsWith('-'))
                 {
                     result.AddError($"Unrecognized option '{word}'.");
                 }

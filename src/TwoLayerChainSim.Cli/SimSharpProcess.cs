@@ -13,7 +13,8 @@ namespace TwoLayerChainSim;
 /// </remarks>
 /// <param name="name">The name that results record. It also selects the process's random numbers.</param>
 /// <param name="body">
-/// The iterator method of the process. It gets a Sim# environment whose clock is that of the world, and the world.
+/// The iterator method of the process. Its arguments are a Sim# environment that shares the clock of the simulated
+/// world, and that world.
 /// </param>
 public sealed class SimSharpProcess(string name, Func<Simulation, SimulatedWorld, IEnumerable<Event>> body)
     : IWorldProcess

@@ -60,8 +60,11 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
     }
 
     /// <summary>Converts the percentage of <c>--within</c> to a fraction.</summary>
-    private static double ParseTolerance(string text) =>
-        CsvNumbers.TryParse(text.TrimEnd('%')) is > 0 and var percent
-            ? percent / 100
+    private static double ParseTolerance(string text)
+    {
+        var percent = CsvNumbers.TryParse(text.TrimEnd('%'));
+        return percent > 0
+            ? percent.Value / 100
             : throw new InputException($"--within: found '{text}'; allowed: a percentage above 0, such as 5 or 2.5%");
+    }
 }

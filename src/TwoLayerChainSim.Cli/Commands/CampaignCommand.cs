@@ -10,19 +10,23 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>campaign</c>, which checks consensus protocols in many scenarios with randomly drawn faults.
 /// </summary>
 /// <remarks>
-/// A record is the complete description of one drawn scenario; <c>campaign replay FILE</c> runs a record again. Each
-/// scenario ends with a verdict on safety and liveness, which is "unknown" if the scenario tested nothing. The classes
-/// whose names start with "Swarm" draw and run the scenarios (swarm testing). With <c>--twins</c>, the command
-/// enumerates Byzantine schedules instead of drawing faults; see <see cref="TwinsAction"/>.
+/// The classes whose names start with "Swarm" draw and run the scenarios (swarm testing). A drawn scenario is stored as
+/// a record, which <c>campaign replay FILE</c> runs again. With <c>--twins</c>, <see cref="TwinsAction"/> runs instead.
 /// </remarks>
 internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 {
     private const long MaximumScenarios = 1_000_000_000_000;
 
-    /// <summary>The number of schedules per protocol that <c>--twins</c> enumerates.</summary>
+    /// <summary>
+    /// The number of cases per protocol that <c>--twins</c> tests. Each case, called a schedule, fixes the leader and
+    /// the network partition of every view.
+    /// </summary>
     private const long TwinsScheduleCount = 1_502_936;
 
-    /// <summary>The share of unknown verdicts at which a campaign fails, because it tested too little.</summary>
+    /// <summary>
+    /// The share of scenarios with the verdict "unknown" at which a campaign fails. Such a scenario tested nothing,
+    /// because no replica decided.
+    /// </summary>
     private const double UnknownShareLimit = 0.05;
 
     /// <summary>The minimum number of scenarios for which <see cref="UnknownShareLimit"/> applies.</summary>
@@ -135,7 +139,6 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
     private static void Print(CampaignReport report, ShortAnswer? shortAnswer, TimeSpan elapsed, string format)
     {
         // A probe is a rare situation in which bugs are likely; the probe table shows which ones the campaign reached.
-        // The trace hash is a checksum of all simulated events: equal options must give an equal hash.
         ResultTable[] tables =
         [
             CampaignTables.BuildVerdictTable(report),
@@ -148,6 +151,8 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             ["events"] = report.Events,
             ["unexpected"] = report.Unexpected,
             ["unknown_share"] = report.UnknownShare,
+
+            // A checksum of all simulated events: equal options must give an equal hash.
             ["trace_hash"] = report.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             ["generator_version"] = SwarmGenerator.Version,
             ["tables"] = TableWriter.ToJson(tables),

@@ -60,6 +60,7 @@ internal sealed class CollectCommand : ICliCommand
         }
     }
 
+    /// <summary>Parses the command that made a part, with <c>--resume</c> and the output options of collect.</summary>
     private static ParseResult ParseResumeCommand(PartFolder part, string output, ParseResult parsed)
     {
         string[] arguments =
@@ -77,12 +78,14 @@ internal sealed class CollectCommand : ICliCommand
             : resume;
     }
 
+    /// <summary>Returns the scenario with the settings that a part stored, for use on this machine.</summary>
+    /// <param name="dataFolder">The folder to which the data set has moved; null if it has not.</param>
     private static ResolvedScenario RecoverScenario(PartFolder part, ParseResult resume, string? dataFolder)
     {
         ScenarioOverride[] movedData = dataFolder is null ? [] : [new("learning.data-directory", dataFolder, "--data")];
         var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
         var file = fileArgument is null ? null : resume.GetValue(fileArgument);
-        var original = ScenarioSource.Read(file, resume, movedData).Scenario;
-        return PartScenario.Recover(part, original, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
+        var localScenario = ScenarioSource.Read(file, resume, movedData).Scenario;
+        return PartScenario.Recover(part, localScenario, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
     }
 }

@@ -55,7 +55,7 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
 
         if (parsed.GetValue(SharedOptions.DryRun))
         {
-            // The preparation is discarded: it only serves to report invalid inputs.
+            // Prepare the runs only to detect invalid input, which throws. The result is not needed.
             Preparation.Create(experiment.Scenario, experiment.Runs);
             var plan = experiment.Plan;
             var format = parsed.GetValue(SharedOptions.Format)!;

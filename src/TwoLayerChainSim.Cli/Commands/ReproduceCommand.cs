@@ -127,8 +127,8 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
     /// </summary>
     private static void UpdatePage(IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings)
     {
-        if (!File.Exists(ReproductionPage.FileName)
-            || settings != new ReproductionSettings { Threads = settings.Threads })
+        var hasDefaultSettings = settings == new ReproductionSettings { Threads = settings.Threads };
+        if (!File.Exists(ReproductionPage.FileName) || !hasDefaultSettings)
         {
             return;
         }

@@ -79,6 +79,8 @@ internal sealed class ShowConfigCommand : ICliCommand
         resolved.Value.Faults.Select((fault, index) =>
         {
             var key = FormattableString.Invariant($"{resolved.Key.Path}[{index}]");
+
+            // Items holds the same faults as text in SI units.
             var siText = resolved.Value.Items[index];
             return ImmutableArray.Create<ResultCell>(key, fault.Yaml, siText, fault.Origin.ToString(), "");
         });

@@ -43,8 +43,8 @@ internal static class TwinsAction
                     new CountedProgress(reporter, total, unit: $"schedules of {protocol}"), interruption.Token);
             }
 
-            // Broken counts the schedules with a violation. AllDecided and SomeDecided count those in which all, or
-            // only some, of the correct replicas decided a block.
+            // Broken counts the schedules with a safety violation. AllDecided and SomeDecided count those in which all,
+            // or only some, of the correct replicas decided a block.
             violations += report.Broken;
             schedules += report.Schedules;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);

@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Cli.Output;
 /// </remarks>
 internal static class CampaignAnswer
 {
+    /// <summary>The verdicts that count as failures. <c>Limit</c> means that a simulation had to be cut off.</summary>
     private static readonly SwarmVerdict[] Failures =
         [SwarmVerdict.Violation, SwarmVerdict.NotLive, SwarmVerdict.Limit, SwarmVerdict.Crash];
 

@@ -28,7 +28,8 @@ internal static class OutcomeWriter
         };
         var format = parsed.GetValue(SharedOptions.Format)!;
 
-        // An outcome without results only says how to continue. It is printed in full, so its command can be copied.
+        // An outcome without results, such as that of an interrupted study, names the command to run next. It is never
+        // shortened, so that this command can be copied. Digest holds the rounded tables for the terminal.
         var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
         TableWriter.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
@@ -38,7 +39,7 @@ internal static class OutcomeWriter
                 ShortAnswerText.Write(shortAnswer, FindReport(outcome.Folder));
                 if (!Console.IsOutputRedirected && !Console.IsErrorRedirected)
                 {
-                    // Both streams share one screen, so a warning that was shown as a caveat is not repeated.
+                    // Both streams share one screen, so skip the warnings that the short answer has already shown.
                     warnings = [.. warnings.Except(shortAnswer.Caveats.Take(ShortAnswer.MaxCaveats))];
                 }
 

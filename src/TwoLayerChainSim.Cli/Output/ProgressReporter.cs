@@ -172,8 +172,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         var left = "time left unknown";
         if (done > 0)
         {
-            // Both counts are doubles. At a constant rate, time left = time spent * (total - done) / done.
-            var timeLeft = _clock.GetElapsedTime(_workStart!.Value) * Math.Max(0, (total / done) - 1);
+            var timeSpent = _clock.GetElapsedTime(_workStart!.Value);
+            var remainingToDoneRatio = Math.Max(0, (total / done) - 1);
+            var timeLeft = timeSpent * remainingToDoneRatio;
             left = $"about {FormatDuration(timeLeft)} left";
         }
 

@@ -13,7 +13,7 @@ internal static class TextTable
     /// <summary>The number of spaces after each column.</summary>
     private const int Gap = 2;
 
-    /// <summary>The number of characters that the border adds to each column, and once more to the line.</summary>
+    /// <summary>The width of a vertical border line. A table has one before each column and one at its end.</summary>
     private const int Border = 1;
 
     private const int MinimumTextWidth = 12;
@@ -168,15 +168,16 @@ internal static class RoundedNumbers
     }
 
     /// <summary>
-    /// Returns the number of decimals for the significant digits, less those that are zero in every number.
+    /// Returns the number of decimals that shows <see cref="SignificantDigits"/> of the largest number. Trailing
+    /// decimals that are zero in every number are dropped.
     /// </summary>
     private static int CountDecimals(double largest, double[] magnitudes)
     {
         var wanted = largest > 0
             ? Math.Clamp(SignificantDigits - 1 - (int)Math.Floor(Math.Log10(largest)), MinimumDecimals, MaximumDecimals)
             : 0;
-        return Enumerable.Range(0, wanted).FirstOrDefault(
-            decimals => magnitudes.All(magnitude => Math.Round(magnitude, decimals) == Math.Round(magnitude, wanted)),
-            wanted);
+        bool LosesNoDigit(int decimals) =>
+            magnitudes.All(magnitude => Math.Round(magnitude, decimals) == Math.Round(magnitude, wanted));
+        return Enumerable.Range(0, wanted).FirstOrDefault(LosesNoDigit, defaultValue: wanted);
     }
 }
