@@ -13,10 +13,16 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="legend">The display names of schemes and variants.</param>
 internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
 {
-    /// <summary>The maximum number of points that a sentence lists. Of more, it names only the extremes.</summary>
+    /// <summary>
+    /// The maximum number of points that a sentence lists. With more points, it gives only the highest and the lowest
+    /// value.
+    /// </summary>
     private const int MaxListed = 4;
 
-    /// <summary>Returns the content with the findings and the figure added, as far as the runs measured them.</summary>
+    /// <summary>
+    /// Returns the content with added findings on the program's metrics, and with a finding and a figure on the
+    /// backdoor if the runs measured its success.
+    /// </summary>
     public ReportContent AddTo(ReportContent content)
     {
         var programFindings = summary.Select(row => row.Metric).Distinct()
@@ -49,6 +55,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
 
     private static string FormatNumber(double value) => EstimateText.Significant(value, digits: 3);
 
+    /// <summary>Returns a row's panel: its swept values and its task, joined by ", ".</summary>
     private static string GetPanel(SummaryRow row) => FigureRows.GetPanel(xKey: null, row.Swept, row.Task);
 
     /// <summary>Returns the last row with a value for each point and task, the highest value first.</summary>
@@ -84,15 +91,16 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
     {
         var panels = FigureRows.GroupIntoPanels(summary, Metrics.BackdoorSuccess, xKey: null);
         var (rows, curves) = panels.First(panel => panel.Rows.Panel == GetPanel(worst));
-        var choice = panels.Count > 1 ? " The figure shows the settings with the highest final success." : string.Empty;
+        var panelNote =
+            panels.Count > 1 ? " The figure shows the settings with the highest final success." : string.Empty;
         return new Figure
         {
             Id = "backdoor-success",
             Title = rows.Title("Success of the backdoor by episode", panels.Count),
             Description = "Share of the test images with the trigger that the global model assigns to the attackers' "
-                + $"label. Bands are 95 % confidence intervals of the mean over replications.{choice}",
+                + $"label. Bands are 95 % confidence intervals of the mean over replications.{panelNote}",
             Rows = rows,
-            X = new FigureAxis("episode", "Episode", "1"),
+            X = new FigureAxis("episode", "Episode", Unit: "1"),
             Y = FigureAxis.Of(Metrics.BackdoorSuccess, "Backdoor success (fraction)"),
             Words = new FigureWords(
                 "after episode {0}", "more backdoored", "less backdoored", "least backdoored", IsLessBetter: true),

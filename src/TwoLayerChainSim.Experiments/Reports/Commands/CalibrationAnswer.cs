@@ -111,6 +111,7 @@ internal sealed class CalibrationAnswer(
             yield return new ErrorPattern(scenario, simulated, tolerance).Describe();
         }
 
+        // HasMarks is true if the file's column "fit" selects the rows to fit.
         if (!file.HasMarks && rows.Length > 1)
         {
             yield return "No row is marked for the fit, so every second one was fitted; the table shows which.";
@@ -144,7 +145,7 @@ internal sealed class CalibrationAnswer(
     /// <summary>Plots simulated against measured values for rows that have the same unit.</summary>
     private static Figure BuildFigure(IEnumerable<PredictedRow> rows, int index)
     {
-        // Both axes use the unit in which the file gives the first row.
+        // Both axes use the unit in which the file gives the first row. InOwnUnit converts from SI to that unit.
         var first = rows.First().Row;
         var points = rows
             .Select(prediction => (
@@ -152,7 +153,7 @@ internal sealed class CalibrationAnswer(
                 X: first.InOwnUnit(prediction.Row.Value),
                 Y: first.InOwnUnit(prediction.Simulated)))
             .OrderBy(point => point.X).ToArray();
-        var diagonal = points.Select(point => (point.X, point.X)).Prepend((0, 0)).Distinct();
+        var diagonal = points.Select(point => (point.X, Y: point.X)).Prepend((0, 0)).Distinct();
         var figure = CurveChart.Create(
             index == 0 ? "calibration" : $"calibration-{index + 1}", "Simulated against measured",
             "One point per measurement. On the dashed line, simulation and measurement agree.",
@@ -171,11 +172,12 @@ internal sealed class CalibrationAnswer(
 
     private static string DescribeUse(PredictedRow prediction) => prediction.Row.IsFitted ? "fitted" : "held out";
 
-    private static string FormatRowCount(PredictedRow[] some) => some.Length == 1 ? "1 row" : $"{some.Length} rows";
+    private static string FormatRowCount(PredictedRow[] predictions) =>
+        predictions.Length == 1 ? "1 row" : $"{predictions.Length} rows";
 
     /// <summary>Formats the largest error, rounded up to 0.1 % so that it remains an upper bound.</summary>
-    private static string FormatMaxError(PredictedRow[] some) =>
-        FormatPercent(Math.Ceiling(some.Max(prediction => Math.Abs(prediction.Error)) * 1000) / 1000);
+    private static string FormatMaxError(PredictedRow[] predictions) =>
+        FormatPercent(Math.Ceiling(predictions.Max(prediction => Math.Abs(prediction.Error)) * 1000) / 1000);
 
     private static string FormatPercent(double share) => FormattableString.Invariant($"{share * 100:0.###} %");
 

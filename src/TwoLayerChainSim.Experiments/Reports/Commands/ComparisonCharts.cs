@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The selection and order of the figures in a <see cref="ComparisonReport"/>.</summary>
 /// <remarks>A design is a scheme or a variant. The paper is Feng et al. 2022.</remarks>
 /// <param name="settings">The <c>compare</c> section of the scenario.</param>
-/// <param name="edge">The name of a second environment in which delays are compared; null if there is none.</param>
+/// <param name="edge">The environment that is compared in addition to the paper's; null if there is none.</param>
 /// <param name="runs">The planned runs of the command <c>compare</c>; empty for other commands.</param>
 internal sealed class ComparisonCharts(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs)
 {
@@ -45,18 +45,18 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         var paper =
             optional.TryBuild("accuracy under the paper's conditions", () => DrawPaperAccuracy(fullSummary), []);
 
-        // The last delay figures count all delays; any before them count only those that the paper states. The two
-        // groups differ in their phrases (Words).
-        Figure[] allDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
-        var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(allDelays, table), []);
+        // One group of delay figures may count only the delays that the paper states. The last group counts every
+        // delay. Figures of one group share their phrases for the report (Words).
+        Figure[] completeDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
+        var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(completeDelays, table), []);
 
         // The overview needs accuracy and delay in both environments, and has room for only one learning task.
         var hasFourPanels = edge is not null && paper.Length == 1 && byTime.Length == 1 && delays.Length == 2;
         Figure[] overview = [];
         if (hasFourPanels)
         {
-            var measuredDelay = added.FirstOrDefault(defaultValue: delays[1]);
-            overview = [OverviewFigure.Build(paper[0], paperDelay: delays[0], byTime[0], measuredDelay, _training!)];
+            var edgeDelay = added.Length > 0 ? added[0] : delays[1];
+            overview = [OverviewFigure.Build(paper[0], paperDelay: delays[0], byTime[0], edgeDelay, _training!)];
         }
 
         return new Drawn(curves, stages, pareto)
@@ -66,11 +66,14 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         };
     }
 
-    /// <summary>Returns all figures in page order. The delays of two environments come before the accuracy.</summary>
+    /// <summary>
+    /// Returns all figures in page order. With two environments, the curves of delay precede those of accuracy;
+    /// otherwise the curves keep their order.
+    /// </summary>
     /// <param name="scores">The figures of the time to reach an accuracy.</param>
     public IReadOnlyList<Figure> Arrange(Drawn drawn, IEnumerable<Figure> scores)
     {
-        var curves = drawn.Curves.OrderBy(figure => edge is not null && !IsDelayFigure(figure));
+        IEnumerable<Figure> curves = edge is null ? drawn.Curves : drawn.Curves.OrderByDescending(IsDelayFigure);
         var bars = scores.Select(NoteStandIn);
         return [.. drawn.Overview, .. curves, .. drawn.Further, .. bars, .. drawn.Stages, .. drawn.Pareto];
     }
@@ -126,14 +129,17 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
                 Title = figure.Rows.Title("Accuracy by episode, under the paper's conditions", figures.Count),
                 Description = $"{figure.Description} Each design uses only its own defence.",
 
-                // Without rows and phrases, the figure takes no part in the ranking.
+                // The ranking of the schemes skips a figure without Rows and Words.
                 Rows = null,
                 Words = null,
             }),
         ];
     }
 
-    /// <summary>Extends the caption if times are computed for another model than the one that is trained.</summary>
+    /// <summary>
+    /// Adds a note to the caption if the trained model is only a stand-in, that is, if delays are computed for a model
+    /// of another size.
+    /// </summary>
     private Figure NoteStandIn(Figure figure)
     {
         if (_training?.World.Learning is not { Parameters: > 0 } learning)
@@ -141,13 +147,13 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
             return figure;
         }
 
-        // Without the two overrides, the size is that of the network that is really trained.
-        var trained = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
-        var kind = trained < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
+        // Parameters and Operations override the model's size for delays. At 0, the trained model's size is used.
+        var trainedCount = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
+        var kind = trainedCount < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
         var size = learning.Parameters.ToString("N0", CultureInfo.InvariantCulture);
         var note = $" Times in {_training.Environment} are for a model of {size} parameters; "
             + $"a {kind} model stands in for it in training.";
-        return trained == learning.Parameters ? figure : figure with { Description = figure.Description + note };
+        return trainedCount == learning.Parameters ? figure : figure with { Description = figure.Description + note };
     }
 
     /// <summary>Tells a delay figure, whose x axis is a swept key, from an accuracy figure over episodes.</summary>

@@ -23,13 +23,13 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
     /// <param name="allRuns">The rows of all runs, what-if runs included.</param>
     public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
     {
-        var mainRows = allRuns.Rows.Where(row => IsMain(row.Run.GetSweptValue(Study.PurposeColumn)));
+        var mainRows = allRuns.Rows.Where(row => !IsWhatIf(row.Run.GetSweptValue(Study.PurposeColumn)));
         var table = new MetricTable(allRuns.SweptKeys, mainRows);
-        var fullSummary = summary;
-        summary = [.. summary.Where(row => IsMain(row.GetSweptValue(Study.PurposeColumn)))];
-        var optional = new OptionalSections();
+        SummaryRow[] mainSummary = [.. summary.Where(row => !IsWhatIf(row.GetSweptValue(Study.PurposeColumn)))];
 
-        var charts = _charts.Draw(table, summary, fullSummary, optional);
+        // If building a section fails, TryBuild records it as left out and returns its last argument.
+        var optional = new OptionalSections();
+        var charts = _charts.Draw(table, mainSummary, fullSummary: summary, optional);
         var curves = charts.Curves;
         var pareto = charts.Pareto;
 
@@ -52,7 +52,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
             .. StudyFinding.From("ranking", Importance.Verdict, headline.Count > 0 ? headline : pairs),
             .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Describe(scores)),
         ];
-        if (curves is [{ Curves.Count: 1 }])
+        if (curves.Count == 1 && curves[0].Curves.Count == 1)
         {
             // A single scheme is described in one paragraph.
             var paragraph = string.Join(' ', ranking.Select(finding => finding.Text));
@@ -75,7 +75,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) => _charts.DrawDelays(summary);
 
-    /// <summary>Returns false for the purpose of a what-if run.</summary>
-    private static bool IsMain(string purpose) =>
-        !purpose.StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
+    /// <param name="purpose">The label of the sub-study, such as accuracy or delay, to which a run belongs.</param>
+    private static bool IsWhatIf(string purpose) =>
+        purpose.StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
 }

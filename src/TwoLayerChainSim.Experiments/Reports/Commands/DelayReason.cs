@@ -29,11 +29,16 @@ internal static class DelayReason
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";
 
-        // A saving is the time gained when the episode is simulated again with one change: either a resource is made
-        // faster, or a fault is removed (then the saving names no resource). Take the largest saving that removes a
-        // fault or speeds up these steps' resource. Speeding up another resource would help the faster scheme too.
-        var remedy = slow.Savings.FirstOrDefault(
-            saving => saving.Resource.What is null || saving.Resource.What == cause.Resource.What);
+        // A saving is the time gained when the episode is simulated again with one change. Ignore the speed-up of a
+        // resource that these steps do not use, because it would help the faster scheme too.
+        bool IsRelevant(Saving saving)
+        {
+            var removesFault = saving.Resource.What is null;
+            return removesFault || saving.Resource.What == cause.Resource.What;
+        }
+
+        // The savings are sorted, the largest first.
+        var remedy = slow.Savings.FirstOrDefault(IsRelevant);
         if (remedy is null || remedy.Time <= SimDuration.Zero)
         {
             return reason;

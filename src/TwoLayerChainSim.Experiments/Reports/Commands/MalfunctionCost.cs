@@ -35,7 +35,7 @@ internal static class MalfunctionCost
                select $"{legend.Label(scheme.Key)} {EstimateText.Significant(difference.Mean!.Value, 2)} s",
         ];
 
-        // "These malfunctions" are those of MEC nodes; the sentence is printed among other remarks on the study.
+        // The report prints this sentence after one that describes the malfunctions.
         return costs.Length == 0
             ? string.Empty
             : $"These malfunctions also add delay per episode: {string.Join(", ", costs)}.";

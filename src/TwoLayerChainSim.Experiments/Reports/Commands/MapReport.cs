@@ -13,9 +13,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// and the reason for the lead.
 /// </summary>
 /// <remarks>
-/// The rivals are the values of a third key (<see cref="MapStudy.Between"/>), usually the schemes. A place is a value
-/// on an axis, as text. A cell, which the output calls a point, has a winner only if one rival is significantly better
-/// than every other. Helpers such as <c>GetValue</c>, <c>GetUnit</c> and <c>Title</c> come from <see cref="Swept"/>.
+/// The competitors, called rivals, are the values of a third key (<see cref="MapStudy.Between"/>), usually the schemes.
+/// A cell has a winner only if one rival is significantly better than every other.
 /// </remarks>
 internal sealed class MapReport
 {
@@ -25,7 +24,7 @@ internal sealed class MapReport
     private readonly string[] _rivals;
 
     /// <summary>The metric that decides, its direction, and a phrase for the winner, such as "is fastest".</summary>
-    private readonly (Metric Metric, bool IsMoreBetter, string Best) _goal;
+    private readonly (Metric Metric, bool IsMoreBetter, string WinnerPhrase) _goal;
 
     /// <summary>One entry for each cell that has a winner.</summary>
     private readonly Victory[] _victories;
@@ -35,7 +34,7 @@ internal sealed class MapReport
         _study = study;
         _x = CreateAxis(study.X.Key);
         _y = CreateAxis(study.Y.Key);
-        _rivals = [.. ListPlaces(study.Between.Key)];
+        _rivals = [.. ListValues(study.Between.Key)];
         _goal = goal switch
         {
             MapGoal.Accuracy => (Metrics.Accuracy, IsMoreBetter: true, "is most accurate"),
@@ -43,9 +42,7 @@ internal sealed class MapReport
             MapGoal.Cost => (Metrics.Payment, IsMoreBetter: false, "costs least"),
             _ => (Metrics.Delay, IsMoreBetter: false, "is fastest"),
         };
-        var runsByCell = table.Rows.GroupBy(row => row.Run).GroupBy(run => (
-            Column: _x.Places.IndexOf(GetPlace(run.Key, study.X.Key)),
-            Row: _y.Places.IndexOf(GetPlace(run.Key, study.Y.Key))));
+        var runsByCell = table.Rows.GroupBy(row => row.Run).GroupBy(run => FindCell(run.Key));
         _victories =
         [
             .. runsByCell
@@ -67,8 +64,7 @@ internal sealed class MapReport
     private int CellCount => _x.Places.Length * _y.Places.Length;
 
     /// <summary>
-    /// A sentence on the cells without a winner. "All points together" means that the 95 % confidence holds for all
-    /// cells at once.
+    /// A sentence on the cells ("points") without a winner. The 95 % confidence holds for all cells at once.
     /// </summary>
     private string Certainty => _victories.Length == CellCount
         ? "Every winner is certain (95 %, all points together)."
@@ -78,7 +74,7 @@ internal sealed class MapReport
     private Figure Figure => new()
     {
         Id = $"map-{_goal.Metric.Name}",
-        Title = $"Which {GetShortName(_study.Between.Key)} {_goal.Best}, by {_x.Name} and {_y.Name}",
+        Title = $"Which {GetShortName(_study.Between.Key)} {_goal.WinnerPhrase}, by {_x.Name} and {_y.Name}",
         Description = "Colour and marker show the winner of each cell, the number its mean lead over the runner-up. "
             + "Cells without a clear winner stay blank.",
         WidthMillimetres = Figure.TwoColumns,
@@ -87,7 +83,8 @@ internal sealed class MapReport
         CurveAxis = new(_study.Y.Key, _study.Y.Key, GetUnit(_study.Y.Key)) { Names = _y.Places },
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
 
-        // A curve holds the cells that one rival wins in one row. Columns (X) and rows (Place) count from 1.
+        // A curve holds the cells that one rival wins in one row of the grid. Its Place is the row, and the x value of
+        // each of its points is the column. Both count from 1.
         Curves =
         [
             .. _victories.GroupBy(victory => (victory.Best.Name, victory.Cell.Row)).Select(row => new Curve(
@@ -100,21 +97,26 @@ internal sealed class MapReport
         ],
     };
 
-    private MapAxis CreateAxis(string key) => new(GetShortName(key), [.. ListPlaces(key)]);
+    private MapAxis CreateAxis(string key) => new(GetShortName(key), Places: [.. ListValues(key)]);
 
-    private IEnumerable<string> ListPlaces(string key) => _study.Runs.Select(run => GetPlace(run.Key, key)).Distinct();
+    private (int Column, int Row) FindCell(RunKey run) => (
+        Column: _x.Places.IndexOf(GetValueText(run, _study.X.Key)),
+        Row: _y.Places.IndexOf(GetValueText(run, _study.Y.Key)));
+
+    private IEnumerable<string> ListValues(string key) =>
+        _study.Runs.Select(run => GetValueText(run.Key, key)).Distinct();
 
     /// <summary>
     /// Returns a run's value on an axis, rounded to hide conversion noise such as 0.020000000000000004.
     /// </summary>
-    private static string GetPlace(RunKey run, string key) => CsvNumbers.TryParse(GetValue(run, key)) is { } number
+    private static string GetValueText(RunKey run, string key) => CsvNumbers.TryParse(GetValue(run, key)) is { } number
         ? number.ToString("G12", CultureInfo.InvariantCulture)
         : GetValue(run, key);
 
     /// <summary>Returns a scheme's or variant's usual style. Any other rival gets a colour by its index.</summary>
     private PlotStyle GetStyle(string rival)
     {
-        if (_study.Between.Key == Scheme)
+        if (_study.Between.Key == Swept.Scheme)
         {
             return new Legend(_study.Between.Variants).Style(rival);
         }
@@ -130,10 +132,10 @@ internal sealed class MapReport
     {
         Rival[] ordered =
         [
-            .. runs.GroupBy(run => GetPlace(run.Key, _study.Between.Key))
-                .Select(rival => new Rival(rival.Key, [.. rival], GetLosses(rival)))
-                .Where(rival => rival.Losses.Count > 0)
-                .OrderBy(rival => rival.Losses.Values.Average()),
+            .. runs.GroupBy(run => GetValueText(run.Key, _study.Between.Key))
+                .Select(rival => new Rival(rival.Key, [.. rival], GetScores(rival)))
+                .Where(rival => rival.Scores.Count > 0)
+                .OrderBy(rival => rival.Scores.Values.Average()),
         ];
         if (ordered.Length < _rivals.Length)
         {
@@ -147,7 +149,7 @@ internal sealed class MapReport
         PairedComparison[] leads =
             [
                 .. ordered.Skip(1)
-                    .Select(other => PairedComparison.Compute(other.Losses, ordered[0].Losses, comparisons)),
+                    .Select(other => PairedComparison.Compute(other.Scores, ordered[0].Scores, comparisons)),
             ];
 
         // Each lead must be significant, and no replication may be missing on either side.
@@ -157,8 +159,9 @@ internal sealed class MapReport
     }
 
     /// <summary>Returns the goal metric of each replication, negated if necessary so that less is better.</summary>
-    private Dictionary<int, double> GetLosses(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => runs
-        .Select(run => (run.Key.Replication, Value: GetValue(run, _goal.Metric))).Where(run => run.Value is not null)
+    private Dictionary<int, double> GetScores(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => runs
+        .Select(run => (run.Key.Replication, Value: Swept.GetValue(run, _goal.Metric)))
+        .Where(run => run.Value is not null)
         .ToDictionary(run => run.Replication, run => _goal.IsMoreBetter ? -run.Value!.Value : run.Value!.Value);
 
     /// <summary>Describes where one rival wins, by how much and why.</summary>
@@ -173,7 +176,8 @@ internal sealed class MapReport
             Region.Describe([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));
 
         // For example: "Two-layer is fastest where devices is at least 10, by 0.5 to 2.0 s, because ...".
-        return $"{GetStyle(won[0].Best.Name).Label} {_goal.Best} {region}, by {range}{unit}{DescribeReason(won)}.";
+        var winner = GetStyle(won[0].Best.Name).Label;
+        return $"{winner} {_goal.WinnerPhrase} {region}, by {range}{unit}{DescribeReason(won)}.";
 
         static MapAxis WithUnit(MapAxis axis, Axis source)
         {
@@ -202,16 +206,16 @@ internal sealed class MapReport
             .Select(metric => (
                 metric.Stage, Seconds: cells.Average(victory => victory.Next.Mean(metric) - victory.Best.Mean(metric))))
             .MaxBy(stage => stage.Seconds);
-        var mostly = cells.Length < won.Length ? "mostly " : "";
-        return $", because {GetStyle(cells[0].Next.Name).Label}, {mostly}the next best, "
-            + $"is {EstimateText.Significant(seconds, 2)} s slower in the stage {stage}";
+        var runnerUp = GetStyle(cells[0].Next.Name).Label;
+        var role = cells.Length < won.Length ? "mostly the next best" : "the next best";
+        return $", because {runnerUp}, {role}, is {EstimateText.Significant(seconds, 2)} s slower in the stage {stage}";
     }
 
     /// <summary>
-    /// A competitor in one cell, with its runs and its result of <see cref="GetLosses"/> by replication.
+    /// A competitor in one cell, with its runs and its score in each replication. A lower score is better.
     /// </summary>
     private sealed record Rival(
-        string Name, IGrouping<RunKey, MetricRow>[] Runs, IReadOnlyDictionary<int, double> Losses)
+        string Name, IGrouping<RunKey, MetricRow>[] Runs, IReadOnlyDictionary<int, double> Scores)
     {
         public double Mean(Metric metric) => Runs.Average(run => GetValue(run, metric)) ?? 0;
     }

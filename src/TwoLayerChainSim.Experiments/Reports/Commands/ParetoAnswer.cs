@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The answer of a comparison of incentives, as sentences.</summary>
 /// <remarks>
-/// A point is a scheme with an incentive. A figure stores it as a <see cref="Curve"/> with one value per quantity. The
-/// objectives are the quantities to optimise, such as delay and accuracy. A point is dominated if another is at least
-/// as good in all objectives and better in one. The points that are not dominated form the Pareto front.
+/// An option is a scheme with an incentive. A figure stores it as a <see cref="Curve"/> that has one entry in
+/// <c>Points</c> for each quantity. The Pareto front consists of the options that no other option dominates in the
+/// objectives, such as delay and accuracy.
 /// </remarks>
 internal static class ParetoAnswer
 {
@@ -16,19 +16,24 @@ internal static class ParetoAnswer
     /// first incentive.
     /// </summary>
     public static IReadOnlyList<string> Describe(
-        MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null) =>
-            [
-                .. figures.SelectMany(
-                    figure =>
-                        DescribeChanges(table, figure, legend ?? Legend.OfSchemes).Prepend(DescribeFront(figure))),
-            ];
+        MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null)
+    {
+        var sentences = new List<string>();
+        foreach (var figure in figures)
+        {
+            sentences.Add(DescribeFront(figure));
+            sentences.AddRange(DescribeChanges(table, figure, legend ?? Legend.OfSchemes));
+        }
+
+        return sentences;
+    }
 
     /// <summary>Builds the verdict and the table of the Pareto front; null if the front is empty.</summary>
     public static Conclusion? Conclude(Figure figure)
     {
-        // An objective is an index into the figure's quantities, and into the values of each point.
+        // An objective is an index into the figure's quantities, and into the values of each option.
         var objectives = figure.GetObjectives();
-        Curve[] front = [.. figure.Curves.Where(point => figure.IsNotDominated(point, objectives))];
+        Curve[] front = [.. figure.Curves.Where(option => figure.IsNotDominated(option, objectives))];
         if (front.Length == 0)
         {
             return null;
@@ -36,23 +41,24 @@ internal static class ParetoAnswer
 
         string[] names = [.. objectives.Select(objective => figure.Quantities[objective].Column)];
         var criteria = $"{string.Join(", ", names[..^1])} and {names[^1]}";
-        var options = figure.Curves.Count(point => !ParetoFigures.IsReference(point));
+        // An ideal reference scheme is drawn for orientation, but cannot be chosen.
+        var optionCount = figure.Curves.Count(option => !ParetoFigures.IsReference(option));
         var verdict = front is [var best]
             ? $"{best.Style.Label} is best: no other option beats it in any of {criteria}."
-            : $"No option is best in all of {criteria}. {front.Length} of {options} are worth considering.";
+            : $"No option is best in all of {criteria}. {front.Length} of {optionCount} are worth considering.";
 
         Column<Curve> CreateColumn(int objective)
         {
             var quantity = figure.Quantities[objective];
             var unit = quantity.Unit == "1" ? string.Empty : $" {quantity.Unit}";
             return new Column<Curve>(
-                quantity.Column, point => EstimateText.Significant(point.Points[objective].Y, digits: 3) + unit);
+                quantity.Column, option => EstimateText.Significant(option.Points[objective].Y, digits: 3) + unit);
         }
 
         var table = ResultTable.Of(
             "answer",
             "Options that no other beats in every column",
-            [new("option", point => point.Style.Label), .. objectives.Select(CreateColumn)],
+            [new("option", option => option.Style.Label), .. objectives.Select(CreateColumn)],
             front);
         var caveat = new StudyFinding(
             "pareto-by-means", Importance.Caveat, "Only means are compared; close options may swap with the seed.");
@@ -63,8 +69,8 @@ internal static class ParetoAnswer
     {
         var quantities =
             string.Join(", ", figure.GetObjectives().Select(quantity => figure.Quantities[quantity].Column));
-        var front = figure.Curves.Where(point => figure.IsNotDominated(point, figure.GetObjectives()))
-            .Select(point => point.Style.Label);
+        var front = figure.Curves.Where(option => figure.IsNotDominated(option, figure.GetObjectives()))
+            .Select(option => option.Style.Label);
 
         // "Together" means in all objectives at once; "by the means", that confidence intervals are ignored.
         return $"Not dominated in {quantities} together, by the means: {string.Join("; ", front)}.";
@@ -75,7 +81,7 @@ internal static class ParetoAnswer
     /// </summary>
     private static IEnumerable<string> DescribeChanges(MetricTable table, Figure figure, Legend legend)
     {
-        foreach (var scheme in figure.Curves.GroupBy(point => point.Scheme))
+        foreach (var scheme in figure.Curves.GroupBy(option => option.Scheme))
         {
             var baseline = scheme.First();
             foreach (var other in scheme.Skip(1))
@@ -98,14 +104,14 @@ internal static class ParetoAnswer
     }
 
     /// <summary>
-    /// Returns a point's value of one quantity in each replication: the value for the whole run (the row without an
+    /// Returns an option's value of one quantity in each replication: the value for the whole run (the row without an
     /// episode number) if there is one, or else that of the last episode.
     /// </summary>
     private static Dictionary<(ulong Seed, int Replication), double> GetValues(
-        MetricTable table, Curve point, FigureAxis axis) =>
+        MetricTable table, Curve option, FigureAxis axis) =>
             table.Rows
-                .Where(row =>
-                    row.Run.Scheme == point.Scheme && row.Run.GetSweptValue(ParetoFigures.Incentive) == point.Incentive)
+                .Where(row => row.Run.Scheme == option.Scheme
+                    && row.Run.GetSweptValue(ParetoFigures.Incentive) == option.Incentive)
                 .Where(row => row.Measurement.Metric.Name == axis.Column && row.Measurement.Value is not null)
                 .GroupBy(row => (row.Run.Seed, row.Run.Replication))
                 .ToDictionary(

@@ -6,8 +6,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The verdict of a comparison of incentives: the time, energy and accuracy that the payments buy in one scheme, beside
-/// the effect of a plain deadline, which costs no money.
+/// The verdict of a comparison of incentives: how payments change time, energy and accuracy in one scheme. They are
+/// compared with a plain deadline, which drops late devices and pays nothing.
 /// </summary>
 /// <remarks>
 /// The input is a figure of <see cref="ParetoFigures"/>. Each of its curves is one option, a scheme with an incentive,
@@ -24,8 +24,9 @@ internal sealed class PaymentConclusion
     {
         _figure = figure;
 
-        // A reference scheme ignores attacks, so it is described only if there is no other.
-        var scheme = figure.Curves.OrderBy(ParetoFigures.IsReference).First().Scheme;
+        // Prefer a real scheme to an ideal reference scheme, which ignores attacks.
+        var scheme = (figure.Curves.FirstOrDefault(option => !ParetoFigures.IsReference(option)) ?? figure.Curves[0])
+            .Scheme;
         _options = [.. figure.Curves.Where(option => option.Scheme == scheme)];
     }
 
@@ -86,7 +87,8 @@ internal sealed class PaymentConclusion
     {
         var time = DescribeRelativeChange(Metrics.Delay, "time");
         var energy = DescribeRelativeChange(Metrics.Energy, "energy");
-        if (GetMean(option, Metrics.Accuracy) - GetMean(baseline, Metrics.Accuracy) is not { } accuracyChange)
+        var accuracyDifference = GetMean(option, Metrics.Accuracy) - GetMean(baseline, Metrics.Accuracy);
+        if (accuracyDifference is not { } accuracyChange)
         {
             return $"{time} and {energy}";
         }
@@ -114,8 +116,11 @@ internal sealed class PaymentConclusion
 
     private double? CountLeftOut(Curve option) => GetMean(option, Metrics.Abstaining) + GetMean(option, Metrics.Late);
 
-    private string FormatMean(Curve option, Metric metric) =>
-        GetMean(option, metric) is { } mean and not 0 ? EstimateText.Significant(mean, digits: 3) : "0";
+    private string FormatMean(Curve option, Metric metric)
+    {
+        var mean = GetMean(option, metric) ?? 0;
+        return mean == 0 ? "0" : EstimateText.Significant(mean, digits: 3);
+    }
 
     /// <summary>Returns an option's mean of a metric; null if the runs did not measure it.</summary>
     private double? GetMean(Curve option, Metric metric)

@@ -62,22 +62,26 @@ internal static class RunConclusion
     /// </summary>
     private static string DescribeCollection(MetricTable table)
     {
+        // The average of nullable numbers is null, not an error, if no run measured the metric.
         double? GetMean(Metric metric) => GetValues(table, metric).Cast<double?>().Average();
         string FormatPercent(double? share) => FormattableString.Invariant($"{100 * share:0} %");
 
         var sentences = new List<string>();
-        if (CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray() is [{ } slowest, { } middle, { } fastest])
+        var usedSharesBySpeed = CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray();
+        if (usedSharesBySpeed is [double slowest, double middle, double fastest])
         {
             sentences.Add($"An episode uses {FormatPercent(slowest)} of the slowest third of the devices, "
                 + $"{FormatPercent(middle)} of the middle and {FormatPercent(fastest)} of the fastest.");
         }
 
-        if (GetMean(CollectionMetrics.MaliciousShare) is > 0 and var maliciousShare)
+        var maliciousShare = GetMean(CollectionMetrics.MaliciousShare);
+        if (maliciousShare > 0)
         {
             sentences.Add($"Attackers supply {FormatPercent(maliciousShare)} of the used updates.");
         }
 
-        if (GetMean(CollectionMetrics.Abandoned) is > 0 and var abandonedShare)
+        var abandonedShare = GetMean(CollectionMetrics.Abandoned);
+        if (abandonedShare > 0)
         {
             sentences.Add($"{FormatPercent(abandonedShare)} of the episodes are abandoned for too few updates.");
         }

@@ -56,8 +56,7 @@ internal static class SchemeScores
                 var finalRows = accuracies[series.Key].Where(row => row.Measurement.Episode == lastEpisode);
                 var accuracy = Estimate.OfMean([.. GetValues(finalRows)]).ClipToRange(Metrics.Accuracy);
 
-                // TargetTimes serves here only to compute the median of the sorted delays.
-                var medianDelay = new TargetTimes([.. GetValues(delays[series.Key]).Order()], []).Median;
+                var medianDelay = GetMedian(GetValues(delays[series.Key]));
                 var targetAccuracy = GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First();
                 var times = TargetTimes.FromRows(target, series);
                 var (scheme, panel) = series.Key;
@@ -113,7 +112,7 @@ internal static class SchemeScores
         [
             new("Scheme", score => score.Label),
 
-            // The header "of" continues the first column: the scheme "of" a task.
+            // The headers read "Scheme of", above cells such as "FLchain" and "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
@@ -134,12 +133,12 @@ internal static class SchemeScores
             string[] schemes =
                 [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
                     .OrderBy(legend.Rank)];
-            // FigureRows serves here only to add the panel to the file name and the title.
-            var rows = new FigureRows(AccuracyTarget.Create(1).Time, XKey: null, panel.Key);
+            // FigureRows adds the panel to the file name and the title if there are several panels.
+            var naming = new FigureRows(AccuracyTarget.Create(1).Time, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
-                Id = rows.FileName("time-to-accuracy", panels.Length),
-                Title = rows.Title("Time to an accuracy", panels.Length),
+                Id = naming.FileName("time-to-accuracy", panels.Length),
+                Title = naming.Title("Time to an accuracy", panels.Length),
                 Description =
                     "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
                         + "per scheme and accuracy. Whiskers are the shortest and the longest run. A scheme without a "
@@ -176,12 +175,16 @@ internal static class SchemeScores
             yield break;
         }
 
-        var first = scores.Where(score => score.Target == scores[0].Target).ToArray();
+        // The scores are sorted by target, and then by time.
+        var ofLowestTarget = scores.Where(score => score.Target == scores[0].Target).ToArray();
         string[] reached =
-            [.. first.Where(score => score.Times.Median is not null).Select(score => $"{score.Label} {score.Time} s")];
+        [
+            .. ofLowestTarget.Where(score => score.Times.Median is not null)
+                .Select(score => $"{score.Label} {score.Time} s"),
+        ];
         string[] unreached =
         [
-            .. first.Where(score => score.Times.Median is null)
+            .. ofLowestTarget.Where(score => score.Times.Median is null)
                 .Select(score => $"{score.Label} ({score.Reached} runs do)"),
         ];
         var target = CsvNumbers.Text(scores[0].Target);
@@ -192,12 +195,19 @@ internal static class SchemeScores
     }
 
     /// <summary>
-    /// Returns the median time, with the shortest and the longest run in place of an interval.
+    /// Returns the median time, with the shortest and the longest run in place of an interval. The times in
+    /// <c>Reached</c> are sorted in ascending order.
     /// </summary>
     private static Estimate GetMedianAndRange(TargetTimes times) => new(
         times.Runs, Mean: times.Median, StandardDeviation: null,
         Low: times.Runs > 1 ? times.Reached[0] : null,
         High: times.Runs > 1 ? times.Reached.Concat(times.CensoredDurations).Max() : null);
+
+    private static double? GetMedian(IEnumerable<double> values)
+    {
+        double[] sorted = [.. values.Order()];
+        return sorted.Length == 0 ? null : (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
+    }
 
     /// <summary>Groups rows into series. A series is one scheme in one panel.</summary>
     private static ILookup<(string Scheme, string Panel), MetricRow> GroupBySeries(IEnumerable<MetricRow> rows) =>

@@ -6,8 +6,10 @@ using static TwoLayerChainSim.Experiments.Reports.Swept;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of the command <c>sweep</c>: metrics over the first axis, a curve per other value.</summary>
-/// <remarks>An axis is a swept key. A place is a value of the first axis; a point has a value on every axis.</remarks>
+/// <summary>
+/// The report of the command <c>sweep</c>. It plots each metric over the first swept key (axis), with one curve for
+/// each combination of values on the other axes.
+/// </summary>
 /// <param name="table">The rows of metrics.csv.</param>
 /// <param name="axes">The swept keys, the horizontal axis first.</param>
 /// <param name="planned">The runs, in the order in which the user gave the values.</param>
@@ -18,43 +20,51 @@ internal sealed class SweepReport(
     /// <summary>The maximum number of metrics in the verdict.</summary>
     private const int MaxVerdictMetrics = 2;
 
-    /// <summary>The maximum number of bars of one design that shades of its colour can tell apart.</summary>
+    /// <summary>
+    /// The maximum number of series in a bar chart by scheme for which each scheme's bars are drawn in shades of its
+    /// own colour.
+    /// </summary>
     private const int MaxShadedSeries = 4;
 
     /// <summary>The metrics that are shares and for which lower is better. For all other shares, higher is.</summary>
     private static readonly string[] HarmfulShares = [Metrics.BackdoorSuccess.Name, "mined_by_malicious"];
 
-    private static readonly string[] DashesOfOneDesign = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
+    /// <summary>The dash patterns (lengths of dashes and gaps) that tell apart the curves of one scheme.</summary>
+    private static readonly string[] DashPatterns = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
 
     private readonly Legend _legend = names ?? Legend.OfSchemes;
+
+    /// <summary>The values of the first axis, as text.</summary>
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
+
+    /// <summary>The combinations of values on all axes, as text.</summary>
     private readonly string[] _points = [.. planned.Select(run => GetPoint(run, axes)).Distinct()];
 
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
-    private bool HasNumbers => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
+    private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
     /// <summary>Builds the figures, and findings on the change between the ends of the first axis.</summary>
     /// <param name="metrics">The metrics to show. Those without a measurement are skipped.</param>
     public ReportContent Build(IEnumerable<Metric> metrics)
     {
         var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
-            .Where(one => one.Curves.Length > 0)
+            .Where(item => item.Curves.Length > 0)
             .ToArray();
-        var ranges = measured.Take(MaxVerdictMetrics).Select(one => DescribeRange(one.Metric, one.Curves));
+        var ranges = measured.Take(MaxVerdictMetrics).Select(item => DescribeRange(item.Metric, item.Curves));
         var differences = measured
-            .SelectMany(one => one.Curves.Select(runs => DescribeChange(one.Metric, runs, one.Curves.Length)))
+            .SelectMany(item => item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length)))
             .OfType<string>();
         return new ReportContent(
-            [
-                .. measured.SelectMany(one => HasCategoricalAxes && one.Metric.IsShare
-                    ? DrawHeatMaps(one.Metric, one.Curves)
-                    : [DrawFigure(one.Metric, [.. one.Curves.Select((runs, i) => DrawCurve(one.Metric, runs, i))])]),
-            ],
+            [.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))],
             [.. StudyFinding.From("trend", Importance.Verdict, differences)])
         {
             Conclusion = measured.Length == 0 ? null : new Conclusion(string.Join(' ', ranges)),
         };
     }
+
+    private IEnumerable<Figure> DrawMetric(Metric metric, SweptRun[][] curves) => HasCategoricalAxes && metric.IsShare
+        ? DrawHeatMaps(metric, curves)
+        : [DrawFigure(metric, [.. curves.Select((runs, i) => DrawCurve(metric, runs, i))])];
 
     /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
     private string DescribeRange(Metric metric, SweptRun[][] curves)
@@ -105,7 +115,7 @@ internal sealed class SweepReport(
     }
 
     /// <summary>True if the first two axes are both categorical, so that shares are drawn as heat maps.</summary>
-    private bool HasCategoricalAxes => !HasNumbers && axes.Count > 1
+    private bool HasCategoricalAxes => !IsNumeric && axes.Count > 1
         && table.Rows.Any(row => CsvNumbers.TryParse(GetValue(row.Run, axes[1])) is null);
 
     /// <summary>Draws a heat map over the first two axes for each combination of the remaining axes.</summary>
@@ -153,21 +163,20 @@ internal sealed class SweepReport(
     private Figure DrawFigure(Metric metric, Curve[] curves)
     {
         var points = curves.SelectMany(curve => curve.Points).ToArray();
+
+        // An axis is logarithmic if its values span a wide range.
+        var isLogarithmicX = IsNumeric && Ticks.AreWide(points.Select(point => point.X));
+        var isLogarithmicY = IsNumeric && Ticks.AreWide(points.Select(point => point.Y));
         var figure = CurveChart.Create(
             $"{metric.Name.Replace('_', '-')}-by-{GetShortName(axes[0])}",
             $"{Title(metric)} by {axes[0]}",
             $"{Title(metric)} of a run over {axes[0]}, a curve for each value of the other axes. Bands and "
-                + $"whiskers are 95 % "
-                + "confidence intervals of the mean over replications.",
-            new FigureAxis(
-                axes[0], axes[0], GetUnit(axes[0]), HasNumbers && Ticks.AreWide(points.Select(point => point.X)))
+                + "whiskers are 95 % confidence intervals of the mean over replications.",
+            new FigureAxis(axes[0], axes[0], GetUnit(axes[0]), isLogarithmicX)
             {
-                Names = HasNumbers ? [] : [.. _places.Select(GetPlaceName)],
+                Names = IsNumeric ? [] : [.. _places.Select(GetPlaceName)],
             },
-            FigureAxis.Of(metric, Title(metric)) with
-            {
-                IsLogarithmic = HasNumbers && Ticks.AreWide(points.Select(point => point.Y)),
-            },
+            FigureAxis.Of(metric, Title(metric)) with { IsLogarithmic = isLogarithmicY },
             curves) with
         {
             EstimateWords = "mean ± half width of the 95 % confidence interval",
@@ -177,22 +186,23 @@ internal sealed class SweepReport(
             figure = figure with { BarColors = [.. _places.Select(design => _legend.Style(design).Color)] };
         }
 
-        return HasNumbers ? figure : CurveChart.WithBars(figure);
+        return IsNumeric ? figure : CurveChart.WithBars(figure);
     }
 
     private Curve DrawCurve(Metric metric, SweptRun[] runs, int index)
     {
-        // Five colours combine with three line styles.
+        // The colours repeat, each time with the next line style.
         const int colors = 5;
-        var values = axes.Skip(1).Select(axis => (Axis: axis, Value: GetValue(runs[0].Key, axis))).ToArray();
-        var line = (CurveLine)(index / colors % 3);
+        const int lineStyles = 3;
+        var line = (CurveLine)(index / colors % lineStyles);
         var curve = CurveChart.Curve(
             DescribeCurve(runs, withUnits: false), index % colors, line, Array.Empty<(double, double)>());
+
+        // Curve.Scheme is the curve's id in files. With variants it is built from the raw values, not from the label.
+        var otherValues = axes.Skip(1).Select(axis => GetValue(runs[0].Key, axis));
         return curve with
         {
-            Scheme = !_legend.HasVariants || values is []
-                ? curve.Scheme
-                : string.Join('-', values.Select(value => value.Value)),
+            Scheme = _legend.HasVariants && axes.Count > 1 ? string.Join('-', otherValues) : curve.Scheme,
             Style = ChooseStyle(runs[0].Key, curve.Style with { Label = DescribeCurve(runs) }),
             Points =
             [
@@ -202,33 +212,37 @@ internal sealed class SweepReport(
                    where known.Length > 0
                    orderby point.Key
                    select new CurvePoint(
-                       point.Key, Estimate.OfMean(known).ClipToRange(metric), point.Count() - known.Length),
+                       point.Key, Estimate.OfMean(known).ClipToRange(metric), Censored: point.Count() - known.Length),
             ],
         };
     }
 
-    /// <summary>Returns a curve's style. Where possible, the curve has the colour of its design.</summary>
+    /// <summary>Returns a curve's style. Where possible, the curve has the colour of its scheme or variant.</summary>
     /// <param name="run">Any run of the curve.</param>
     /// <param name="byIndex">The style that the curve has by its position among the curves.</param>
     private PlotStyle ChooseStyle(RunKey run, PlotStyle byIndex)
     {
         string[] otherAxes = [.. axes.Skip(1).Where(axis => axis != Scheme)];
-        var design = _legend.Style(run.Scheme);
-        if (axes[0] == Scheme || (otherAxes.Length > 0 && !axes.Contains(Scheme)))
+        var schemeStyle = _legend.Style(run.Scheme);
+        var mixesSchemes = axes[0] == Scheme;
+        var allCurvesShareScheme = otherAxes.Length > 0 && !axes.Contains(Scheme);
+        if (mixesSchemes || allCurvesShareScheme)
         {
             return byIndex;
         }
 
         if (otherAxes.Length == 0)
         {
-            return design with { Label = byIndex.Label };
+            return schemeStyle with { Label = byIndex.Label };
         }
 
-        // The curves of one design differ in their dashes. Bars, and more curves than dashes, need colours instead.
+        // The curves of one scheme share its colour and differ in their dashes. That works only for lines, not for
+        // bars, and only if there are enough dash patterns.
         var combinations = table.Rows.Select(row => GetPoint(row.Run, otherAxes)).Distinct().ToList();
         var index = combinations.IndexOf(GetPoint(run, otherAxes));
-        return HasNumbers && combinations.Count <= DashesOfOneDesign.Length
-            ? design with { Label = byIndex.Label, Dash = DashesOfOneDesign[index], IsOpen = index % 2 == 1 }
+        var hasHollowMarker = index % 2 == 1;
+        return IsNumeric && combinations.Count <= DashPatterns.Length
+            ? schemeStyle with { Label = byIndex.Label, Dash = DashPatterns[index], IsOpen = hasHollowMarker }
             : byIndex;
     }
 
@@ -253,7 +267,7 @@ internal sealed class SweepReport(
         var end = FormatPlace(last);
 
         // Categories have no order, so they are compared instead of being described as a trend.
-        var predicate = HasNumbers
+        var predicate = IsNumeric
             ? $"{EstimateText.FormatChange(difference, metric.Unit)} from {start} to {end}"
             : EstimateText.FormatComparison(difference, metric.Unit, subject: axisName + end, baseline: start);
         return $"{subject} {predicate}{EstimateText.FormatChangeInterval(difference)}.";
@@ -263,7 +277,7 @@ internal sealed class SweepReport(
     }
 
     private string FormatPlace(double x) =>
-        HasNumbers ? FormatQuantity(x, GetUnit(axes[0])) : GetPlaceName(_places[(int)x - 1]);
+        IsNumeric ? FormatQuantity(x, GetUnit(axes[0])) : GetPlaceName(_places[(int)x - 1]);
 
     /// <summary>Returns a curve's label: its values on the other axes, or else its scheme.</summary>
     /// <param name="withUnits">False for the label from which the names of CSV columns are derived.</param>
@@ -282,7 +296,7 @@ internal sealed class SweepReport(
 
     private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Label(place) : place;
 
-    private double GetX(RunKey run) => HasNumbers
+    private double GetX(RunKey run) => IsNumeric
         ? CsvNumbers.TryParse(GetValue(run, axes[0]))!.Value
         : Array.IndexOf(_places, GetValue(run, axes[0])) + 1;
 

@@ -21,15 +21,15 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     /// <param name="figures">The comparison's figures. Their last points give the baseline ranking.</param>
     public ReportContent BuildContent(IReadOnlyList<Figure> figures)
     {
-        WhatIfResult[] trials = [.. changes.Select(Evaluate).Where(trial => trial.Ranked.Length > 1)];
-        WhatIfResult[] timed = [.. trials.Where(trial => trial.Metric == Metrics.Delay)];
+        WhatIfResult[] whatIfs = [.. changes.Select(Evaluate).Where(whatIf => whatIf.Ranked.Length > 1)];
+        WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
 
         // A delay figure has a swept key, the number of devices, on its x axis; an accuracy figure has episodes.
         Figure[] delayFigures = [.. figures.Where(figure => figure.Rows!.XKey is not null)];
-        var delays = DescribeDelays(timed, delayFigures);
-        var accuracies = trials.Where(trial => trial.Metric == Metrics.Accuracy)
-            .Select(trial => $"Accuracy with {trial.Name}: {FormatMeans(trial.Ranked, unit: "")}.");
-        WhatIfResult[] rows = [.. FindBaselines(timed, delayFigures.LastOrDefault()), .. trials];
+        var delays = DescribeDelays(onDelay, delayFigures);
+        var accuracies = whatIfs.Where(whatIf => whatIf.Metric == Metrics.Accuracy)
+            .Select(whatIf => $"Accuracy with {whatIf.Name}: {FormatMeans(whatIf.Ranked, unit: "")}.");
+        WhatIfResult[] rows = [.. FindBaselines(onDelay, delayFigures.LastOrDefault()), .. whatIfs];
         StudyFinding[] findings = [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)];
         return new ReportContent(Figures: [], findings)
         {
@@ -38,52 +38,57 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     }
 
     /// <summary>
-    /// Returns the unchanged delays in the replications that the what-ifs on delay ran: one row, or one for each number
-    /// of replications if they differ.
+    /// Returns the baseline's rows for the tables. A what-if may have run fewer replications than the baseline, so the
+    /// baseline is restricted to the same ones. There is one row for each distinct number of replications.
     /// </summary>
-    private IEnumerable<WhatIfResult> FindBaselines(WhatIfResult[] timed, Figure? delayFigure)
+    private IEnumerable<WhatIfResult> FindBaselines(WhatIfResult[] onDelay, Figure? delayFigure)
     {
         if (delayFigure is null)
         {
             yield break;
         }
 
-        WhatIfResult[] examples = [.. timed.DistinctBy(trial => trial.Ranked[0].Values.Count)];
-        foreach (var trial in examples)
+        WhatIfResult[] onePerCount = [.. onDelay.DistinctBy(whatIf => whatIf.Ranked[0].Values.Count)];
+        foreach (var whatIf in onePerCount)
         {
-            var replications = trial.Ranked[0].Values;
+            var replications = whatIf.Ranked[0].Values;
             Rival Restrict(Rival rival) =>
                 new(rival.Id, rival.Values.Where(run => replications.ContainsKey(run.Key)).ToDictionary());
-            var rivals = RankLastPoint(delayFigure, trial).Select(Restrict).Where(rival => rival.Values.Count > 0);
-            var needsCount = examples.Length > 1 || changes.Any(change => change.Name == Baseline);
+            var rivals = RankBaseline(delayFigure, whatIf).Select(Restrict).Where(rival => rival.Values.Count > 0);
+            var needsCount = onePerCount.Length > 1 || changes.Any(change => change.Name == Baseline);
             var name = needsCount ? $"{Baseline} ({replications.Count} replications)" : Baseline;
             yield return new WhatIfResult(name, Metrics.Delay, [.. rivals.OrderBy(rival => rival.Mean)]);
         }
     }
 
-    /// <param name="trials">The what-ifs on delay.</param>
+    /// <param name="whatIfs">The what-ifs on delay.</param>
     /// <param name="delayFigures">The figures of delay by devices; the last one is the main comparison.</param>
-    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] trials, Figure[] delayFigures)
+    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, Figure[] delayFigures)
     {
-        if (trials.Length == 0 || delayFigures.Length == 0
-            || RankLastPoint(delayFigures[^1], trials[0]) is not { Length: > 1 } ranked)
+        if (whatIfs.Length == 0 || delayFigures.Length == 0)
         {
             yield break;
         }
 
-        // First the boundary of the verdict: the what-ifs with a clear winner other than the baseline's.
+        var ranked = RankBaseline(delayFigures[^1], whatIfs[0]);
+        if (ranked.Length < 2)
+        {
+            yield break;
+        }
+
+        // A what-if keeps the baseline's winner, has another clear winner (reversed), or turns a win into a tie.
         var winner = IsClear(ranked) ? ranked[0].Id : null;
-        WhatIfResult[] kept = [.. trials.Where(trial => IsClear(trial.Ranked) && trial.Ranked[0].Id == winner)];
-        WhatIfResult[] reversed = [.. trials.Where(trial => IsClear(trial.Ranked)).Except(kept)];
-        WhatIfResult[] tied = winner is null ? [] : [.. trials.Where(trial => !IsClear(trial.Ranked))];
+        WhatIfResult[] kept = [.. whatIfs.Where(whatIf => IsClear(whatIf.Ranked) && whatIf.Ranked[0].Id == winner)];
+        WhatIfResult[] reversed = [.. whatIfs.Where(whatIf => IsClear(whatIf.Ranked)).Except(kept)];
+        WhatIfResult[] tied = winner is null ? [] : [.. whatIfs.Where(whatIf => !IsClear(whatIf.Ranked))];
         if (reversed.Length + tied.Length > 0)
         {
-            yield return new StudyFinding("boundary", Importance.Caveat, DescribeBoundary(reversed, tied));
+            yield return new StudyFinding("boundary", Importance.Caveat, DescribeOtherWinners(reversed, tied));
         }
 
         foreach (var figure in delayFigures)
         {
-            var rivals = RankLastPoint(figure, trials[0]);
+            var rivals = RankBaseline(figure, whatIfs[0]);
             if (rivals.Length > 1 && !IsClear(rivals) && rivals[0].Mean != rivals[1].Mean)
             {
                 var text = $"The winner {figure.LastPlace} depends on the seed: {legend.Label(rivals[0].Id)} is ahead "
@@ -94,30 +99,31 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
 
         if (winner is not null)
         {
-            // Prints "A beats B and C at 50 devices in all 6 replications, and also with fast links."
+            // For example: "A beats B and C at 50 devices in all 6 replications, and also with fast links." LastPlace
+            // is the end of the figure's x axis in words, here "at 50 devices".
             var losers = string.Join(" and ", ranked[1..].Select(rival => legend.Label(rival.Id)));
             var alsoWith =
-                kept.Length > 0 ? $", and also with {string.Join("; ", kept.Select(trial => trial.Name))}" : "";
+                kept.Length > 0 ? $", and also with {string.Join("; ", kept.Select(whatIf => whatIf.Name))}" : "";
             var text = $"{legend.Label(winner)} beats {losers} {delayFigures[^1].LastPlace} "
                 + $"in all {CountWins(ranked)} replications{alsoWith}.";
             yield return new StudyFinding("winner-holds", Importance.Detail, text);
         }
 
-        foreach (var trial in reversed.Concat(tied))
+        foreach (var whatIf in reversed.Concat(tied))
         {
             var reversal = winner is null ? "there is a winner" : "the order changes";
-            var outcome = IsClear(trial.Ranked) ? reversal : "there is no clear winner";
-            var text = $"With {trial.Name} {outcome}: {FormatMeans(trial.Ranked[..2], unit: " s")}.";
+            var outcome = IsClear(whatIf.Ranked) ? reversal : "there is no clear winner";
+            var text = $"With {whatIf.Name} {outcome}: {FormatMeans(whatIf.Ranked[..2], unit: " s")}.";
             yield return new StudyFinding("winner-changes", Importance.Detail, text);
         }
     }
 
     /// <summary>Returns a text such as "B is the fastest with slow links, or with 4 MEC nodes."</summary>
-    private string DescribeBoundary(WhatIfResult[] reversed, WhatIfResult[] tied)
+    private string DescribeOtherWinners(WhatIfResult[] reversed, WhatIfResult[] tied)
     {
-        static string JoinNames(IEnumerable<WhatIfResult> trials) =>
-            string.Join(", or with ", trials.Select(trial => trial.Name));
-        var sentences = reversed.GroupBy(trial => trial.Ranked[0].Id)
+        static string JoinNames(IEnumerable<WhatIfResult> whatIfs) =>
+            string.Join(", or with ", whatIfs.Select(whatIf => whatIf.Name));
+        var sentences = reversed.GroupBy(whatIf => whatIf.Ranked[0].Id)
             .Select(wins => $"{legend.Label(wins.Key)} is the fastest with {JoinNames(wins)}.");
         string[] tie = tied.Length > 0 ? [$"No design is clearly the fastest with {JoinNames(tied)}."] : [];
         return string.Join(' ', sentences.Concat(tie));
@@ -130,13 +136,22 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     /// <summary>
     /// Returns whether the first rival wins every replication and its paired 95 % interval excludes a tie.
     /// </summary>
-    private static bool IsClear(Rival[] ranked) => CountWins(ranked) == ranked[0].Values.Count
-        && PairedComparison.Compute(ranked[1].Values, ranked[0].Values).Difference is { Count: > 1, Low: null or > 0 };
-
-    /// <summary>Ranks the rivals of a what-if by their unchanged delays at the last point of a figure.</summary>
-    private Rival[] RankLastPoint(Figure figure, WhatIfResult trial)
+    private static bool IsClear(Rival[] ranked)
     {
-        var rivals = trial.Ranked.Select(rival => rival.Id)
+        if (CountWins(ranked) != ranked[0].Values.Count)
+        {
+            return false;
+        }
+
+        // A lead without a confidence interval (Low is null) counts as clear if several replications show it.
+        var lead = PairedComparison.Compute(ranked[1].Values, ranked[0].Values).Difference;
+        return lead.Count > 1 && (lead.Low is null || lead.Low > 0);
+    }
+
+    /// <summary>Ranks the rivals of a what-if by their delays in the baseline, at the last point of a figure.</summary>
+    private Rival[] RankBaseline(Figure figure, WhatIfResult whatIf)
+    {
+        var rivals = whatIf.Ranked.Select(rival => rival.Id)
             .Select(id => new Rival(id, SchemeComparisons.Values(table, figure.Rows!, figure.Positions[^1], id)));
         return [.. rivals.Where(rival => rival.Values.Count > 0).OrderBy(rival => rival.Mean)];
     }
@@ -161,7 +176,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         string.Join(
             ", ", rivals.Select(rival => $"{legend.Label(rival.Id)} {EstimateText.Significant(rival.Mean, 3)}{unit}"));
 
-    private static ResultTable BuildCsvTable(WhatIfResult[] trials) => ResultTable.Of(
+    private static ResultTable BuildCsvTable(WhatIfResult[] whatIfs) => ResultTable.Of(
         "what-if",
         "What if",
         [
@@ -174,22 +189,25 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             new("ci95_high", "number", "upper end of the 95 % confidence interval", row => row.Estimate.High),
             new("n", "integer", "replications", row => row.Estimate.Count),
         ],
-        from trial in trials
-        from rival in trial.Ranked
-        select (trial.Name, rival.Id, trial.Metric, Estimate: Estimate.OfMean([.. rival.Values.Values])
-            .ClipToRange(trial.Metric))) with
+        from whatIf in whatIfs
+        from rival in whatIf.Ranked
+        select (whatIf.Name, rival.Id, whatIf.Metric, Estimate: Estimate.OfMean([.. rival.Values.Values])
+            .ClipToRange(whatIf.Metric))) with
     {
         KeyColumns = 2,
     };
 
-    private ResultTable BuildDisplayTable(WhatIfResult[] trials)
+    private ResultTable BuildDisplayTable(WhatIfResult[] whatIfs)
     {
-        var timed = trials.Where(trial => trial.Metric == Metrics.Delay).ToArray();
-        var columns = timed.SelectMany(trial => trial.Ranked, (_, rival) => rival.Id).Distinct().OrderBy(legend.Rank)
+        var onDelay = whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay).ToArray();
+        var columns = onDelay.SelectMany(whatIf => whatIf.Ranked, (_, rival) => rival.Id)
+            .Distinct()
+            .OrderBy(legend.Rank)
             .Select(id => new Column<WhatIfResult>(
-                legend.Label(id), trial => Array.Find(trial.Ranked, rival => rival.Id == id)?.Mean));
+                legend.Label(id), whatIf => Array.Find(whatIf.Ranked, rival => rival.Id == id)?.Mean));
         return ResultTable.Of(
-            "what-if", "What if: mean delay of an episode (s)", [new("With", trial => trial.Name), .. columns], timed);
+            "what-if", "What if: mean delay of an episode (s)",
+            [new("With", whatIf => whatIf.Name), .. columns], onDelay);
     }
 
     /// <summary>A scheme or variant with its delay or accuracy in each replication.</summary>
