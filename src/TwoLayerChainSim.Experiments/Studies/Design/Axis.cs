@@ -56,9 +56,9 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 
         string Rename(string word, string key, Func<string, bool> isKnown)
         {
-            // Keep a word that was not renamed, or whose new name needs an extra field (Adds) to mean the same.
+            // Adds is a field that the old name implied. An axis value cannot carry it, so such a name stays.
             var renamed = RenamedWords.Find(word, isKnown);
-            if (renamed is null || renamed.Adds != "")
+            if (renamed is null || renamed.Adds.Length > 0)
             {
                 return word;
             }
@@ -100,8 +100,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public string Source { get; init; } = "--axis";
 
     /// <summary>
-    /// The name and the values under which the axis appears in result tables, such as percentages for a key that takes
-    /// fractions. It has one value for each value of this axis. Null (the default) shows the key itself.
+    /// A second axis that replaces this one in result tables: its key is the column's name, and its values correspond
+    /// to these by index. For example, it can show fractions as percentages. Null shows this axis itself.
     /// </summary>
     public Axis? Column { get; init; }
 

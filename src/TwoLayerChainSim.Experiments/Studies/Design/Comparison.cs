@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The run plan of the command <c>compare</c>.</summary>
 /// <remarks>
 /// It has up to four kinds of study: accuracy by episode, delay by devices per MEC node, the time that malfunctions
-/// cost, and what-ifs, each of which repeats a comparison with one change. A study's purpose labels its result rows.
-/// The paper is Feng et al. 2022.
+/// cost, and what-ifs, each of which repeats a comparison with one change. Each study has a label, its purpose, which
+/// marks its result rows. "The paper" is Feng et al. 2022, whose comparison this command extends.
 /// </remarks>
 internal static class Comparison
 {
@@ -26,8 +26,8 @@ internal static class Comparison
     public const string AccuracyPurpose = "accuracy";
 
     /// <summary>
-    /// The purpose of the accuracy study under the paper's conditions. It counts as a what-if, because the verdict does
-    /// not rest on it. The id of a user's what-if has no dot, so the two cannot collide.
+    /// The purpose of the accuracy study under the paper's conditions. It has the prefix of a what-if, which keeps it
+    /// out of the main ranking. The dot prevents a clash with the id of a user's what-if.
     /// </summary>
     public const string PaperAccuracyPurpose = WhatIfPrefix + "feng2022.fig5a";
 
@@ -56,15 +56,15 @@ internal static class Comparison
                 "at least 1, or learning.mode: real")]);
         }
 
-        var edge = ApplyPartition(MoveToEdge(scenario));
-        var defended = ApplyDefence(edge);
+        var adapted = ApplyPartition(MoveToEdge(scenario));
+        var defended = ApplyDefence(adapted);
         return
         [
             .. scenario.Trains ? Accuracy(defended, schemes).PlanRuns() : [],
             .. PlanDelays(scenario, defended),
             .. scenario.Trains ? PlanMalfunctionCost(defended, schemes) : [],
             .. scenario.Trains ? PlanPaperAccuracy(scenario, schemes) : [],
-            .. compare.WhatIf.SelectMany(change => PlanWhatIf(edge, change)),
+            .. compare.WhatIf.SelectMany(change => PlanWhatIf(adapted, change)),
         ];
     }
 
@@ -81,8 +81,8 @@ internal static class Comparison
     }
 
     /// <summary>
-    /// Moves a scenario from the paper's environment to that of <c>compare.edge</c>. A scenario with an incentive is
-    /// not moved, because its deadlines are absolute times.
+    /// Replaces the paper's environment by the edge network environment that <c>compare.edge</c> names. A scenario with
+    /// an incentive keeps its environment, because its deadlines would not suit other speeds.
     /// </summary>
     public static ResolvedScenario MoveToEdge(ResolvedScenario scenario) =>
         scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
@@ -90,14 +90,19 @@ internal static class Comparison
             ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
             : scenario;
 
-    /// <summary>Returns the last point of the accuracy or delay study, and its designs except the ideal one.</summary>
+    /// <summary>
+    /// Returns the scenario at the last point of a study (for delay, the last device count), and the schemes or
+    /// variants to compare there, without the ideal reference.
+    /// </summary>
+    /// <param name="trains">True for the accuracy study, false for the delay study.</param>
     public static (ResolvedScenario Scenario, Axis Designs) FindLastPoint(ResolvedScenario scenario, bool trains)
     {
         var study =
             trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
+        var designs = study.Axes[0];
         var lastValues =
             study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
-        return (study.Base.Changed(lastValues), study.Axes[0].Only(SelectAttacked(scenario, study.Axes[0])));
+        return (study.Base.Changed(lastValues), designs.Only(SelectAttacked(scenario, designs)));
     }
 
     /// <summary>Creates the study of accuracy by episode.</summary>
@@ -113,18 +118,21 @@ internal static class Comparison
         var compare = scenario.Settings.Compare;
         var size = scenario.Settings.World.ShardSize;
 
-        // The network may grow, but the shard of the task keeps its size.
+        // compare.delay-mec-nodes sets another number of MEC nodes (0: no change). The task's shard keeps its size.
         ScenarioOverride[] network = compare.DelayMecNodes == 0 ? [] :
         [
             new("network.mec-nodes", scenario[NodesKey].Value.Yaml, NodesKey),
             new("gmuc.shard-mec-nodes", size.ToString(CultureInfo.InvariantCulture), NodesKey),
         ];
+
+        // "stated" counts only the delays that the paper states; "all" counts every simulated delay.
+        Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
         return new Study(
             WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
             [
                 Axis.FromDesigns(scenario, "compare.delay-schemes"),
                 Axis.FromList("network.devices-per-mec", scenario, "compare.delay-devices"),
-                .. compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : ReadOnlySpan<Axis>.Empty,
+                .. countedDelays,
             ],
             compare.DelayReplications)
         {
@@ -133,7 +141,8 @@ internal static class Comparison
     }
 
     /// <summary>
-    /// Plans the delay study, if it is switched on, under the paper's conditions too if these are asked for.
+    /// Plans the delay study. If it has both a second environment and a figure of the stated delays, that figure runs
+    /// under the paper's conditions.
     /// </summary>
     /// <param name="defended">The scenario in the environment and with the defence of the comparison.</param>
     private static ImmutableArray<PlannedRun> PlanDelays(ResolvedScenario scenario, ResolvedScenario defended) =>
@@ -191,8 +200,9 @@ internal static class Comparison
     /// <summary>Plans the delay study for one value of the setting <c>delays</c>, which is its last axis.</summary>
     private static ImmutableArray<PlannedRun> PlanDelayPanel(ResolvedScenario scenario, string delays)
     {
-        var both = Delay(scenario);
-        return (both with { Axes = [.. both.Axes[..^1], both.Axes[^1].Only([delays])] }).PlanRuns();
+        var study = Delay(scenario);
+        var narrowedAxis = study.Axes[^1].Only([delays]);
+        return (study with { Axes = [.. study.Axes[..^1], narrowedAxis] }).PlanRuns();
     }
 
     /// <summary>

@@ -17,7 +17,8 @@ internal static class IneffectiveSettings
             [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
 
-        // A run with trials injects faults into isolated committees; other runs inject those under the key "faults".
+        // A run with Trials (command stress) always tests a committee under faults. Any other run has faults only if
+        // its scenario lists some.
         var injectsFaults = runs.Any(run => run.Trials is not null)
             || points.Any(point => point.Settings.World.Faults.Faults.Any());
         bool IsRelevant(ScenarioDiagnostic diagnostic) =>
@@ -51,16 +52,17 @@ internal static class IneffectiveSettings
             conditionalValues.TryAdd(value.Key.Path, value);
         }
 
-        return
-        [
-            .. from value in conditionalValues.Values
-               where !points.Any(value.Key.When.HoldsIn)
-               let clauses = value.Key.When.Clauses
-               let missing = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0])
-               select new ScenarioDiagnostic(
-                   Severity.Warning, value.Origin, value.Key.Path,
-                   $"has no effect here, only where {string.Join(" and ", missing)}"),
-        ];
+        return conditionalValues.Values.Where(value => !points.Any(value.Key.When.HoldsIn)).Select(Warn).ToArray();
+
+        ScenarioDiagnostic Warn(ResolvedValue value)
+        {
+            // Name the clauses that hold at no point. If each holds somewhere, but never all at once, name the first.
+            var clauses = value.Key.When.Clauses;
+            var unmet = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0]);
+            return new ScenarioDiagnostic(
+                Severity.Warning, value.Origin, value.Key.Path,
+                $"has no effect here, only where {string.Join(" and ", unmet)}");
+        }
     }
 
     /// <summary>Warns if the user asks for IID data, but <c>compare.partition</c> replaces that choice.</summary>

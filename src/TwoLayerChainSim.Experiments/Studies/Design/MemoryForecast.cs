@@ -15,8 +15,8 @@ internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
         [.. runs.Select(run => run.Size.MemoryBytes + run.Size.LocalChainBytes).OrderDescending().Take(threads)];
 
     /// <summary>The ending for the title of a dry run's table; empty if the runs are small.</summary>
-    public string TitleSuffix => _largestRunBytes is [>= NotableBytes and var largest, ..]
-        ? $"; the largest needs about {FormatBytes(largest)} of memory"
+    public string TitleSuffix => _largestRunBytes.Length > 0 && _largestRunBytes[0] >= NotableBytes
+        ? $"; the largest needs about {FormatBytes(_largestRunBytes[0])} of memory"
         : "";
 
     /// <summary>Returns a warning if the runs probably need more than the available memory; otherwise null.</summary>

@@ -76,7 +76,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var labels = new SweptLabels();
         ImmutableArray<PlannedRun> runs =
             [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates, labels))];
-        if (runs.GroupBy(run => run.Key).FirstOrDefault(sameKey => sameKey.Count() > 1) is { Key: var duplicate })
+        var duplicate = runs.GroupBy(run => run.Key).FirstOrDefault(sameKey => sameKey.Count() > 1)?.Key;
+        if (duplicate is not null)
         {
             var message = $"{string.Join(", ", duplicate.Swept)} of {duplicate.Scheme} is listed twice";
             throw new InputException(
@@ -116,7 +117,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     private ScenarioReadResult ResolvePoint(ImmutableArray<int> coordinates)
     {
         var values = new List<ScenarioOverride>();
-        foreach (var (axis, index) in Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty))
+        var axesWithoutVariants = Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty);
+        foreach (var (axis, index) in axesWithoutVariants)
         {
             // An axis may change several keys together; its value then has one part per key.
             var parts = axis.SplitValue(axis.Values[index]);

@@ -50,7 +50,7 @@ internal static class TrialCommittees
 }
 
 /// <summary>Runs the trials of a point.</summary>
-/// <param name="schemes">The options of the two-layer scheme, whose committees are tried.</param>
+/// <param name="schemes">The options of the two-layer scheme, whose committees the trials simulate.</param>
 /// <param name="seed">Seed of the experiment; trial i has the streams of replication i.</param>
 internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes, ulong seed)
 {
@@ -73,13 +73,14 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
         var (voters, minimumHarmful) = CountMinimumHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
 
         // The closed form is the probability that randomly drawn voters include enough Byzantine nodes to make the
-        // committee fail. It applies to a single committee only. A trial is captured if the committee decides on the
-        // Byzantine members' value, and diverged if correct members decide on different values.
+        // committee fail. It applies to a single committee only.
         var isSingleCommittee = point.Committee != TrialCommittees.Episode;
         return new TrialReport
         {
             Trials = point.Trials,
             NoProgress = outcomeCounts[(int)TrialEnd.NoProgress],
+
+            // Captured: the Byzantine members' value was decided. Diverged: correct members decided different values.
             Captured = outcomeCounts[(int)TrialEnd.Captured],
             Diverged = outcomeCounts[(int)TrialEnd.Diverged],
             Size = isSingleCommittee ? size : null,
@@ -94,8 +95,9 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes,
     /// Returns the number of voters in a committee and the minimum number of Byzantine voters that can make it fail.
     /// </summary>
     /// <remarks>
-    /// With v voters and a quorum of Q, v - Q + 1 Byzantine voters can block every quorum. Two quorums overlap in at
-    /// least 2Q - v voters, so that many equivocating voters can cause conflicting decisions.
+    /// Some protocols let only a part of the members vote. With v voters and a quorum of Q, v - Q + 1 Byzantine voters
+    /// can block every quorum. Two quorums overlap in at least 2Q - v voters, so that many equivocating voters can
+    /// cause conflicting decisions.
     /// </remarks>
     internal static (int Voters, int Harmful) CountMinimumHarmful(
         string protocol, int members, MisbehaviourEntry misbehaviour)
