@@ -28,7 +28,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         var candidates = FitConstant.Candidates(scenario, file, keys);
         return new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
-            // Add the facts that the user's training program reports, if the scenario has one.
+            // Introduce asks the user's training program, if there is one, about its model and records the answer.
             var withPrograms = programs.Introduce(scenario);
             var simulator = new CalibrationRuns(withPrograms, file, settings, programs, progress, cancellation);
 
@@ -58,12 +58,14 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         // ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
         var configYaml = OwnParts.ConfigComment + inputsComment + scenario.ToYaml();
 
-        // An open plan lists no runs in advance, because the fit decides which runs are needed. Run ids begin with
-        // the Configuration, a hash of config.yaml that is cut to the usual length.
+        // The run ids begin with a hash of config.yaml, which is as long as a scenario's own hash prefix.
+        var runIdPrefix = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length];
+
+        // The plan is open: it lists no runs in advance, because the fit decides which runs are needed.
         return new ResultPlan(scenario.Name, configYaml, CalibrationRuns.Columns, runs: [])
         {
             IsOpen = true,
-            Configuration = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length],
+            Configuration = runIdPrefix,
         };
     }
 
@@ -92,8 +94,9 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         {
             MeasuredRow[] fittedRows = [.. file.Rows.Where(row => row.IsFitted)];
 
-            // The fit tries sets of constants (trials) and gets the prediction error of each fitted row for each.
-            var fit = new ConstantFit(trial => [.. Predict(folder, fittedRows, trial).Select(row => row.Error)]);
+            // The fit calls this function with each set of constants that it tries.
+            var fit = new ConstantFit(
+                constants => [.. Predict(folder, fittedRows, constants).Select(row => row.Error)]);
             _constants = fit.Run(Candidates, areNamed: AreKeysGiven);
             _fitRemarks = [.. fit.Remarks];
             _predictions = [.. Predict(folder, file.Rows, _constants)];
@@ -107,6 +110,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             // Summarise whether the ledgers stayed safe and live. The calibration expects no particular verdict.
             var ledgers = new LedgerVerdicts(folder.Results(), expected: null);
             var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
+            // Each set of constants that the fit tried has a trial number, which labels its rows in metrics.csv.
             var finalTrial = simulator.GetTrialNumber(_constants);
             return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, finalTrial));
         }

@@ -42,8 +42,8 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             && run.Key.Replication == replication
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
-        // Simulate the median episode again in both runs. For the slow run, also measure the time that speeding up each
-        // kind of resource would save; areKindsEnough skips that test for single resources.
+        // Simulate the median episode again in both runs. For the slow run, also measure the time that faster resources
+        // would save. With areKindsEnough, only whole kinds, such as all cellular links, are sped up.
         var episode = FindMedianEpisode(medianRow);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
@@ -55,12 +55,13 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
-        // The text reads "[Task 1: ]A is slower than B <position>, mainly because of <reason>." Words.At is the
-        // figure's format for an x value, such as "after episode {0}".
+        // Words.At is the figure's format for an x value, such as "at {0} devices".
         var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.FormatTick(gap.X));
-        var text = $"{ReportAnswer.GetPanelPrefix(gap.Figure, figures)}{legend.Label(gap.SlowScheme)} is slower than "
-            + $"{legend.Label(gap.FastScheme)} {position}, "
-            + $"mainly because of {DelayReason.Describe(slow, slowPath, fastPath)}.";
+        var panelPrefix = ReportAnswer.GetPanelPrefix(gap.Figure, figures);
+        var slower = legend.Label(gap.SlowScheme);
+        var faster = legend.Label(gap.FastScheme);
+        var reason = DelayReason.Describe(slow, slowPath, fastPath);
+        var text = $"{panelPrefix}{slower} is slower than {faster} {position}, mainly because of {reason}.";
         return [new StudyFinding("delay-reason", Importance.Detail, text)];
     }
 

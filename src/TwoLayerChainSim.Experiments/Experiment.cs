@@ -36,10 +36,15 @@ internal sealed record Experiment
     internal IReadOnlyList<string> SweptKeys =>
         [.. Runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
 
-    /// <summary>The claims whose assumptions are reviewed; empty for any other study.</summary>
+    /// <summary>
+    /// The rankings that <c>compare --assumptions</c> tests against alternative settings; empty for any other study.
+    /// </summary>
     internal ImmutableArray<RankingQuestion> Questions { get; private init; } = [];
 
-    /// <summary>The runs that are known in advance. A review of assumptions later adds confirmations.</summary>
+    /// <summary>
+    /// The runs that a dry run lists. For <c>compare --assumptions</c>, these are the baseline and one run per
+    /// alternative; the runs that confirm a changed ranking are planned later.
+    /// </summary>
     private IReadOnlyList<PlannedRun> KnownRuns =>
         Questions.IsEmpty ? Runs : [.. Questions.SelectMany(question => question.PlanScreening())];
 
@@ -73,19 +78,28 @@ internal sealed record Experiment
     /// <summary>Comment lines for config.yaml that record command-line input on which the results depend.</summary>
     internal string ConfigComments { get; private init; } = string.Empty;
 
-    /// <summary>True if an unexpected ledger verdict is an error; false if verdicts are the results.</summary>
+    /// <summary>
+    /// True if it is an error when the safety or liveness of a ledger is not as expected; false for a study that
+    /// explores where ledgers fail.
+    /// </summary>
     internal bool ExpectsVerdicts { get; private init; } = true;
 
-    /// <summary>True if the report has an animated episode.</summary>
+    /// <summary>True if the report has a player, which shows an episode as an animation.</summary>
     internal bool HasPlayer { get; private init; }
 
-    /// <summary>The function that draws the delay figures whose largest gap is explained, or null.</summary>
+    /// <summary>
+    /// The function that draws the delay figures, in which <see cref="DelayAnalysis"/> looks for the largest gap
+    /// between two schemes; null to skip that analysis.
+    /// </summary>
     internal Func<IReadOnlyList<SummaryRow>, IReadOnlyList<Figure>>? DrawDelays { get; private init; }
 
     /// <summary>The display names of the compared schemes or variants.</summary>
     internal Legend Legend { get; private init; } = Legend.OfSchemes;
 
-    /// <summary>The attack suite, whose search executes only some of the runs; null for any other study.</summary>
+    /// <summary>
+    /// The standard set of attacks of <c>stress</c>; null for any other study. Its search for the share of attackers
+    /// that breaks a scheme executes only some of <see cref="Runs"/>.
+    /// </summary>
     internal SuitePlan? Suite { get; private init; }
 
     /// <summary>Creates the study of <c>compare</c>: accuracy and delay of several schemes or incentives.</summary>
@@ -187,7 +201,9 @@ internal sealed record Experiment
         };
     }
 
-    /// <summary>Returns a copy whose scenarios know the models of the user's training programs.</summary>
+    /// <summary>
+    /// Returns a copy whose scenarios include the facts that the user's training programs report about their models.
+    /// </summary>
     /// <exception cref="InputException">A program does not answer.</exception>
     internal Experiment WithProgramInfo(LearningPrograms programs) => this with
     {
@@ -210,7 +226,7 @@ internal sealed record Experiment
             OutcomeTables.BuildEpisodeTables(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
         if (settings.Replications == 1)
         {
-            // Programs get all ledgers; people get only those with problems.
+            // JSON and CSV (exact) list all ledgers; the terminal (digest) lists only those with problems.
             tables = tables.Append(exact: ledgers.Table, digest: ledgers.Failed);
         }
 
@@ -230,8 +246,9 @@ internal sealed record Experiment
         {
             if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
             {
+                var clearVariants = "--set \"" + Variant.Key + "={}\"";
                 throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
-                    + $"or the variants by --set \"{Variant.Key}={{}}\"");
+                    + $"or the variants by {clearVariants}");
             }
 
             axes = axes.Add(variants);

@@ -16,10 +16,10 @@ public sealed record ExperimentOutcome
         init => TypedFindings = [.. value.Select(text => new StudyFinding("answer", Importance.Verdict, text))];
     }
 
-    /// <summary>Exact tables for programs. The first is the main table, the only one that CSV output has.</summary>
+    /// <summary>Tables with exact values, for JSON and CSV output. CSV output has only the first.</summary>
     public ImmutableArray<ResultTable> Tables { get; init; } = [];
 
-    /// <summary>Rounded tables for people. Defaults to <see cref="Tables"/>.</summary>
+    /// <summary>Tables with rounded values, for the terminal. Defaults to <see cref="Tables"/>.</summary>
     public ImmutableArray<ResultTable> Digest
     {
         get => field.IsDefault ? Tables : field;

@@ -20,6 +20,8 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
             return pipeline.Execute(programs => experiment switch
             {
                 { Suite: not null } => new PreparedSuite(experiment, settings, programs, progress, cancellationToken),
+
+                // Only compare --assumptions has questions.
                 { Questions.IsEmpty: false } =>
                     new PreparedReview(experiment, settings, programs, progress, cancellationToken),
                 _ => new PreparedExperiment(experiment, settings, programs, progress, cancellationToken),

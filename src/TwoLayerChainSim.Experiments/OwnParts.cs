@@ -52,7 +52,8 @@ internal static class OwnParts
             return null;
         }
 
-        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name.
+        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name. There
+        // are no built-in processes, so the last list has only added ones.
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,

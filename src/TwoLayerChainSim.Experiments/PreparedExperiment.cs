@@ -49,7 +49,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
         var scenario = _experiment.Scenario;
         var runs = _experiment.Runs;
-        _ownRuns = [.. settings.Share?.Part.SelectRuns(runs) ?? [.. runs]];
+        _ownRuns = settings.Share is { } share ? [.. share.Part.SelectRuns(runs)] : [.. runs];
         _facts = StudyFacts.Collect(scenario, runs, data);
         _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoadWarning).OfType<string>().Distinct()];
         var configYaml = OwnParts.ConfigComment + _experiment.ConfigComments + scenario.ToYaml();
@@ -67,6 +67,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
     public void Run(ResultFolder folder)
     {
+        // Share is set if this process runs one part of a split study. The note tells collect which part it is.
         if (_settings.Share is var (part, command))
         {
             var note = new PartNote(command, part.Number, part.Count, _ownRuns.Length);
@@ -74,7 +75,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
         }
 
         var batch = new RunBatch(_factories, _ownRuns, _progress);
-        batch.Execute(folder.Holds, folder.Append, _settings.Threads, _cancellation);
+        batch.Execute(isDone: folder.Holds, store: folder.Append, _settings.Threads, _cancellation);
 
         // Release the training data: tables and figures need the memory.
         _factories = ImmutableDictionary<ResolvedScenario, RunFactory>.Empty;
@@ -95,7 +96,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
     public StudyAnalysis Analyse(ResultFolder folder)
     {
-        // A run has ended if it finished, failed, or was skipped because its load exceeds the links' capacity.
+        // The folder holds a run once it has ended: it finished, failed, or was skipped because its load exceeds the
+        // links' capacity. In the last two cases, CensoredBecause gives the reason.
         var results = folder.Results();
         ReplicationResult[] ended = [.. results.Where(result => folder.Holds(result.Run))];
         var isInterrupted = ended.Length < results.Count;
@@ -104,7 +106,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
         string[] errors =
             [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
 
-        // The player and the explanation of delays simulate runs again, which only their own model can do.
+        // The player and the explanation of delays simulate runs again. Another build could give other results.
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
         string[] buildNotes = folder.HasRunsOfAnotherModel ? [OtherBuildNote] : [];
 
@@ -127,9 +129,11 @@ internal sealed class PreparedExperiment : IPreparedStudy
             return AddConclusion(content, table, ledgers) with { Map = map, Player = player };
         }
 
-        // A remark describes a single run, so it would mislead in a study with several points.
+        // A remark describes a single run, so it would mislead in a study with several points. Remarks on diverged
+        // training are left out, because they are summarised above.
         var remarks = results.Select(result => result.Remark)
             .Where(remark => remark.Length > 0 && !Divergence.IsMarked(remark));
+        var shownRemarks = Plan.SweptKeys.Count == 0 ? remarks.Take(1) : [];
         return new StudyAnalysis(facts, BuildContent)
         {
             FindReasons = canReplay ? (table, summary) => ExplainDelays(folder, table, summary) : null,
@@ -145,7 +149,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
                 .. StudyFinding.From(
                     "unequal-checks", Importance.Caveat, ReportLimitations.DescribeUnequalChecks(_experiment.Runs)),
                 .. ledgers.Verdicts.Select(DescribeLedgers),
-                .. StudyFinding.From("run-remark", Importance.Detail, Plan.SweptKeys.Count == 0 ? remarks.Take(1) : []),
+                .. StudyFinding.From("run-remark", Importance.Detail, shownRemarks),
                 .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
             ],
             Failure = FailedRuns.Summarise(errors, results.Count),

@@ -8,7 +8,8 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>
-/// The pipeline steps of <c>compare --assumptions</c>, a search whose runs depend on earlier results.
+/// The pipeline steps of <c>compare --assumptions</c>. It tests whether a ranking of schemes (a question) survives
+/// plausible alternatives to the settings. Its runs depend on earlier results.
 /// </summary>
 /// <remarks>
 /// With <c>--part</c>, each machine measures the baseline and then searches its share of the alternatives completely.
@@ -20,7 +21,9 @@ internal sealed class PreparedReview : IPreparedStudy
     private readonly ExperimentFacts _facts;
     private readonly Func<ResultFolder, ProbeRunner> _createRunner;
 
-    /// <summary>The part that this machine runs, and the command that <c>collect</c> repeats; null for all.</summary>
+    /// <summary>
+    /// The part that this machine runs, and the command that <c>collect</c> repeats; null if the study is not split.
+    /// </summary>
     private readonly (StudyPart Part, ImmutableArray<string> Command)? _share;
     private ImmutableArray<AssumptionReview> _reviews = [];
 
@@ -89,7 +92,8 @@ internal sealed class PreparedReview : IPreparedStudy
         var results = folder.Results();
         var ledgers = new LedgerVerdicts(results, expected: null);
 
-        // A censored run has no results. It is an error unless it was skipped because its load exceeds a link.
+        // A censored run has no results. It is an error unless it was skipped because its load exceeds a link's
+        // capacity.
         var errors = results.Select(run => run.CensoredBecause).OfType<string>()
             .Where(reason => !Overload.IsReason(reason));
         var facts = _facts with { Verdicts = ledgers.Verdicts, Ledgers = ledgers.Rows };
@@ -104,8 +108,13 @@ internal sealed class PreparedReview : IPreparedStudy
         // The alternatives are dealt to the parts in turn.
         var part = _share?.Part ?? new StudyPart(Number: 1, Count: 1);
         var alternatives = question.ListAlternatives().Where((_, index) => index % part.Count == part.Number - 1);
+
+        // A probe is a request to rank the schemes under one alternative.
         MeasureProbes measure = probes => runner.Measure(question, probes);
-        return CrossoverSearch.AddCrossovers(AssumptionSearch.Run(question, [.. alternatives], measure), measure);
+        var review = AssumptionSearch.Run(question, [.. alternatives], measure);
+
+        // A crossover is the value of a setting at which the winner changes.
+        return CrossoverSearch.AddCrossovers(review, measure);
     }
 
     private void WritePartNote(ResultFolder folder, int runs)

@@ -50,18 +50,18 @@ internal sealed class PreparedSuite : IPreparedStudy
         _cancellation = cancellation;
         Legend = experiment.Legend;
 
-        var introduced = experiment.WithProgramInfo(programs);
-        (var data, _factories) = Preparation.Create(introduced.Scenario, introduced.Runs, settings.Calendar, programs);
-        var recorded = introduced.WithScenario(StudyFacts.RecordInputs(introduced.Scenario, introduced.Runs, data));
+        var prepared = experiment.WithProgramInfo(programs);
+        (var data, _factories) = Preparation.Create(prepared.Scenario, prepared.Runs, settings.Calendar, programs);
+        var recorded = prepared.WithScenario(StudyFacts.RecordInputs(prepared.Scenario, prepared.Runs, data));
         Points = recorded.Runs;
         _facts = StudyFacts.Collect(recorded.Scenario, Points, data);
 
-        // The two steps above made new copies of the runs, in the same order. The series must refer to these copies.
+        // WithProgramInfo and WithScenario copied the runs, in the same order. The series must refer to these copies.
         var copies = experiment.Runs.Zip(Points).ToDictionary(pair => pair.First.Key, pair => pair.Second);
         _suite = experiment.Suite!.WithRuns(run => copies[run.Key]);
-        _ownSeries = settings.Share is var (part, _) ? _suite.SelectPart(part) : _suite.Series;
+        _ownSeries = settings.Share is { } share ? _suite.SelectPart(share.Part) : _suite.Series;
 
-        // The plan is open, that is, it lists no runs.
+        // The plan is open: it lists no runs in advance, because the search chooses them.
         var configYaml = OwnParts.ConfigComment + recorded.Scenario.ToYaml();
         Plan = new ResultPlan(recorded.Scenario.Name, configYaml, recorded.SweptKeys, runs: [])
         {
@@ -142,7 +142,10 @@ internal sealed class PreparedSuite : IPreparedStudy
     private static bool IsStored(Metric metric) =>
         StoredMetrics.Contains(metric.Name) || ProgramMetrics.Find(metric.Name) is not null;
 
-    /// <summary>Estimates the work of a series after its next run, assuming that it needs half of the steps.</summary>
+    /// <summary>
+    /// Estimates the work of a series after its next run. Each step has a higher percentage of attackers, and the
+    /// series ends when the design breaks, so half of the remaining steps are assumed to run.
+    /// </summary>
     private static double EstimateLaterWork(SeriesResult state) =>
         state.Series.Steps.Where(step => step.Percent > state.Percent).Sum(step => step.Run.Work) / 2;
 

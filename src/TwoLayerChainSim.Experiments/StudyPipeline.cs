@@ -48,6 +48,7 @@ internal sealed class StudyPipeline(
         }
         catch (Exception failure) when (ReplicationResult.EndsOnlyItsRun(failure))
         {
+            // The filter accepts every failure except cancellation, a lack of memory and an error of the folder.
             throw WrapFailure(folder, failure);
         }
 
@@ -68,7 +69,10 @@ internal sealed class StudyPipeline(
         }
     }
 
-    /// <summary>Extends a study's own analysis by backdoors, the setup, inactive settings and failed runs.</summary>
+    /// <summary>
+    /// Extends a study's own analysis with the success of backdoors, a description of the simulated system, and
+    /// warnings of failed runs and of settings that had no effect.
+    /// </summary>
     private static StudyAnalysis Analyse(ResultFolder folder, IPreparedStudy study)
     {
         var analysis = study.Analyse(folder);
