@@ -54,8 +54,8 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public double Highest { get; init; } = double.PositiveInfinity;
 
     /// <summary>
-    /// Whether larger values are better. Heat maps use it to draw worse values darker, and Pareto comparisons to weigh
-    /// quantities against each other. Null (default) if the quantity is not one of those to optimise.
+    /// True if larger values are better, false if smaller ones are, and null (default) if neither is. Heat maps and
+    /// Pareto comparisons use it.
     /// </summary>
     public bool? IsBetterMore { get; init; }
 
@@ -90,6 +90,8 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public string TextOf(double position)
     {
         var name = Cell(position).Text;
+
+        // A category name can itself be a number, such as a swept rate.
         var number = name is null ? position : CsvNumbers.TryParse(name);
         if (HasUnitPrefixes && number is not null)
         {

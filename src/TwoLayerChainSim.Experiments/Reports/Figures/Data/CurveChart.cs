@@ -40,7 +40,7 @@ internal static class CurveChart
             X = x,
             Y = y,
 
-            // This text explains the numbers in the table that accompanies the figure.
+            // The caption of the figure's table continues with this text after the name of the quantity.
             EstimateWords = "with the half width of the 95 % confidence interval where it is random",
             Curves = [.. curves.Where(curve => curve.Points.Count > 0)],
         };

@@ -18,14 +18,14 @@ public enum FigureForm
     Cells,
 
     /// <summary>
-    /// A grid that shows the best competitor in each cell. A curve holds the cells that one competitor wins in one row,
-    /// with its lead.
+    /// A grid that shows the best design in each cell. A curve holds the cells that one design wins in one row; the y
+    /// value of each point is that design's lead over the second best.
     /// </summary>
     Winners,
 
     /// <summary>
-    /// Scatter plots of the first of <see cref="Figure.Quantities"/> against each other one. A curve is one marker, and
-    /// its points are the values of the quantities.
+    /// Scatter plots of the first of <see cref="Figure.Quantities"/> against each other one. Each design is a single
+    /// marker. It is stored as a <see cref="Curve"/> whose i-th point holds the design's value of the i-th quantity.
     /// </summary>
     Panels,
 }
@@ -82,11 +82,15 @@ public sealed record Figure
     /// </summary>
     public FigureAxis? CurveAxis { get; init; }
 
-    /// <summary>The quantity at each position of a <see cref="FigureForm.Panels"/> figure; empty otherwise.</summary>
+    /// <summary>
+    /// The quantities that a <see cref="FigureForm.Panels"/> figure compares, such as delay and energy, in the order of
+    /// each curve's points. Empty for other forms.
+    /// </summary>
     public ImmutableArray<FigureAxis> Quantities { get; init; } = [];
 
     /// <summary>
-    /// The explanation of a cell in the figure's table. Default: the mean and the half width of its interval.
+    /// The words in the caption of the figure's table that say what its numbers are. Default: the mean and the half
+    /// width of its interval.
     /// </summary>
     public string EstimateWords { get; init; } = "mean ± half width of the 95 % confidence interval";
 
@@ -120,7 +124,8 @@ public sealed record Figure
     internal bool HasSummaryTable { get; init; } = true;
 
     /// <summary>
-    /// Returns whether this is the only one of the given comparison figures with its metric and phrases.
+    /// Returns false if this figure's comparison is split over several of the given figures, such as one per task. The
+    /// figures of one comparison have the same metric and the same <see cref="Words"/>.
     /// </summary>
     internal bool IsAlone(IEnumerable<Figure> figures) =>
         figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;

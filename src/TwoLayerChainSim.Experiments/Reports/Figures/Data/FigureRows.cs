@@ -4,14 +4,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>
-/// A selection of the rows of metrics.csv (single runs) and summary.csv (means over runs) that a figure shows: one
-/// metric against the episode or a swept key, in one panel. A swept key is a scenario key that the study varies. A
-/// panel is one combination of the learning task and the other swept keys; each panel becomes a figure of its own.
-/// </summary>
-/// <param name="XKey">The swept key on the x axis; null if the x axis is the episode.</param>
+/// <summary>The selection of result rows that one figure shows: one metric, one x axis and one panel.</summary>
+/// <remarks>The rows come from metrics.csv (single runs) or summary.csv (means over runs).</remarks>
+/// <param name="XKey">
+/// The swept key (a scenario key that the study varies) on the x axis; null if the x axis is the episode.
+/// </param>
 /// <param name="Panel">
-/// The combination, e.g. <c>network.mec-nodes = 3, task digits</c>; empty if nothing else varies.
+/// The values of the other swept keys and the task, e.g. <c>network.mec-nodes = 3, task digits</c>; empty if nothing
+/// else varies. Each such combination gets a figure of its own.
 /// </param>
 public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 {
@@ -75,8 +75,8 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
     }
 
     /// <summary>
-    /// Returns the text that identifies a row's panel. It leaves out the key on the x axis. It also leaves out the
-    /// column that names the sub-study (its purpose), because a figure never mixes sub-studies.
+    /// Returns the text that identifies a row's panel. It leaves out the key on the x axis, and the purpose column,
+    /// which only says whether a run serves to measure accuracy or delay, for example.
     /// </summary>
     internal static string GetPanel(string? xKey, IReadOnlyList<SweptValue> swept, string task)
     {

@@ -23,9 +23,12 @@ internal static class SchemeStyle
     [
         .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
 
-        // The curves of the command "stress", for a random shard and for the whole GMUC: the simulated probability of
-        // failure, its formula (exact as "closed-form", or an upper "bound"), and the probability that the Byzantine
-        // members get their own value decided ("captured"). The third argument is the dash pattern.
+        // The command "stress" plots the probability that a committee fails, for a random shard and for the whole GMUC.
+        //   no suffix:    the simulated probability
+        //   -closed-form: its exact formula
+        //   -bound:       an upper bound on it
+        //   -captured:    the probability that the Byzantine members get their own value decided
+        // The third argument of a style is its dash pattern.
         ("shard", new("Random shard", PlotStyle.Blue, "", Marker.Circle, IsOpen: false)),
         ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
         ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),

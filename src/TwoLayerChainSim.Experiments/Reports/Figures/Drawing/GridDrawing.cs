@@ -13,6 +13,8 @@ internal static class GridDrawing
     private const double TitleHeight = 2.2 * FigureText.Size;
     private const double RightMargin = 14;
     private const double LegendRowHeight = FigureText.Size + 5;
+
+    // A legend entry starts with a sample of the curve's line. The gaps follow the sample and the whole entry.
     private const double SampleLength = 22;
     private const double SampleGap = 3;
     private const double EntryGap = 8;
@@ -37,6 +39,8 @@ internal static class GridDrawing
         {
             var left = index % Columns * width;
             var top = gridTop + (index / Columns * RowHeight);
+
+            // The empty name ends the previous curve's group, so that hiding that curve keeps the title and the axes.
             canvas.BeginGroup(string.Empty);
             canvas.Text(left + 2, top + (1.4 * FigureText.Size), subplot.Title, TextAnchor.Start);
             var frame = new PlotFrame(

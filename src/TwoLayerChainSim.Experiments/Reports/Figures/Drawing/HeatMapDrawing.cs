@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class HeatMapDrawing
 {
     /// <summary>
-    /// The text colours. They are not pure black and white, because the report's dark mode would swap those two. It
-    /// does not change the cell shades, so the text on them must not change either.
+    /// The text colours, almost black and almost white. The report's dark mode swaps pure black and pure white but
+    /// keeps the cell shades, which would make pure text colours unreadable.
     /// </summary>
     private const string DarkInk = "#010101";
     private const string LightInk = "#FEFEFE";
@@ -44,7 +44,7 @@ internal static class HeatMapDrawing
         var columns = figure.Positions;
         var rows = figure.Curves;
 
-        // The title of the values stands above the cells; its lengths are multiples of the font size.
+        // The name of the measured quantity stands above the cells, at a height given in font sizes.
         var frame = new CellFrame(figure, columns, [.. rows.Select(row => row.Style.Label)], top: 2.2 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);

@@ -4,7 +4,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The renderer of line charts and bar charts, with their confidence intervals and curve labels.</summary>
 /// <remarks>
-/// Lengths are points. Labels stand to the right of the plot, or in a legend below it if they are too wide.
+/// Lengths are typographic points (1/72 inch). Labels stand to the right of the plot, or in a legend below it if they
+/// are too wide.
 /// </remarks>
 internal sealed class LineDrawing
 {
@@ -22,6 +23,8 @@ internal sealed class LineDrawing
 
     private const double LabelHeight = FigureText.Size + 2;
     private const int MaximumMarkers = 8;
+
+    /// <summary>The base size of the dots that show single runs where there are too few for an interval.</summary>
     private const double RunRadius = 1;
 
     private readonly IFigureCanvas _canvas;
@@ -99,7 +102,7 @@ internal sealed class LineDrawing
             DrawBands(curve);
         }
 
-        DrawMark();
+        DrawVerticalMark();
         if (hasLabels)
         {
             DrawCurveLabels();
@@ -139,8 +142,8 @@ internal sealed class LineDrawing
                 }
             }
 
-            var row = areStacked ? _curves.Count - 1 - index : index;
-            DrawBarLabel(index, y: (_legendTop ?? _frame.Top) + ((row + 0.5) * LabelHeight));
+            var legendRow = areStacked ? _curves.Count - 1 - index : index;
+            DrawBarLabel(index, y: (_legendTop ?? _frame.Top) + ((legendRow + 0.5) * LabelHeight));
         }
 
         _canvas.Line(_frame.Left, _frame.Y(0), _frame.Right, _frame.Y(0), SchemeStyle.Black);
@@ -149,7 +152,7 @@ internal sealed class LineDrawing
     /// <summary>Draws one part of a stacked bar, with its label if the text fits inside it.</summary>
     private void DrawSegment(PlotStyle style, double left, double right, double top, double bottom)
     {
-        // An outline would make an empty segment visible.
+        // A segment has no outline, so that one of height 0 stays invisible.
         _canvas.Rectangle(left, top, right - left, bottom - top, style.Color);
         if (bottom - top > FigureText.Size && FigureText.Width(style.Label) < right - left)
         {
@@ -220,24 +223,29 @@ internal sealed class LineDrawing
     {
         _canvas.BeginGroup(curve.Style.Label);
         var band = new List<CurvePoint>();
-
-        // The appended point has no interval, so it closes the last band.
-        foreach (var point in curve.Points.Append(default))
+        foreach (var point in curve.Points)
         {
             if (point.HasDrawnInterval())
             {
                 band.Add(point);
-                continue;
             }
-
-            if (band.Count > 1)
+            else
             {
-                var upper = band.Select(p => (_frame.X(p.X), _frame.Y(p.Estimate.High!.Value)));
-                var lower = band.AsEnumerable().Reverse().Select(p => (_frame.X(p.X), _frame.Y(p.Estimate.Low!.Value)));
-                _canvas.Area(upper.Concat(lower), curve.Style.Color, opacity: 0.18);
+                DrawBand(band, curve.Style.Color);
+                band.Clear();
             }
+        }
 
-            band.Clear();
+        DrawBand(band, curve.Style.Color);
+    }
+
+    private void DrawBand(IReadOnlyList<CurvePoint> points, string color)
+    {
+        if (points.Count > 1)
+        {
+            var upper = points.Select(point => (_frame.X(point.X), _frame.Y(point.Estimate.High!.Value)));
+            var lower = points.Select(point => (_frame.X(point.X), _frame.Y(point.Estimate.Low!.Value)));
+            _canvas.Area(upper.Concat(lower.Reverse()), color, opacity: 0.18);
         }
     }
 
@@ -257,7 +265,7 @@ internal sealed class LineDrawing
     }
 
     /// <summary>Draws the labelled vertical line, with its label on the side that has more room.</summary>
-    private void DrawMark()
+    private void DrawVerticalMark()
     {
         if (_figure.Mark is { } mark)
         {
@@ -278,12 +286,16 @@ internal sealed class LineDrawing
             _canvas.Curve(points, curve.Style.Color, LineWidth, curve.Style.Dash);
         }
 
-        // On long curves only every step-th point has a marker. The curves are staggered so that their markers do not
-        // overlap.
-        var step = curve.HasLine ? (points.Length + MaximumMarkers - 1) / MaximumMarkers : 1;
-        for (var i = step * index / _curves.Count; curve.HasMarkers && i < points.Length; i += step)
+        if (curve.HasMarkers)
         {
-            _canvas.Marker(points[i].X, points[i].Y, curve.Style);
+            // On long curves only every step-th point has a marker. Each curve starts at another point, so that the
+            // markers of different curves do not overlap.
+            var step = curve.HasLine ? (points.Length + MaximumMarkers - 1) / MaximumMarkers : 1;
+            var firstMarked = step * index / _curves.Count;
+            for (var i = firstMarked; i < points.Length; i += step)
+            {
+                _canvas.Marker(points[i].X, points[i].Y, curve.Style);
+            }
         }
 
         foreach (var (point, position) in curve.Points.Zip(points))
@@ -303,8 +315,8 @@ internal sealed class LineDrawing
     private void DrawCurveLabels()
     {
         var curves = _curves.Where(curve => curve.Points.Count > 0).ToArray();
-        var endHeights = curves.Select(curve => _frame.Y(curve.Points[^1].Y)).ToArray();
-        var labelHeights = LabelPlaces.Spread(endHeights, LabelHeight, _frame.Top, _frame.Bottom);
+        var endYs = curves.Select(curve => _frame.Y(curve.Points[^1].Y)).ToArray();
+        var labelYs = LabelPlaces.Spread(endYs, gap: LabelHeight, _frame.Top, _frame.Bottom);
         foreach (var (i, curve) in curves.Index())
         {
             var style = curve.Style;
@@ -320,10 +332,10 @@ internal sealed class LineDrawing
             if (curve.HasLine)
             {
                 var endX = _frame.X(curve.Points[^1].X);
-                _canvas.Line(endX, endHeights[i], _frame.Right + LeaderLength, labelHeights[i], style.Color);
+                _canvas.Line(endX, endYs[i], _frame.Right + LeaderLength, labelYs[i], style.Color);
             }
 
-            DrawLabel(labelHeights[i], style);
+            DrawLabel(labelYs[i], style);
         }
     }
 

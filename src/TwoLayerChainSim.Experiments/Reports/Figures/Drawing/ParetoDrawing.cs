@@ -2,10 +2,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The renderer of Pareto figures: scatter plots side by side above one legend.</summary>
 /// <remarks>
-/// Each "curve" of the figure is one design (a scheme with an incentive) and is drawn as a single marker. Its points
-/// hold the design's value of each quantity. The objectives are the quantities to optimise: the first is the x axis of
-/// all panels, and each other one is the y axis of one panel. A ring marks a design that no other design dominates in
-/// the panel's two objectives. Lengths are in typographic points (1/72 inch).
+/// Each <see cref="Curve"/> of the figure is one design (a scheme with an incentive) and is drawn as a single marker.
+/// <c>design.Points[i]</c> is its value of quantity i. Lengths are typographic points (1/72 inch).
 /// </remarks>
 internal static class ParetoDrawing
 {
@@ -22,6 +20,8 @@ internal static class ParetoDrawing
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
+        // The objectives are the indices of the quantities to optimise. The first is the x axis of all panels, and each
+        // other one is the y axis of one panel.
         var objectives = figure.GetObjectives();
         var xQuantity = objectives[0];
         var yQuantities = objectives[1..];
@@ -93,7 +93,10 @@ internal static class ParetoDrawing
         ];
     }
 
-    /// <summary>Draws a design's marker with error bars in both directions.</summary>
+    /// <summary>
+    /// Draws a design's marker with error bars in both directions. The marker gets a ring if no other design dominates
+    /// it in the panel's two quantities.
+    /// </summary>
     private static void DrawDesign(IFigureCanvas canvas, PlotFrame frame, Figure figure, Curve design, int[] quantities)
     {
         var style = design.Style;

@@ -24,7 +24,8 @@ internal sealed class PlotFrame
         Right = right;
         Bottom = bottom;
         var tickLabelWidth = y.Ticks.Major.Max(tick => FigureText.Width(FigureText.FormatTick(tick)));
-        Left = start + (1.75 * FigureText.Size) + 5 + tickLabelWidth;
+        var axisTitleWidth = 1.75 * FigureText.Size;
+        Left = start + axisTitleWidth + 5 + tickLabelWidth;
     }
 
     public double Left { get; }
@@ -81,9 +82,10 @@ internal sealed class PlotFrame
     {
         var lines = new List<string>();
         var availableWidth = ((Right - Left) / _x.Ticks.Major.Count) - 2;
+        var isNumericAxis = _x.Axis.Names.IsEmpty;
         foreach (var word in _x.Axis.TextOf(tick).Split(' '))
         {
-            if (lines.Count > 0 && (_x.Axis.Names.IsEmpty || FigureText.Width($"{lines[^1]} {word}") <= availableWidth))
+            if (lines.Count > 0 && (isNumericAxis || FigureText.Width($"{lines[^1]} {word}") <= availableWidth))
             {
                 lines[^1] += $" {word}";
             }
@@ -103,6 +105,7 @@ internal sealed class PlotFrame
         var clamped = Math.Clamp(value, low, high);
         if (scale.Axis.LinearLimit is { } limit)
         {
+            // A symmetric-logarithmic axis is nearly linear within ±limit and logarithmic beyond.
             double Compress(double y) => Math.Sign(y) * Math.Log(1 + (Math.Abs(y) / limit));
             return (Compress(clamped) - Compress(low)) / (Compress(high) - Compress(low));
         }

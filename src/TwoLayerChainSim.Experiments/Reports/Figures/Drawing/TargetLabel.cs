@@ -9,17 +9,18 @@ internal static class TargetLabel
     public static bool IsAtRight(Figure figure, double target)
     {
         // All positions and distances are shares of the plot's width and height.
-        var x = (figure.X, FigureTicks.ChooseX(figure));
-        var y = (figure.Y, FigureTicks.ChooseY(figure));
-        var height = PlotFrame.Normalize(target, y);
+        var xScale = (figure.X, FigureTicks.ChooseX(figure));
+        var yScale = (figure.Y, FigureTicks.ChooseY(figure));
+        var labelY = PlotFrame.Normalize(target, yScale);
         var points = figure.Curves.SelectMany(curve => curve.Points)
-            .Select(point => (X: PlotFrame.Normalize(point.X, x), Y: PlotFrame.Normalize(point.Y, y)))
+            .Select(point => (X: PlotFrame.Normalize(point.X, xScale), Y: PlotFrame.Normalize(point.Y, yScale)))
             .ToArray();
 
         // The label's centre is about this share of the width away from the end of the line.
         const double inset = 0.1;
-        return MeasureRoom(1 - inset) > MeasureRoom(inset);
+        return DistanceToNearestPoint(1 - inset) > DistanceToNearestPoint(inset);
 
-        double MeasureRoom(double labelX) => points.Min(point => double.Hypot(point.X - labelX, point.Y - height));
+        double DistanceToNearestPoint(double labelX) =>
+            points.Min(point => double.Hypot(point.X - labelX, point.Y - labelY));
     }
 }

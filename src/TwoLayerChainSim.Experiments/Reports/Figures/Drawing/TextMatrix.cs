@@ -97,6 +97,7 @@ internal sealed record TextMatrix(
             layout.Boxes.Add(new Box(x - 0.25, lineTop, Width: 0.5, firstRowTop - lineTop, SchemeStyle.Grid));
         }
 
+        // The first block's heading shares its row with the lower ends of those thin lines.
         var top = firstRowTop - RowHeight;
         foreach (var block in Blocks)
         {

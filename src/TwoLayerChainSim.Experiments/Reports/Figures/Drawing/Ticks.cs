@@ -43,6 +43,8 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
         Require.That(
             low > 0 && low <= high && double.IsFinite(high), $"[{low}, {high}] is not a range of positive numbers");
         var firstPower = (int)Math.Floor(Math.Log10(low));
+
+        // The tiny addend gives an exact power of ten one more decade, so that a tick above it exists.
         var lastPower = (int)Math.Ceiling(Math.Log10(high) + 1e-12);
         double[] Multiples(params int[] factors) =>
         [
@@ -68,7 +70,8 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
         var positive = CreateSide(high);
         var negative = CreateSide(-low);
         double[] major = [.. negative.Major.Reverse().Select(tick => -tick), 0, .. positive.Major];
-        return new Ticks(0 - negative.End, positive.End, major, Minor: []);
+        var lowEnd = 0 - negative.End; // Unlike a unary minus, this never gives negative zero.
+        return new Ticks(lowEnd, positive.End, major, Minor: []);
 
         // Returns the distance from zero at which one side of the axis ends, and the powers of ten up to there.
         (double End, IReadOnlyList<double> Major) CreateSide(double extent)
@@ -85,6 +88,7 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
     }
 
     /// <summary>Removes floating-point error (3 · 0.1 becomes 0.3) and negative zero.</summary>
+    /// <param name="power">The power of ten of which the tick is a multiple.</param>
     private static double RoundTick(double value, double power)
     {
         var digits = Math.Clamp(1 - (int)Math.Floor(Math.Log10(power)), 0, 15);
@@ -98,8 +102,9 @@ internal static class FigureTicks
     /// <summary>On a logarithmic axis, intervals are clipped at the smallest mean divided by this factor.</summary>
     private const double LowerClipFactor = 10;
 
-    private const int IntervalsInOneColumn = 5;
-    private const int IntervalsInTwoColumns = 10;
+    // The desired number of intervals between ticks, on an axis with little room and on one with much room.
+    private const int FewIntervals = 5;
+    private const int ManyIntervals = 10;
 
     /// <summary>Returns the ticks of the x axis. If all x values are integers, so are the ticks.</summary>
     public static Ticks ChooseX(Figure figure)
@@ -115,7 +120,7 @@ internal static class FigureTicks
 
         // Labels such as "200 Mbit/s" need more room than numbers.
         var isCrowded = figure.WidthMillimetres == Figure.OneColumn || figure.X.HasUnitPrefixes;
-        var maximumIntervals = isCrowded ? IntervalsInOneColumn : IntervalsInTwoColumns;
+        var maximumIntervals = isCrowded ? FewIntervals : ManyIntervals;
         var intervals = positions.All(double.IsInteger)
             ? Math.Clamp(positions[^1] - positions[0], 1, maximumIntervals)
             : maximumIntervals;
@@ -137,7 +142,7 @@ internal static class FigureTicks
         var axis = figure.Y;
         var points = figure.Curves.SelectMany(curve => curve.Points).ToArray();
         var lowest = axis.IsLogarithmic ? points.Min(point => point.Y) / LowerClipFactor : axis.Lowest;
-        var ends = points.SelectMany(point => point.GetDrawnValues())
+        var intervalEnds = points.SelectMany(point => point.GetDrawnValues())
             .Select(end => Math.Clamp(end, lowest, axis.Highest));
         double[] barEnds = figure.Form switch
         {
@@ -145,10 +150,10 @@ internal static class FigureTicks
             FigureForm.Stacks => [0, .. figure.Positions.Select(x => figure.Curves.Sum(curve => curve.At(x)?.Y ?? 0))],
             _ => [],
         };
-        double[] covered = [.. points.Select(point => point.Y), .. ends, .. barEnds, .. figure.Targets];
+        double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
         return axis.LinearLimit is { } linearLimit
             ? Ticks.SymmetricLogarithmic(covered.Min(), covered.Max(), linearLimit)
-            : Enclose(covered, axis.IsLogarithmic, IntervalsInOneColumn);
+            : Enclose(covered, axis.IsLogarithmic, FewIntervals);
     }
 
     /// <summary>Extends the axis by half a step around the outer bars and drops the ticks beyond them.</summary>

@@ -10,7 +10,11 @@ internal sealed record TornadoBar(string Setting, double Low, string LowValue, d
     public double Length => High - Low;
 }
 
-/// <summary>A tornado chart: horizontal bars that extend from a baseline, with a line at 0 for a tie.</summary>
+/// <summary>
+/// A tornado chart: horizontal bars that extend from a baseline. The plotted result is a difference between two
+/// designs, so a line at 0 marks a tie.
+/// </summary>
+/// <param name="Baseline">The result with all settings unchanged.</param>
 /// <param name="Bars">The bars from top to bottom.</param>
 internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> Bars)
 {
@@ -23,8 +27,8 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
     /// <param name="result">The axis of the result.</param>
     public Figure ToFigure(string id, string title, string description, FigureAxis result)
     {
-        // The chart is stored as two curves over the row numbers, from 1. The axis unit "1" means no unit.
-        var settings = new FigureAxis("setting", "Setting", "1") { Names = [.. Bars.Select(bar => bar.Setting)] };
+        // The chart is stored as two curves over the row numbers, from 1.
+        var settings = new FigureAxis("setting", "Setting", Unit: "1") { Names = [.. Bars.Select(bar => bar.Setting)] };
         var lowEnds = Bars.Select((bar, row) => (row + 1.0, bar.Low));
         var highEnds = Bars.Select((bar, row) => (row + 1.0, bar.High));
         var lows = CurveChart.Curve("lowest", color: 1, CurveLine.Solid, lowEnds);
@@ -64,7 +68,7 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
             DrawValue(right + Gap, y, bar.HighValue, TextAnchor.Start);
         }
 
-        // The two labels point away from each other, so they cannot overlap.
+        // Mark the tie and the baseline. The label "tie" is left of its line and "baseline" is right of its line.
         canvas.Curve([(ToX(0), Top), (ToX(0), bottom)], SchemeStyle.Black, strokeWidth: 1, dash: "3 2");
         canvas.Text(ToX(0), Top - 3, "tie", TextAnchor.End);
         canvas.Line(ToX(Baseline), Top, ToX(Baseline), bottom, SchemeStyle.Black);

@@ -45,7 +45,8 @@ internal static class WinnerDrawing
                 {
                     frame.Fill(canvas, i, j, winner.Color, GetOpacity(winners, winner));
 
-                    // Centre the marker and the number together. The marker takes the left half of MarkerWidth.
+                    // Centre the marker and the number together. The marker fills the left half of MarkerWidth, so its
+                    // centre is at a quarter.
                     var lead = EstimateText.Significant(curve!.At(i + 1)!.Value.Y, digits: 2);
                     var start = frame.X(i) - ((MarkerWidth + FigureText.Width(lead)) / 2);
                     canvas.Marker(start + (MarkerWidth / 4), frame.Y(j), winner);

@@ -3,7 +3,10 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <summary>The LaTeX (pgfplots) commands that draw the curves, bars and targets inside the axes of a chart.</summary>
 internal static class CurveSource
 {
-    /// <summary>The maximum number of points of a curve whose single runs are drawn; TeX has little memory.</summary>
+    /// <summary>
+    /// The most points per curve at which single runs are drawn. Longer curves are sampled, because TeX has little
+    /// memory.
+    /// </summary>
     private const int MaximumPointsWithRuns = 50;
 
     /// <summary>Writes the commands for one curve, which read the figure's CSV file.</summary>
@@ -17,7 +20,7 @@ internal static class CurveSource
     /// <summary>Writes a labelled horizontal line for each of the figure's targets.</summary>
     public static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
     {
-        // The label stands where the line ends.
+        // The label is attached to the end of the line, so the line is drawn towards the label's side.
         var x = FigureTicks.ChooseX(figure);
         var isAtRight = TargetLabel.IsAtRight(figure, target);
         var (start, end) = isAtRight ? (x.Low, x.High) : (x.High, x.Low);
@@ -74,18 +77,30 @@ internal static class CurveSource
     private static string WritePlot(Figure figure, Curve curve)
     {
         var style = curve.Style;
-        var look = (figure.Form, curve.HasMarkers, curve.HasLine) switch
-        {
-            (not FigureForm.Lines, _, _) => $"fill={Pgfplots.WriteColor(style.Fill)}",
-            (_, HasMarkers: false, _) => "no marks",
-            (_, _, HasLine: false) => "only marks,mark repeat=1," + Pgfplots.WriteMark(style),
-            _ => Pgfplots.WriteMark(style),
-        };
+        var look = WriteFillOrMarkers(figure, curve);
         var options = $"color={Pgfplots.WriteColor(style.Color)},{Pgfplots.WriteDash(style)}{look}";
         return $"{WriteTablePlot(figure, curve, options)} \\addlegendentry{{{Pgfplots.Escape(style.Label)}}}\n";
     }
 
-    /// <summary>Writes a series of bars in the <see cref="Figure.BarColors"/>, with one plot for each bar.</summary>
+    private static string WriteFillOrMarkers(Figure figure, Curve curve)
+    {
+        if (figure.Form != FigureForm.Lines)
+        {
+            return $"fill={Pgfplots.WriteColor(curve.Style.Fill)}";
+        }
+
+        if (!curve.HasMarkers)
+        {
+            return "no marks";
+        }
+
+        var marker = Pgfplots.WriteMark(curve.Style);
+        return curve.HasLine ? marker : $"only marks,mark repeat=1,{marker}";
+    }
+
+    /// <summary>
+    /// Writes a series of bars whose colour depends on the x position. A plot has one colour, so each bar is a plot.
+    /// </summary>
     private static string WriteBars(Figure figure, int index)
     {
         var curve = figure.Curves[index];
@@ -115,7 +130,8 @@ internal static class CurveSource
         {
             options += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
 
-            // The cells of a missing bar are empty; "+0" turns them into a number.
+            // The table cells of a missing bar are empty, which is no valid number. Each \thisrow{column} therefore
+            // becomes (\thisrow{column}+0).
             columns += "," + Pgfplots.WriteErrorBars("y", mean)
                 .Replace("\\thisrow", "(\\thisrow", StringComparison.Ordinal)
                 .Replace("}", "}+0)", StringComparison.Ordinal);

@@ -10,7 +10,10 @@ internal static class FigureTable
     /// <summary>The column that numbers the categories of a categorical x axis.</summary>
     private const string PositionColumn = "position";
 
-    /// <summary>Builds the table: a row per cell of a map, per marker of a scatter plot, or else per x value.</summary>
+    /// <summary>
+    /// Builds the table. It has one row per cell of a heat map or a map of winners, one per marker of a scatter plot,
+    /// and one per x value of any other chart.
+    /// </summary>
     public static ResultTable Build(Figure figure) => figure.Form switch
     {
         FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, figure.CurveAxis!),
@@ -23,7 +26,8 @@ internal static class FigureTable
         ToColumnName(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
 
     /// <summary>
-    /// Returns the column with the numeric x positions. Stacked bars are placed by row number instead.
+    /// Returns the column from which LaTeX reads the x positions. Named categories need an extra column of numbers,
+    /// except for stacked bars, which LaTeX places by their row number.
     /// </summary>
     public static string GetPositionColumn(Figure figure) =>
         figure.X.Names.IsEmpty || figure.Form == FigureForm.Stacks ? GetColumnName(figure.X) : PositionColumn;
@@ -32,7 +36,10 @@ internal static class FigureTable
     public static string GetMeanColumn(Figure figure, Curve curve) =>
         $"{GetCurveName(figure, curve)}_{GetColumnName(figure.Y)}";
 
-    /// <summary>Builds a table for display with the winner and its lead in each cell, laid out like the map.</summary>
+    /// <summary>
+    /// Builds the displayed table of a map of winners. Each cell names the best design and its lead over the second
+    /// best. Each curve of the figure holds the cells that one design wins in the row <see cref="Curve.Place"/>.
+    /// </summary>
     public static ResultTable BuildWinnerTable(Figure figure)
     {
         var vertical = figure.CurveAxis!;
@@ -61,13 +68,15 @@ internal static class FigureTable
                 ? new Column<double>(GetColumnName(axis), "number", axis.TitleWithUnit, x => x)
                 : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
         ];
+
+        // A companion figure has the same data in another unit, such as shares in place of seconds.
         Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
         foreach (var source in sources)
         {
             columns.AddRange(source.Curves.SelectMany(curve => EstimateColumns<double>(
                 name: GetMeanColumn(source, curve),
                 title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
-                interval: "the 95 % confidence interval",
+                intervalName: "the 95 % confidence interval",
                 x => curve.At(x)?.Estimate ?? default)));
         }
 
@@ -121,13 +130,13 @@ internal static class FigureTable
         figure.Curves);
 
     /// <summary>Creates the columns of a mean and of both ends of its confidence interval.</summary>
-    /// <param name="interval">The wording for the interval in the column descriptions.</param>
+    /// <param name="intervalName">The end of the phrase "lower end of ..." in a column's description.</param>
     private static IEnumerable<Column<TRow>> EstimateColumns<TRow>(
-        string name, string title, string interval, Func<TRow, Estimate> getEstimate) =>
+        string name, string title, string intervalName, Func<TRow, Estimate> getEstimate) =>
     [
         new(name, "number", $"{title}: mean over the replications", row => getEstimate(row).Mean),
-        new($"{name}_ci95_low", "number", $"{title}: lower end of {interval}", row => getEstimate(row).Low),
-        new($"{name}_ci95_high", "number", $"{title}: upper end of {interval}", row => getEstimate(row).High),
+        new($"{name}_ci95_low", "number", $"{title}: lower end of {intervalName}", row => getEstimate(row).Low),
+        new($"{name}_ci95_high", "number", $"{title}: upper end of {intervalName}", row => getEstimate(row).High),
     ];
 
     /// <summary>Replaces commas, since pgfplots cannot read quoted cells, and TeX's special characters.</summary>
@@ -139,11 +148,6 @@ internal static class FigureTable
     }
 
     /// <summary>Returns the start of a curve's column names, which no other curve of the figure shares.</summary>
-    /// <remarks>
-    /// The ASCII letters and digits of the curve's id are used if they are unique. They are not if curves differ only
-    /// by a name in another script, so the label is tried next. If that is ambiguous too, as -3 and 3 are, the curve's
-    /// position in the figure is appended.
-    /// </remarks>
     private static string GetCurveName(Figure figure, Curve curve)
     {
         static string FromId(Curve one) => ToColumnName(one.Scheme);
@@ -155,6 +159,8 @@ internal static class FigureTable
             return FromId(curve);
         }
 
+        // Only ASCII letters and digits of an id are kept, so ids in Greek or Chinese can collide. Try the label next.
+        // If the labels collide too (both "-3" and "3" become "3"), append the curve's position in the figure.
         var position = figure.Curves.TakeWhile(other => other.Style != curve.Style).Count() + 1;
         return IsUnique(FromLabel) ? FromLabel(curve) : FormattableString.Invariant($"{FromLabel(curve)}_{position}");
     }

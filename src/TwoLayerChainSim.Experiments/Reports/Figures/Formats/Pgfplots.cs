@@ -24,7 +24,7 @@ internal static class Pgfplots
     /// </summary>
     private const int Overhang = 2;
 
-    /// <summary>The width reserved for the row labels of a map, in millimetres.</summary>
+    /// <summary>The width reserved for the row labels of a map (a grid of cells), in millimetres.</summary>
     private const int RoomForRowNames = 16;
 
     public static string Write(Figure figure) => figure.Form switch
@@ -46,7 +46,8 @@ internal static class Pgfplots
         var (width, height) = GetCellSize(figure, columns.Length);
         var (low, high) = HeatMapDrawing.GetColorRange(figure);
 
-        // pgfplots maps the colour scale to 0 to 1000. The numbers in its dark half are white.
+        // pgfplots scales each value to the range 0 to 1000. This TeX comparison selects the dark half of that range,
+        // where the numbers are printed in white.
         var darkHalf = HeatMapDrawing.AreLowValuesDark(figure) ? "<500pt" : ">500pt";
         string[] options =
         [
@@ -141,22 +142,24 @@ internal static class Pgfplots
     /// <summary>Writes scatter plots with error bars, side by side.</summary>
     private static string WritePanels(Figure figure)
     {
-        FigureAxis[] drawn = [.. figure.GetObjectives().Select(quantity => figure.Quantities[quantity])];
-        var xAxis = drawn[0];
-        var panels = drawn[1..];
+        FigureAxis[] objectives = [.. figure.GetObjectives().Select(index => figure.Quantities[index])];
+
+        // The first objective is the x axis of all panels. Each other objective is the y axis of one panel.
+        var xAxis = objectives[0];
+        var yAxes = objectives[1..];
         string[] options =
         [
-            $"group style={{group size={panels.Length} by 1,horizontal sep=15mm}}",
-            $"width={(figure.WidthMillimetres / panels.Length) - Overhang}mm,height=60mm,{TableOptions}",
+            $"group style={{group size={yAxes.Length} by 1,horizontal sep=15mm}}",
+            $"width={(figure.WidthMillimetres / yAxes.Length) - Overhang}mm,height=60mm,{TableOptions}",
             "label style={font=\\small},tick label style={font=\\small,/pgf/number format/precision=4}",
             "error bars/x dir=both,error bars/x explicit",
             "error bars/y dir=both,error bars/y explicit,legend columns=3,legend cell align=left",
             "legend style={font=\\small,draw=none,at={(0,-0.3)},anchor=north west}",
             $"scatter/classes={{{string.Join(',', figure.Curves.Select(WriteScatterClass))}}}",
         ];
-        var legend = string.Join(',', figure.Curves.Select(point => $"{{{Escape(point.Style.Label)}}}"));
+        var legend = string.Join(',', figure.Curves.Select(design => $"{{{Escape(design.Style.Label)}}}"));
         var x = FigureTable.GetColumnName(xAxis);
-        var plots = panels.Select((yAxis, i) =>
+        var plots = yAxes.Select((yAxis, i) =>
         {
             var y = FigureTable.GetColumnName(yAxis);
             return $"\\nextgroupplot[{WriteAxisLabels(xAxis, yAxis)}]\n"
@@ -169,6 +172,8 @@ internal static class Pgfplots
     }
 
     /// <summary>Wraps plots in a tikzpicture. The first line is a comment with the required preamble.</summary>
+    /// <param name="libraries">The commands that the preamble needs to load libraries of pgfplots.</param>
+    /// <param name="axes">The LaTeX environment of the plots: <c>axis</c> or <c>groupplot</c>.</param>
     internal static string WritePicture(
         string libraries, string axes, IEnumerable<string> options, IEnumerable<string> plots) =>
             $"% \\usepackage{{pgfplots}}\\pgfplotsset{{compat=1.18}}{libraries}\n\\begin{{tikzpicture}}\n"
@@ -232,8 +237,10 @@ internal static class Pgfplots
             options.AddRange([$"each nth point={step}", "filter discard warning=false"]);
         }
 
-        // Fonts and legend.
-        var hasLongLabels = figure.Curves.Max(curve => curve.Style.Label.Length) > figure.WidthMillimetres / 4.5;
+        // Fonts and legend. The legend has two columns if each label fits into half of the figure's width.
+        const double millimetresPerCharacter = 2.25;
+        var charactersPerColumn = figure.WidthMillimetres / (2 * millimetresPerCharacter);
+        var hasLongLabels = figure.Curves.Max(curve => curve.Style.Label.Length) > charactersPerColumn;
         return
         [
             .. options,
@@ -251,7 +258,10 @@ internal static class Pgfplots
     internal static string WriteWidth(Figure figure, int marginMillimetres) =>
         $"min({figure.WidthMillimetres - marginMillimetres}mm,\\linewidth-{marginMillimetres}mm)";
 
-    /// <summary>Returns the options for a y axis with a <see cref="FigureAxis.LinearLimit"/>; none otherwise.</summary>
+    /// <summary>
+    /// Returns the options for a symmetric-logarithmic y axis, which is nearly linear between plus and minus
+    /// <see cref="FigureAxis.LinearLimit"/>. Any other axis needs no options.
+    /// </summary>
     internal static string[] GetSymmetricLogarithmicOptions(Figure figure)
     {
         if (figure.Y.LinearLimit is not { } limit)
@@ -289,16 +299,16 @@ internal static class Pgfplots
         $"{axis} error plus expr=\\thisrow{{{column}_ci95_high}}-\\thisrow{{{column}}},"
         + $"{axis} error minus expr=\\thisrow{{{column}}}-\\thisrow{{{column}_ci95_low}}";
 
-    /// <summary>Writes a scatter class, which maps a name in the table to a marker.</summary>
-    private static string WriteScatterClass(Curve point)
+    /// <summary>Writes a scatter class, which maps a design's name in the table to its marker.</summary>
+    private static string WriteScatterClass(Curve design)
     {
-        var name = ParetoFigures.GetName(point);
-        var style = point.Style;
+        var name = ParetoFigures.GetName(design);
+        var style = design.Style;
         var color = WriteColor(style.Color);
         return $"{name}={{{WriteMark(style)},draw={color},fill={(style.IsOpen ? "white" : color)}}}";
     }
 
-    /// <summary>Returns the number of points per marker, which gives a curve about ten markers.</summary>
+    /// <summary>Returns n such that a marker on every n-th point gives the longest curve about ten markers.</summary>
     internal static string GetMarkerStep(Figure figure) =>
         Math.Max(1, figure.Curves.Max(curve => curve.Points.Count) / 10).ToString(CultureInfo.InvariantCulture);
 

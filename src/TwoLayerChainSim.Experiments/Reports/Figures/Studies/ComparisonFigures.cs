@@ -69,10 +69,10 @@ internal static class ComparisonFigures
     }
 
     /// <summary>
-    /// Returns the two delay models with other wording: "stated" as the paper's conditions, and "all" by the name of
-    /// the measured environment.
+    /// Returns the delay models as they are worded in a study of two environments. There, the runs under the paper's
+    /// conditions have <c>delays = stated</c>, and those in the measured environment have <c>delays = all</c>.
     /// </summary>
-    private static ImmutableArray<DelayModel> NameByEnvironment(string edge) =>
+    private static ImmutableArray<DelayModel> NameByEnvironment(string environment) =>
     [
         DelayModels[0] with
         {
@@ -80,7 +80,7 @@ internal static class ComparisonFigures
             Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
                 + "and FLchain sends the decided model again.",
         },
-        DelayModels[1] with { Name = $"in {edge}" },
+        DelayModels[1] with { Name = $"in {environment}" },
     ];
 
     /// <summary>Builds one delay figure for each of the panels.</summary>

@@ -13,7 +13,10 @@ internal static class OverviewFigure
     public const string Id = "overview";
 
     /// <summary>Combines four figures.</summary>
-    /// <param name="delay">The time that the chain adds, or the whole delay if every design has a chain.</param>
+    /// <param name="delay">
+    /// The delay in the measured environment: the time that a blockchain adds to plain federated learning, or the whole
+    /// episode delay if the study has no design without a blockchain.
+    /// </param>
     /// <param name="measured">The settings of the training runs in the measured environment.</param>
     public static Figure Build(
         Figure paperAccuracy, Figure paperDelay, Figure accuracyByTime, Figure delay, ScenarioSettings measured)

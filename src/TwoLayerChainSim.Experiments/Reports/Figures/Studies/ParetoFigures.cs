@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures that weigh delay, accuracy, energy and payment against each other when devices are paid.
 /// </summary>
 /// <remarks>
-/// Each design (a scheme with an incentive) is one point of a scatter plot. It is stored as a <see cref="Curve"/> with
-/// one entry for each of <see cref="Figure.Quantities"/>, so a parameter <c>Curve point</c> is a whole design.
+/// Each design (a scheme with an incentive) is one marker of a scatter plot. It is stored as a <see cref="Curve"/>
+/// whose i-th point holds the design's value of the i-th of <see cref="Figure.Quantities"/>.
 /// </remarks>
 internal static class ParetoFigures
 {
@@ -38,9 +38,10 @@ internal static class ParetoFigures
         // Keep the rows in which no key is swept except the incentive. (The purpose column only names the sub-study.)
         var rows =
             summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
-        var hasPayments = rows.Any(row =>
-            row.Metric == Metrics.Payment && (row.GetSweptValue(Incentive).Length > 0 || row.Estimate.Mean > 0));
-        if (!hasPayments)
+        var hasPayments = rows.Any(row => row.Metric == Metrics.Payment && row.Estimate.Mean > 0);
+        var comparesIncentives =
+            rows.Any(row => row.Metric == Metrics.Payment && row.GetSweptValue(Incentive).Length > 0);
+        if (!hasPayments && !comparesIncentives)
         {
             return [];
         }
@@ -59,31 +60,31 @@ internal static class ParetoFigures
         ];
 
     /// <summary>
-    /// Returns whether a point is Pareto-optimal by its means: no other point is better in one of the quantities and
+    /// Returns whether a design is Pareto-optimal by its means: no other design is better in one of the quantities and
     /// at least as good in the rest. A reference scheme (see <see cref="IsReference"/>) is never Pareto-optimal and
-    /// dominates no point.
+    /// dominates no design.
     /// </summary>
     /// <param name="quantities">Indices in <see cref="Figure.Quantities"/>.</param>
-    internal static bool IsNotDominated(this Figure figure, Curve point, int[] quantities)
+    internal static bool IsNotDominated(this Figure figure, Curve design, int[] quantities)
     {
         double Loss(Curve curve, int quantity) =>
             figure.Quantities[quantity].IsBetterMore == true ? -curve.Points[quantity].Y : curve.Points[quantity].Y;
-        return !IsReference(point) && !figure.Curves.Any(other =>
+        return !IsReference(design) && !figure.Curves.Any(other =>
             !IsReference(other)
-            && quantities.All(quantity => Loss(other, quantity) <= Loss(point, quantity))
-            && quantities.Any(quantity => Loss(other, quantity) < Loss(point, quantity)));
+            && quantities.All(quantity => Loss(other, quantity) <= Loss(design, quantity))
+            && quantities.Any(quantity => Loss(other, quantity) < Loss(design, quantity)));
     }
 
     /// <summary>
-    /// Returns whether a point belongs to a reference scheme, which ignores all attacks to show the best possible
+    /// Returns whether a design uses a reference scheme, which ignores all attacks to show the best possible
     /// result. It is not a real option. The caption calls it the "upper reference".
     /// </summary>
-    internal static bool IsReference(Curve point) =>
-        SchemeCatalog.Entries.Any(entry => entry.Name == point.Scheme && entry.IgnoresAttacks);
+    internal static bool IsReference(Curve design) =>
+        SchemeCatalog.Entries.Any(entry => entry.Name == design.Scheme && entry.IgnoresAttacks);
 
-    /// <summary>Returns the name of a point in tables.</summary>
-    internal static ResultCell GetName(Curve point) =>
-        point.Incentive.Length == 0 ? point.Scheme : $"{point.Scheme}-{point.Incentive}";
+    /// <summary>Returns the name of a design in tables.</summary>
+    internal static ResultCell GetName(Curve design) =>
+        design.Incentive.Length == 0 ? design.Scheme : $"{design.Scheme}-{design.Incentive}";
 
     /// <summary>Builds the figure of one task; null if fewer than two objectives were measured.</summary>
     private static Figure? Build(SummaryRow[] rows, int taskCount, Legend legend)

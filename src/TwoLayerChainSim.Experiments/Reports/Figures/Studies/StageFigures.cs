@@ -21,7 +21,7 @@ internal static class StageFigures
     private static readonly Metric<EpisodeReport>[] AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
-    /// <summary>The stages that contain different work in one scheme than their usual label says.</summary>
+    /// <summary>The cases in which a scheme does other work in a stage than the stage's usual label says.</summary>
     private static readonly SpecialStage[] SpecialStages =
     [
         // The devices are the validators, so each downloads all updates by radio before they agree on a block.
@@ -51,6 +51,8 @@ internal static class StageFigures
             string[] schemes =
                 [.. designs.Select(design => schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme))];
             Curve[] stages = [.. BuildStages(delay, designs, summary).Where(stage => IsVisible(stage, totals))];
+
+            // A stage that the schemes use for different work is split, and a part may then be too small to show.
             var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
             var chart = BuildChart(delay, designs, [.. labelled.Where(stage => IsVisible(stage, totals))]);
 
@@ -93,10 +95,12 @@ internal static class StageFigures
                 .Where(panel => panel.Rows.Panel == rows.Panel)
                 .SelectMany(panel => panel.Curves)
                 .ToDictionary(curve => curve.Scheme, curve => curve.At(x));
-            var points = designs
-                .Select(design => secondsByDesign.GetValueOrDefault(design.Scheme))
-                .Select(
-                    (seconds, i) => seconds?.Y > 0 ? seconds.Value with { X = i + 1 } : CreateExactPoint(i + 1, y: 0));
+            var points = designs.Select((design, i) =>
+            {
+                var seconds = secondsByDesign.GetValueOrDefault(design.Scheme);
+                var barX = i + 1;
+                return seconds?.Y > 0 ? seconds.Value with { X = barX } : CreateExactPoint(barX, y: 0);
+            });
             var style =
                 new PlotStyle(metric.Stage, Colors[index % Colors.Length], Dash: "", Marker.Square, IsOpen: false);
             yield return new Curve(metric.Name, [.. points]) { Style = style };
@@ -107,22 +111,29 @@ internal static class StageFigures
     /// <param name="schemes">The scheme of each point.</param>
     private static IEnumerable<Curve> SplitByLabel(Curve stage, string[] schemes)
     {
-        // The curve of a stage has the name of its metric in place of a scheme.
+        // BuildStages stored the name of the stage's metric in Curve.Scheme, which is the id of a series.
         var metric = stage.Scheme;
         var parts = stage.Points
             .Zip(schemes, (point, scheme) => (Point: point, Special: FindSpecialStage(scheme, metric)))
             .GroupBy(pair => pair.Special?.Label);
+
+        // The part with the usual label has the key null and comes first.
         foreach (var part in parts.OrderBy(part => part.Key is not null))
         {
             // A stacked series needs a value in every bar.
             var kept = part.Select(pair => pair.Point).ToHashSet();
             var points = stage.Points.Select(point => kept.Contains(point) ? point : CreateExactPoint(point.X, y: 0));
             var curve = stage with { Points = [.. points] };
-            yield return part.First().Special is not { } special ? curve : curve with
+            if (part.First().Special is { } special)
             {
-                Scheme = special.Label.ToLowerInvariant(),
-                Style = stage.Style with { Label = special.Label, Color = special.Color },
-            };
+                curve = curve with
+                {
+                    Scheme = special.Label.ToLowerInvariant(),
+                    Style = stage.Style with { Label = special.Label, Color = special.Color },
+                };
+            }
+
+            yield return curve;
         }
     }
 

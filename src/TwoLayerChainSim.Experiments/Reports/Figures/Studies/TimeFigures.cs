@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class TimeFigures
 {
-    /// <summary>The name of the time that the chain adds in CSV files.</summary>
+    /// <summary>The CSV column of the delay that a blockchain adds.</summary>
     public const string AddedDelayColumn = "added_delay";
 
     /// <summary>Redraws a figure of accuracy by episode with the mean end time of each episode on the x axis.</summary>
@@ -19,6 +19,8 @@ internal static class TimeFigures
     public static Figure? BuildAccuracyByTime(Figure byEpisode, MetricTable table, int panels)
     {
         var rows = byEpisode.Rows!;
+
+        // Take the episode delays from the runs that measured the accuracy, not from the separate runs on delay.
         var delays = table.GetRows(Metrics.Delay)
             .Where(row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
@@ -114,6 +116,8 @@ internal static class TimeFigures
         const int logarithmicDecades = 2;
         double[] peaks =
             [.. curves.Select(curve => curve.Points.Max(point => Math.Abs(point.Y))).Where(peak => peak > 0)];
+
+        // The limit lies two decades below the largest power of ten that the highest curve reaches.
         return peaks.Length > 0 && Ticks.AreWide(peaks)
             ? Math.Pow(10, Math.Floor(Math.Log10(peaks.Max())) - logarithmicDecades)
             : null;
