@@ -24,11 +24,13 @@ internal sealed class OptionalSections
         {
             return build();
         }
-        // The filter is the one that runs use: it is false for a disk error or a lack of memory.
-        catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
+        catch (Exception exception) when (IsRecoverable(exception))
         {
             _leftOut.Add($"Left out: {description} ({exception.Message.TrimEnd('.')}).");
             return fallback;
         }
     }
+
+    /// <summary>Returns false for a disk error or a lack of memory, by the rule that also applies to runs.</summary>
+    private static bool IsRecoverable(Exception exception) => ReplicationResult.EndsOnlyItsRun(exception);
 }

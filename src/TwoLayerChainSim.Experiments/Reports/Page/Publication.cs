@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>Builds the content of a report from the rows of metrics.csv and summary.csv.</summary>
 internal delegate ReportContent ContentBuilder(MetricTable table, IReadOnlyList<SummaryRow> summary);
 
-/// <summary>Finds the causes behind the measured numbers. It may take as long as a few episodes.</summary>
+/// <summary>
+/// Finds the causes behind the measured numbers, such as why a scheme is slow. It may simulate a few episodes to do so.
+/// </summary>
 internal delegate IEnumerable<StudyFinding> ReasonFinder(MetricTable table, IReadOnlyList<SummaryRow> summary);
 
 /// <summary>The writer of a result folder's tables, figures and report, for finished and interrupted studies.</summary>
@@ -16,9 +18,11 @@ internal delegate IEnumerable<StudyFinding> ReasonFinder(MetricTable table, IRea
 /// </remarks>
 internal static class Publication
 {
-    /// <summary>Writes all files. A figure or sentence that cannot be computed is left out and named.</summary>
-    /// <param name="findReasons">Extends the answer; runs while the files are written. Null for no reasons.</param>
-    /// <param name="means">Receives the numbers of each run as they are written; null if no table needs them.</param>
+    /// <summary>
+    /// Writes all files. A figure or sentence that cannot be computed is omitted, and the report says so.
+    /// </summary>
+    /// <param name="findReasons">Adds findings to the answer; it runs in parallel with the writing. Optional.</param>
+    /// <param name="means">Accumulates the means of the runs' measurements for the caller's tables. Optional.</param>
     /// <param name="warnings">Findings such as failed runs, shown even if the content cannot be built.</param>
     /// <param name="summarise">Selects the answer that opens the page; null for a page without one.</param>
     /// <returns>The content as it was published.</returns>
@@ -120,7 +124,7 @@ internal static class Publication
             var rowCount = 0;
             var rows = folder.Rows((run, numbers) => means?.Add(run, numbers));
 
-            // Each row goes to metrics.csv as the summary reads it.
+            // The rows are enumerated once: Tee writes each row to metrics.csv and passes it on to the summary.
             var writtenRows = Csv.Tee(stream, columns, rows, count => rowCount = count);
             summary = TableDescription.Write(
                 folder,

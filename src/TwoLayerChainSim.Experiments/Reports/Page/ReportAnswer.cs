@@ -60,7 +60,7 @@ internal static class ReportAnswer
                 _ => "does not differ significantly from",
             };
 
-            // "Without a partner" counts the replications that only one of the two schemes finished.
+            // Runs are compared in pairs of the same replication. A run is unpaired if its counterpart gave no value.
             var unpaired = comparison.Unpaired > 0 ? $", without a partner {comparison.Unpaired}" : string.Empty;
             yield return $"{legend.Label(scheme)} {relation} {legend.Label(other)} {DescribePosition(figure, last)}: "
                 + $"difference {EstimateText.FormatDifference(difference, comparisons.Count)}, "

@@ -14,7 +14,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>The texts of <see cref="Findings"/>.</summary>
     public IReadOnlyList<string> Answer => [.. Findings.Select(finding => finding.Text)];
 
-    /// <summary>The study's own verdict and small table; null if they are taken from the findings.</summary>
+    /// <summary>
+    /// The verdict and summary table that the study supplies; null to derive them from <see cref="Findings"/>.
+    /// </summary>
     public Conclusion? Conclusion { get; init; }
 
     /// <summary>The answer that opens the page; null if the page has only the detailed findings.</summary>
@@ -29,13 +31,15 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>Intervals and pairwise comparisons behind the answer. Only the page shows them, collapsed.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
-    /// <summary>Tables in addition to those of the figures. The exact tables are also written as CSV files.</summary>
+    /// <summary>
+    /// Tables in addition to those of the figures. Their unrounded versions are written as CSV files.
+    /// </summary>
     public OutcomeTables Tables { get; init; } = new([], []);
 
     /// <summary>The map of the MEC nodes and devices; null if the page has none.</summary>
     public IReportMap? Map { get; init; }
 
-    /// <summary>The player of recorded episodes; null if the page has none.</summary>
+    /// <summary>The page's interactive replay of recorded episodes; null if the page has none.</summary>
     public EpisodePlayer? Player { get; init; }
 
     /// <summary>One sentence for each part of the report that could not be computed.</summary>
@@ -44,7 +48,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>Returns the small print below the answer: the setup, the remarks and a glossary.</summary>
     public IEnumerable<StudyFinding> ListFootnotes(ExperimentFacts facts) =>
     [
-        .. StudyFinding.From(SetupSentence.FindingId, Importance.Setup, facts.Setting),
+        .. StudyFinding.From(SetupSentence.FindingId, Importance.Setup, texts: facts.Setting),
         .. Remarks,
         .. StudyFinding.From("glossary", Importance.Detail, Glossary.Define(Answer)),
     ];

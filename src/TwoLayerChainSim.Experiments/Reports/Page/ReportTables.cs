@@ -17,6 +17,8 @@ internal static class ReportTables
     public static void AddSection(Html html, ReportContent content, IReadOnlyList<SummaryRow> summary)
     {
         IReadOnlyList<Figure> figures = [.. content.Figures.Where(figure => figure.HasSummaryTable)];
+
+        // A row without an episode describes a whole run. The metric Completed only says whether a run finished.
         SummaryRow[] runRows = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
         if (figures.Count == 0 && runRows.Length == 0)
         {
@@ -24,7 +26,7 @@ internal static class ReportTables
         }
 
         html.Add($"<section><h2>Tables</h2>");
-        foreach (var table in content.Tables.Digest)
+        foreach (var table in content.Tables.Digest) // The rounded, labelled versions of the command's tables.
         {
             AddTable(html, table.Title, table);
         }

@@ -36,10 +36,11 @@ internal sealed class SiteMap : IReportMap
     private const double Margin = 14;
 
     // The markers of the three states of a site.
-    private static readonly PlotStyle Up = new("site", SchemeStyle.Black, Dash: "", Marker.Circle, IsOpen: false);
-    private static readonly PlotStyle TakenOver =
+    private static readonly PlotStyle UpStyle =
+        new("site", SchemeStyle.Black, Dash: "", Marker.Circle, IsOpen: false);
+    private static readonly PlotStyle TakenOverStyle =
         new("down, devices taken over", SchemeStyle.Black, Dash: "", Marker.Square, IsOpen: true);
-    private static readonly PlotStyle CutOff =
+    private static readonly PlotStyle CutOffStyle =
         new("down, devices cut off", SchemeStyle.Black, Dash: "", Marker.Triangle, IsOpen: false);
 
     private readonly SimulatedWorld _world;
@@ -78,10 +79,15 @@ internal sealed class SiteMap : IReportMap
         + DescribeListedDevices()
         + DescribeOutage();
 
-    /// <summary>True if the links are drawn. Those of a full mesh would only cover the map.</summary>
+    /// <summary>
+    /// True if the backbone links are drawn. The cells must lie at the geographic positions of backbone nodes, and the
+    /// backbone must not be a full mesh, whose links would hide the map.
+    /// </summary>
     private bool ShowsLinks => _world.Options.HasCellsAtSites && !_world.Topology.Backbone.IsMeshOfSites;
 
-    /// <summary>The drawn devices: an evenly spaced sample of the user's list, or none without a list.</summary>
+    /// <summary>
+    /// The drawn devices: an evenly spaced sample if the scenario lists its devices in a file; otherwise none.
+    /// </summary>
     private IEnumerable<Device> ShownDevices
     {
         get
@@ -109,8 +115,7 @@ internal sealed class SiteMap : IReportMap
         var width = Figure.PointsOf(Figure.TwoColumns);
         var top = 3.5 * FigureText.Size;
 
-        // If the cells lie at the geographic positions of backbone nodes, project those nodes onto the plane to draw
-        // their links. A node with an unknown position is null. Cells on a synthetic grid get no links.
+        // The positions of the backbone nodes on the plane, for drawing their links. An unknown position is null.
         var nodes = ShowsLinks ? SiteLayout.Project(graph) : [];
         var area = Area.Around(
             [
@@ -138,12 +143,13 @@ internal sealed class SiteMap : IReportMap
             }
         }
 
-        // Sites that are down are drawn last, on top, with a line to each site that takes over some of their devices.
+        // Join each drawn device to its site.
         foreach (var device in ShownDevices)
         {
             Join(device.Position, _sites[device.Cell].Cell.BaseStation, SchemeStyle.Grid);
         }
 
+        // Sites that are down are drawn last, on top, with a line to each site that takes over some of their devices.
         canvas.BeginGroup("sites");
         foreach (var site in _sites.OrderBy(site => site.IsDown))
         {
@@ -187,9 +193,9 @@ internal sealed class SiteMap : IReportMap
         var node = _world.Topology.Backbone.Nodes[site.Cell.BackboneNode];
         var style = site switch
         {
-            { CutOff: > 0 } => CutOff,
-            { IsDown: true } => TakenOver,
-            _ => Up with { Color = SchemeStyle.Colors[site.Shard % SchemeStyle.Colors.Count] },
+            { CutOff: > 0 } => CutOffStyle,
+            { IsDown: true } => TakenOverStyle,
+            _ => UpStyle with { Color = SchemeStyle.Colors[site.Shard % SchemeStyle.Colors.Count] },
         };
         canvas.Marker(at.X, at.Y, style);
         if (site.IsDown)
@@ -207,7 +213,8 @@ internal sealed class SiteMap : IReportMap
     private void DrawLegend(SvgCanvas canvas, double scale)
     {
         var x = Margin;
-        foreach (var style in _sites.Any(site => site.IsDown) ? new[] { Up, TakenOver, CutOff } : [Up])
+        PlotStyle[] styles = _sites.Any(site => site.IsDown) ? [UpStyle, TakenOverStyle, CutOffStyle] : [UpStyle];
+        foreach (var style in styles)
         {
             canvas.Marker(x, FigureText.Size, style);
             canvas.CentredText(x + 6, FigureText.Size, style.Label, TextAnchor.Start);
@@ -225,17 +232,25 @@ internal sealed class SiteMap : IReportMap
     private bool IsDown(int cell, int episode) => _world.Faults.IsDown(cell, episode, SimTime.Zero);
 
     /// <summary>Returns the number of the shard to which a cell's MEC node belongs.</summary>
-    private int FindShard(int cell) => _world.Options switch
+    private int FindShard(int cell)
     {
-        // Tasks do not share nodes: consecutive cells form a shard, and any cells left over get one further number.
-        { Load.Tasks: 0 } options => Math.Min(cell / options.ShardSize, options.Shards),
+        var options = _world.Options;
+        var tasksShareNodes = options.Load.Tasks != 0;
+        if (!tasksShareNodes)
+        {
+            // Consecutive cells form a shard. Any cells left over get the number after the last shard.
+            return Math.Min(cell / options.ShardSize, options.Shards);
+        }
 
-        // Tasks share nodes, and the cells are divided evenly into areas with one chain each.
-        { Gmuc.Chains: ChainMembers.Area } options => cell * options.Shards / options.MecNodes,
+        if (options.Gmuc.Chains == ChainMembers.Area)
+        {
+            // The cells are divided evenly into areas with one chain each.
+            return cell * options.Shards / options.MecNodes;
+        }
 
-        // Each task has its own chain, so a node belongs to no single shard.
-        _ => 0,
-    };
+        // Each task has its own chain, so a node belongs to no single shard. All sites get the same colour.
+        return 0;
+    }
 
     /// <summary>A site in the episode that the map shows.</summary>
     /// <param name="Hosts">

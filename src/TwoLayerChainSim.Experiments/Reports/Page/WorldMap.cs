@@ -64,11 +64,11 @@ internal sealed class WorldMap : IReportMap
     /// <summary>True if several tasks share each MEC node, so that a node has no single shard to colour by.</summary>
     private bool HasSharedNodes => _world.Options.Load.Tasks > 0;
 
-    /// <summary>
-    /// Returns the map of a scenario; null if it would have too many elements to read. A world with outages, or with
-    /// cells at real geographic positions, gets a <see cref="SiteMap"/>, which shows no devices. So does a large world
-    /// whose backbone comes from a file.
-    /// </summary>
+    /// <summary>Returns the map of a scenario; null if it would have too many elements to read.</summary>
+    /// <remarks>
+    /// Three kinds of world get the coarser <see cref="SiteMap"/>: one with outages, one whose cells lie at real
+    /// geographic positions, and a large one whose backbone comes from a file.
+    /// </remarks>
     public static IReportMap? Create(ResolvedScenario scenario)
     {
         var options = scenario.Settings.World;
