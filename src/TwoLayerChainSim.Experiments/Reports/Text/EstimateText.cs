@@ -55,9 +55,15 @@ internal static class EstimateText
     {
         if (difference is not { Mean: { } mean, Low: { } low, High: { } high })
         {
-            // A difference has no interval if there is at most one pair of runs, or if a few pairs all differ equally.
-            var pairs = difference.Count == 1 ? "one pair" : "the same in each pair";
-            return difference.Mean is { } only ? $"{FormatSigned(only, CountDecimals(only, 3))} ({pairs})" : "no pair";
+            // A difference has no interval if there is at most one pair of runs, or if there are few pairs and all
+            // have the same difference.
+            if (difference.Mean is not { } value)
+            {
+                return "no pair";
+            }
+
+            var reason = difference.Count == 1 ? "one pair" : "the same in each pair";
+            return $"{FormatSigned(value, CountDecimals(value, digits: 3))} ({reason})";
         }
 
         var half = (high - low) / 2;
@@ -71,7 +77,7 @@ internal static class EstimateText
     /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
     public static string FormatChange(Estimate difference, string unit)
     {
-        if (difference is { Low: <= 0, High: >= 0 } or { Mean: 0 })
+        if (IsInsignificant(difference))
         {
             return "does not change significantly";
         }
@@ -86,7 +92,7 @@ internal static class EstimateText
     /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
     public static string FormatComparison(Estimate difference, string unit, string subject, string baseline)
     {
-        if (difference is { Low: <= 0, High: >= 0 } or { Mean: 0 })
+        if (IsInsignificant(difference))
         {
             return $"does not differ significantly between {baseline} and {subject}";
         }
@@ -100,14 +106,18 @@ internal static class EstimateText
     /// <summary>Formats the interval that goes with <see cref="FormatChange"/>, in brackets.</summary>
     public static string FormatChangeInterval(Estimate difference) => difference switch
     {
-        // The phrase "falls by" is followed by a positive number, so the bounds of a decrease are negated too.
-        { Low: { } low, High: { } high and < 0 } => $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
+        // A significant decrease is worded "falls by 0.70", without a sign, so its bounds lose their signs too.
+        { Low: { } low, High: { } high } when high < 0 =>
+            $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
         { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",
         _ => difference.Count == 1 ? " (one replication)" : " (the same in each replication)",
     };
 
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));
+
+    private static bool IsInsignificant(Estimate difference) =>
+        difference.Mean == 0 || (difference.Low <= 0 && difference.High >= 0);
 
     /// <summary>Returns true if a half width is only floating-point noise, such as 1E-17 for a mean of 0.01.</summary>
     private static bool IsRoundingNoise(double half, double mean) => half <= 1e-12 * Math.Max(1, Math.Abs(mean));

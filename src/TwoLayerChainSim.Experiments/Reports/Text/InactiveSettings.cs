@@ -68,7 +68,7 @@ internal static class InactiveSettings
 
         if (point.HasMalfunction && point.Counts.All(run => run.MalfunctioningNodes == 0))
         {
-            // The hint is for users who wrote a scheme: malfunctions act only on data passed through that API.
+            // A user's own scheme may bypass episode.Forwarding, the only place where a malfunction corrupts data.
             yield return new Inactive(
                 $"malfunction of MEC nodes ({attacks.Malfunction})",
                 "nothing passed through a malfunctioning node (a scheme of your own must use episode.Forwarding)");
@@ -77,8 +77,7 @@ internal static class InactiveSettings
 
     private static IEnumerable<Inactive> FindInactiveDefences(ObservedPoint point)
     {
-        // Check returns the quality check that the scheme uses under these settings.
-        var check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
+        QualityCheck check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
             yield return new Inactive(

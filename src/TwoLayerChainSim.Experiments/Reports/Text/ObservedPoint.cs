@@ -38,19 +38,32 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     /// <summary>True if the scenario asks for attackers in a timing-only run.</summary>
     /// <remarks>
     /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random.
-    /// <c>SpoilsUpdates</c> says that a label or update attack is set, and <c>StrikesUntrained</c> that attackers also
-    /// act without training.
     /// </remarks>
-    public bool HasTimedAttack =>
-        !Run.Trains && Attacks is { MaliciousFraction: > 0, SpoilsUpdates: true, StrikesUntrained: true };
+    public bool HasTimedAttack
+    {
+        get
+        {
+            var hasLabelOrUpdateAttack = Attacks.MaliciousFraction > 0 && Attacks.SpoilsUpdates;
+            var attacksApplyWithoutTraining = Attacks.StrikesUntrained;
+            return !Run.Trains && hasLabelOrUpdateAttack && attacksApplyWithoutTraining;
+        }
+    }
 
     /// <summary>True if the scenario asks MEC nodes to malfunction.</summary>
-    public bool HasMalfunction =>
-        Attacks is { MalfunctioningMecNodes: > 0 } or { MaliciousMecNodes: > 0, MecAttack: MecAttack.Corrupt }
-        && Attacks.MalfunctionStrength > 0
-        && IsAttack(Attacks.Malfunction);
+    public bool HasMalfunction
+    {
+        get
+        {
+            var hasCorruptingNodes = Attacks.MalfunctioningMecNodes > 0
+                || (Attacks.MaliciousMecNodes > 0 && Attacks.MecAttack == MecAttack.Corrupt);
+            return hasCorruptingNodes && Attacks.MalfunctionStrength > 0 && IsAttack(Attacks.Malfunction);
+        }
+    }
 
-    /// <summary>The part of the network whose updates attackers know, in words; null if they use none.</summary>
+    /// <summary>
+    /// For an informed attack, which is computed from other devices' updates: whose updates the attackers know, in
+    /// words. Null for any other attack.
+    /// </summary>
     public string? KnownScope
     {
         get

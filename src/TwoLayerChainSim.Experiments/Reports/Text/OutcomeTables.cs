@@ -16,11 +16,15 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     {
         figures = [.. figures.Where(figure => figure.HasSummaryTable)];
 
-        // Heat maps, winner maps and panels have their own columns.
-        var others = figures.Where(figure => figure.Form > FigureForm.Bars).ToArray();
-        Figure[] curves = [.. figures.Except(others)];
-        ResultTable[] points = curves.Length > 0 || others.Length == 0 ? [Points(curves)] : [];
-        return new([.. points, .. others.Select(figure => figure.ToTable())], [.. figures.Select(BuildDigest)]);
+        // Line charts and grouped bars share one table of points. Each other figure has a table with its own columns.
+        Figure[] curveFigures = [.. figures.Where(figure => figure.Form is FigureForm.Lines or FigureForm.Bars)];
+        Figure[] otherFigures = [.. figures.Where(figure => figure.Form is not (FigureForm.Lines or FigureForm.Bars))];
+
+        // Without any figure, the table of points is still returned, with no rows.
+        ResultTable[] pointTables = curveFigures.Length > 0 || figures.Count == 0 ? [Points(curveFigures)] : [];
+        return new(
+            Exact: [.. pointTables, .. otherFigures.Select(figure => figure.ToTable())],
+            Digest: [.. figures.Select(BuildDigest)]);
     }
 
     /// <summary>Adds the tables of figures: first among the exact tables, last among the digests.</summary>
@@ -42,12 +46,12 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             Exact: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTask: true)],
             Digest: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTasks)]);
         var scheme = SchemeCatalog.Find(schemeName);
-        if (scheme.Metrics is not { } own)
+        if (scheme.Metrics is not { } schemeMetrics)
         {
             return tables;
         }
 
-        var schemeTable = BuildEpisodeTable(scheme.Name, own.Title, means, own.Shown, hasTasks);
+        var schemeTable = BuildEpisodeTable(scheme.Name, schemeMetrics.Title, means, schemeMetrics.Shown, hasTasks);
         return tables.Append(schemeTable, schemeTable);
     }
 
@@ -68,14 +72,18 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         select (Metric: metric, Mean: mean));
 
     /// <summary>
-    /// Builds the digest of the load table, whose title names the bottleneck. Files store it as a code.
+    /// Builds the digest of the table of load metrics, which say how busy each kind of resource (station) is. The title
+    /// names the busiest kind as the bottleneck.
     /// </summary>
     public static ResultTable WithBottleneck(ResultTable load, RunMeans means)
     {
         var busiest = Enum.GetValues<StationKind>().MaxBy(kind => means.GetOverallMean(LoadMetrics.Busy[(int)kind]));
+
+        // This metric identifies the bottleneck by a number, which the title makes redundant.
+        const string bottleneckCode = "binding_station";
         return BuildRunTable(
             load.Name, $"{load.Title}. Bottleneck: {busiest.ToString().ToLowerInvariant()}",
-            LoadMetrics.All.Where(metric => metric.Name != "binding_station"), means);
+            LoadMetrics.All.Where(metric => metric.Name != bottleneckCode), means);
     }
 
     /// <summary>Builds a table with one row for each point of the figures.</summary>

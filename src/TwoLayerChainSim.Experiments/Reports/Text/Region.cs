@@ -12,7 +12,7 @@ internal sealed record MapAxis(string Name, ImmutableArray<string> Places);
 internal static class Region
 {
     /// <summary>The maximum number of alternatives, joined by "or", that a readable sentence can have.</summary>
-    private const int MaxRanges = 3;
+    private const int MaxAlternatives = 3;
 
     private const string Or = " or ";
 
@@ -26,7 +26,7 @@ internal static class Region
     {
         var byRow = DescribeBlocks([.. cells.Select(cell => (cell.Row, cell.Column))], lines: y, places: x);
         var byColumn = DescribeBlocks(cells, lines: x, places: y);
-        var parts = CountRanges(byRow) <= CountRanges(byColumn) ? byRow : byColumn;
+        var parts = CountAlternatives(byRow) <= CountAlternatives(byColumn) ? byRow : byColumn;
 
         // A single empty condition means that the cells cover both axes completely.
         if (parts is [""])
@@ -34,12 +34,12 @@ internal static class Region
             return "everywhere";
         }
 
-        return CountRanges(parts) <= MaxRanges
+        return CountAlternatives(parts) <= MaxAlternatives
             ? "where " + string.Join(", or ", parts)
             : FormattableString.Invariant($"at {cells.Count} of {x.Places.Length * y.Places.Length} points");
     }
 
-    private static int CountRanges(string[] parts) => parts.Sum(part => part.Split(Or).Length);
+    private static int CountAlternatives(string[] parts) => parts.Sum(part => part.Split(Or).Length);
 
     /// <summary>
     /// Returns one condition for each block of cells. A line is a row or a column, and a place is a position along it.
@@ -50,27 +50,27 @@ internal static class Region
     private static string[] DescribeBlocks(
         IReadOnlyCollection<(int Line, int Place)> cells, MapAxis lines, MapAxis places)
     {
-        var found = cells.GroupBy(cell => cell.Line, cell => cell.Place).OrderBy(line => line.Key)
-            .Select(line => (Line: line.Key, Places: DescribePlaces(line, places)));
-        var parts = new List<(List<int> Lines, string Places)>();
-        foreach (var (line, range) in found)
+        var blocks = new List<(List<int> Lines, string PlacesText)>();
+        foreach (var line in cells.GroupBy(cell => cell.Line, cell => cell.Place).OrderBy(line => line.Key))
         {
+            var placesText = DescribePlaces(line, places);
+
             // Extend the last block if this line follows it directly and has the same places.
-            if (parts is [.., var last] && last.Places == range && last.Lines[^1] == line - 1)
+            if (blocks is [.., var last] && last.PlacesText == placesText && last.Lines[^1] == line.Key - 1)
             {
-                last.Lines.Add(line);
+                last.Lines.Add(line.Key);
             }
             else
             {
-                parts.Add(([line], range));
+                blocks.Add(([line.Key], placesText));
             }
         }
 
         return
         [
-            .. from part in parts
-               let ranges = new[] { part.Places, DescribePlaces(part.Lines, lines) }
-               select string.Join(" and ", ranges.Where(range => range.Length > 0)),
+            .. from block in blocks
+               let conditions = new[] { block.PlacesText, DescribePlaces(block.Lines, lines) }
+               select string.Join(" and ", conditions.Where(condition => condition.Length > 0)),
         ];
     }
 

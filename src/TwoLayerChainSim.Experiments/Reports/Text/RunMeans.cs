@@ -25,7 +25,7 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
     /// <summary>Adds the measurements of one run.</summary>
     public void Add(ReplicationResult run, IEnumerable<Measurement> numbers)
     {
-        // CensoredBecause is null for a finished run. The metric Completed only repeats this, so it is skipped.
+        // A run is censored, with a reason, if it did not finish. The metric Completed says the same and is skipped.
         Finished += run.CensoredBecause is null ? 1 : 0;
         (string Task, int? Episode) previous = default;
         foreach (var (metric, value, episode, task) in numbers.Where(item => item.Metric != Metrics.Completed))

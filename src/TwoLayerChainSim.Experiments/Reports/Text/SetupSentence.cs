@@ -17,15 +17,14 @@ internal static class SetupSentence
     /// <summary>Returns the sentence; empty if no run finished, or if nothing trains and no attack is set.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
-        // A "timed" attack is an attack in a timing-only run.
-        var lastingAttacks = DescribeLastingAttacks(points);
-        if (lastingAttacks is null
-            && !points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction))
+        var otherAttacks = DescribeOtherAttacks(points);
+        var hasAttackWithoutTraining = points.Any(point => point.HasTimedAttack || point.HasMalfunction);
+        if (otherAttacks is null && !hasAttackWithoutTraining && !points.Any(point => point.Run.Trains))
         {
             return string.Empty;
         }
 
-        // Either all of the given points train or none does. A clause that is null is left out below.
+        // The caller passes only points that train, or only points that do not. Null clauses are left out below.
         var trains = points[0].Run.Trains;
         var environment = DescribeIfEqual(points, point => $"environment {point.Settings.Environment}");
         var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
@@ -33,7 +32,7 @@ internal static class SetupSentence
             ? [environment, data, "attacks and checks were not counted, because an earlier release made the runs"]
             :
             [
-                environment, DescribeDevices(points, trains), lastingAttacks, DescribeNodes(points), data,
+                environment, DescribeDevices(points, trains), otherAttacks, DescribeNodes(points), data,
                 DescribeChecks(points),
             ];
         return $"Setup: {string.Join("; ", clauses.OfType<string>())}.";
@@ -52,7 +51,8 @@ internal static class SetupSentence
     {
         if (!trains)
         {
-            // Without training, an attack has no name. Its only effect is that checks reject updates at random.
+            // Without training, no real attack runs, and the results of quality checks are drawn at random. The
+            // sentence says so in the parentheses that otherwise name the attack.
             return MeasureAttack(points, run => run.Attackers, getName: _ => "check results are drawn") is { } attack
                 ? $"{attack.Percent} % of devices count as attackers ({attack.Names}){attack.Exceptions}"
                 : "no device attacks";
@@ -98,9 +98,10 @@ internal static class SetupSentence
     }
 
     /// <summary>
-    /// Describes sybil identities, whitewashing, skipped training and malicious MEC nodes; null if no point has any.
+    /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing, skipped
+    /// training and malicious MEC nodes. Returns null if no point has any.
     /// </summary>
-    private static string? DescribeLastingAttacks(ImmutableArray<ObservedPoint> points)
+    private static string? DescribeOtherAttacks(ImmutableArray<ObservedPoint> points)
     {
         var attacks = points.Where(point => !point.Scheme.IgnoresAttacks).Select(point => point.Attacks).ToArray();
         var byDevices = attacks.Where(attack => attack.MaliciousFraction > 0).ToArray();

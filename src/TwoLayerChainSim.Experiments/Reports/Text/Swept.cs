@@ -14,8 +14,8 @@ internal static class Swept
     public const string Scheme = "scheme";
 
     /// <summary>
-    /// Returns a run's value on an axis. On an axis of several keys, their values are joined by "+". Values that are
-    /// "none" are then left out, and the result is "none" only if all are.
+    /// Returns a run's value on an axis. On an axis of several keys, the values other than "none" are joined by "+"; if
+    /// there are no such values, the result is "none".
     /// </summary>
     public static string GetValue(RunKey run, string axis)
     {
