@@ -5,10 +5,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The text and the tables with which the command <c>why</c> explains the delay of an episode.</summary>
 /// <remarks>
-/// The critical path is the chain of activities, called segments, that determined the delay. If a segment was the last
-/// of several awaited activities, its runner-up (<c>Next</c>) is the one that ended before it, and its slack is how
-/// much earlier that one ended. A segment's cause says what happened, and its note is an optional remark; the text
-/// (<c>What</c>) of a missing note is null. A saving is the time gained when the episode is run again with one change.
+/// The critical path is the chain of activities, called segments, that determined the delay. A saving is the time
+/// gained when the episode is run again with one change.
 /// </remarks>
 internal static class ExplanationText
 {
@@ -28,7 +26,8 @@ internal static class ExplanationText
         var total = episode.Delay.Total.TotalSeconds;
         yield return ("", FormattableString.Invariant(
             $"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
-        foreach (var (seconds, words) in path is null ? [(0, "no path found")] : DescribePath(explanation, path))
+        var steps = path is null ? [(0, "no path found")] : DescribePath(explanation, path);
+        foreach (var (seconds, words) in steps)
         {
             yield return (FormattableString.Invariant($"{seconds,12:0.000000} s  "), words);
         }
@@ -39,8 +38,8 @@ internal static class ExplanationText
             yield return ("", "Re-run with one change at a time, it takes:");
         }
 
+        // For example: "0.250 s less if no MEC node malfunctioned".
         foreach (var saving in shown)
-            // For example: "0.250 s less if no MEC node malfunctioned".
         {
             var seconds = Math.Abs(saving.Time.TotalSeconds);
             var direction = saving.Time > SimDuration.Zero ? "less" : "more";
@@ -73,7 +72,10 @@ internal static class ExplanationText
             // The number of repetitions that the segment merges, and the time lost by sharing the resource with others.
             new("times", row => row.Segment.Times),
             new("due_to_others_s", row => row.Segment.Shared.TotalSeconds),
-            new("remark", row => row.Segment.Note.What is null ? null : row.Names.Describe(row.Segment.Note)),
+            new("remark", row => HasNote(row.Segment) ? row.Names.Describe(row.Segment.Note) : null),
+
+            // If the segment was the last of several awaited activities, Next is the runner-up: the one that ended
+            // before it. The slack is how much earlier the runner-up ended.
             new("next", row => row.Segment.Next is { } next ? row.Names.Describe(next.Cause) : null),
             new("slack_s", row => row.Segment.Next?.Earlier.TotalSeconds),
         ];
@@ -85,7 +87,9 @@ internal static class ExplanationText
         return ResultTable.Of("path", "Critical path", [.. shownColumns], rows);
     }
 
-    /// <summary>Describes a segment by its cause, its number of repetitions and its note.</summary>
+    /// <summary>
+    /// Describes a segment by its cause (the activity), its number of repetitions and its optional note.
+    /// </summary>
     public static string DescribeSegment(PathSegment segment, CauseNames names)
     {
         var times = segment.Times > 1 ? FormattableString.Invariant($" ({segment.Times} times)") : "";
@@ -100,6 +104,9 @@ internal static class ExplanationText
         var prefix = segment.Times > 1 && !isReason ? "ending with " : "";
         return $"{names.Describe(segment.Cause)}{times}, {prefix}{names.Describe(segment.Note)}";
     }
+
+    /// <summary>Returns whether a segment has a note. An absent note is a default value, whose text is null.</summary>
+    private static bool HasNote(PathSegment segment) => segment.Note.What is not null;
 
     /// <summary>Describes a segment, including the time lost to radio contention and the runner-up.</summary>
     private static string DescribeInFull(PathSegment segment, CauseNames names)

@@ -6,9 +6,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The writer of a causal trace in the JSON trace event format, which ui.perfetto.dev displays.</summary>
 /// <remarks>
 /// A causal trace is a list of spans: intervals of simulated time, each with the resource that was busy and the span
-/// that caused it. Each span becomes a slice on a track (a "thread" of the format). Each kind of resource has a group
-/// of tracks (a "process"). Slices on one track must not overlap, so a resource with overlapping spans gets several
-/// tracks. Arrows (flow events) lead from each cause to its effect.
+/// that caused it. The viewer shows each span as a bar (slice) in a row (track), with an arrow from its cause.
 /// </remarks>
 internal static class PerfettoTrace
 {
@@ -86,6 +84,10 @@ internal static class PerfettoTrace
     private static SimTime GetEnd(TraceSpan span) => SimTime.Max(span.End, span.Begin + MinimumLength);
 
     /// <summary>Assigns each span to the first free track of its resource. Groups and tracks count from 1.</summary>
+    /// <remarks>
+    /// Slices on one track must not overlap, so a busy resource can need several tracks. The tracks of one kind of
+    /// resource form a group. The format calls a track a "thread" and a group a "process".
+    /// </remarks>
     private static (int Group, int Track)[] AssignTracks(IReadOnlyList<TraceSpan> spans)
     {
         var groupByKind = spans.Select(span => span.Kind).Distinct().Index()
