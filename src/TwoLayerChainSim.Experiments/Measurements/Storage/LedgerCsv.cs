@@ -22,7 +22,7 @@ internal static class LedgerCsv
         .. RunColumns.Point<LedgerRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.GetSweptValue(key)),
         RunColumns.Replication<LedgerRow>(row => row.Run),
         new("ledger", "string", "name of the ledger", row => row.Verdict.Chain),
-        new("verdict", "string", "safe-and-live, no-progress or diverged",
+        new("verdict", "string", "safe-and-live, outvoted, no-progress or diverged",
             row => KeyChoice.Word(row.Verdict.Kind.ToString())),
 
         // For a ledger that ended in a stall, the simulated time of its last progress; otherwise empty.
