@@ -64,10 +64,22 @@ internal static class KeyEffect
 
     private static string Measure(KeyContext context)
     {
+        try
+        {
+            return MeasureValid(context);
+        }
+        catch (InputException exception)
+        {
+            return exception.Message;
+        }
+    }
+
+    private static string MeasureValid(KeyContext context)
+    {
         if (context.Scheme == KeyContext.Plan)
         {
-            return string.Join(
-                '\n', Comparison.PlanRuns(SchemeRuns.Scenario(context.Settings)).Select(run => run.ToString()));
+            return string.Join('\n', Comparison.PlanRuns(SchemeRuns.Scenario(context.Settings)).Select(
+                run => $"{run} {run.Scenario["learning.partition"].Value.Text}"));
         }
 
         if (context.Scheme == KeyContext.Stress)
@@ -84,19 +96,12 @@ internal static class KeyEffect
                 scenario.Settings.Compare.TargetAccuracy));
         }
 
-        try
-        {
-            var scheme = context.Scheme == KeyContext.SchemeOfScenario
-                ? SchemeRuns.Scenario(context.Settings)["scheme"].Value.Text
-                : context.Scheme;
-            var rows = Measurement.Collect(SchemeRuns.Run(scheme, context.Settings).Reports);
-            return string.Join('\n', rows.Select(row => string.Create(
-                CultureInfo.InvariantCulture, $"{row.Task} {row.Episode} {row.Metric.Name} {row.Value:R}")));
-        }
-        catch (InputException exception)
-        {
-            return exception.Message;
-        }
+        var scheme = context.Scheme == KeyContext.SchemeOfScenario
+            ? SchemeRuns.Scenario(context.Settings)["scheme"].Value.Text
+            : context.Scheme;
+        var rows = Measurement.Collect(SchemeRuns.Run(scheme, context.Settings).Reports);
+        return string.Join('\n', rows.Select(row => string.Create(
+            CultureInfo.InvariantCulture, $"{row.Task} {row.Episode} {row.Metric.Name} {row.Value:R}")));
     }
 
     private static IEnumerable<string> Candidates(ResolvedValue current)

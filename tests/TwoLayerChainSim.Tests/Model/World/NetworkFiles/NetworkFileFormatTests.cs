@@ -94,6 +94,12 @@ public sealed class NetworkFileFormatTests : IDisposable
         Assert.Throws<GraphMlException>(() => Import(text)).Message,
         StringComparison.Ordinal);
 
+    [Fact]
+    public void A_binary_file_is_said_not_to_be_text() => Assert.Contains(
+        "the file is not text",
+        Assert.Throws<GraphMlException>(() => Import("\0\0\0")).Message,
+        StringComparison.Ordinal);
+
     private BackboneGraph Import(string text)
     {
         File.WriteAllText(_path, text);
