@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -19,13 +21,21 @@ public class ReaderLimitTests
     [InlineData("larger than 16 MB", "game", Endless)]
     public void An_endless_file_is_refused(string message, params string[] arguments)
     {
-        var before = GC.GetAllocatedBytesForCurrentThread();
         var result = InProcessCli.Run(arguments);
-        var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(message, result.Error, StringComparison.Ordinal);
-        Assert.InRange(allocated, 16_000_000, 20_000_000); // It is read by this thread, and no further.
+    }
+
+    [Fact]
+    public void An_endless_scenario_is_read_only_up_to_the_limit()
+    {
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var text = ScenarioText.Load(Endless, new DiagnosticList());
+        var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+
+        Assert.Null(text);
+        Assert.InRange(allocated, 16_000_000, 20_000_000);
     }
 
     [Theory]
