@@ -124,7 +124,7 @@ public sealed class ExampleTests : IDisposable
         string[] ReadDelays(string folder) =>
         [
             .. ResultFolderCheck.Rows(Path.Combine(_cli.Folder, folder, "metrics.csv"))
-                .Where(row => row["metric"] == "delay").Select(row => row["value"]),
+                .Where(row => row["metric"] == "delay" && row["episode"].Length > 0).Select(row => row["value"]),
         ];
         var withCrew = ReadDelays("with-crew");
         var withoutCrew = ReadDelays("without-crew");
