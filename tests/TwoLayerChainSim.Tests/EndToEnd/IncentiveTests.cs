@@ -49,7 +49,7 @@ public class IncentiveTests(TinyStudy study)
     }
 
     [Fact]
-    public void A_single_incentive_applies_to_all_runs_and_keeps_the_usual_figures()
+    public void A_single_incentive_keeps_the_usual_figures_and_names_the_command_with_a_baseline()
     {
         var folder = study.Compare("incentive", "--incentive", "stackelberg");
 
@@ -57,6 +57,10 @@ public class IncentiveTests(TinyStudy study)
             ["accuracy-by-time.csv", "added-delay.csv", "fig5a.csv", "fig5b-stages.csv", "fig5b.csv", "pareto.csv"],
             Directory.GetFiles(Path.Combine(folder, "figures"), "*.csv").Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal));
+        Assert.Contains(
+            "Run compare with --incentive none,stackelberg to see",
+            File.ReadAllText(Path.Combine(folder, "report.html")),
+            StringComparison.Ordinal);
     }
 
     [Fact]

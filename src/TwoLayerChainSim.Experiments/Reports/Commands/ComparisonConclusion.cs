@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -54,7 +55,25 @@ internal sealed class ComparisonConclusion(
         return new Conclusion(verdict, BuildTable(delays, accuracies, timingRun!, trainingRun))
         {
             FigureId = mainFigure?.Id,
+            Caveats = [.. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline())],
         };
+    }
+
+    /// <summary>
+    /// Returns the sentence that tells how to compare the runs' common incentive with the unpaid baseline, a plain
+    /// deadline. It is empty if the runs share no paid incentive, or if the scenario switches the baseline off.
+    /// </summary>
+    private string DescribeMissingBaseline()
+    {
+        var settings = runs[0].Scenario.Settings;
+        var incentive = settings.Incentive;
+        var isPaid = incentive != NoIncentive.Entry.Name && incentive != PlainDeadline.Entry.Name;
+        var isCommon = runs.All(run => run.Scenario.Settings.Incentive == incentive);
+        var hasBaseline = settings.Incentives.PlainDeadline.Share < 1;
+        return isPaid && isCommon && hasBaseline
+            ? $"These runs have no unpaid baseline. Run compare with --incentive none,{incentive} to see what the "
+                + "payments buy against a plain deadline."
+            : string.Empty;
     }
 
     /// <summary>Returns a metric of each design at the point (combination of swept values) of the given run.</summary>

@@ -169,7 +169,7 @@ internal sealed class DependentDefaults
     /// </summary>
     private void FitIncentives(WorldOptions world)
     {
-        if (!world.IsMeasured && world.Devices.Speeds.IsEmpty)
+        if (!world.IsMeasured && world.Devices.Speeds.IsEmpty && !ProcessorSpeeds.AreListed(world))
         {
             return;
         }
@@ -178,8 +178,10 @@ internal sealed class DependentDefaults
         // for. A contract asks for up to 0.7 frequency units, so the slowest device can accept any contract if one unit
         // is 1.4 times its speed (0.7 × 1.4 < 1).
         const double minHz = 1e3, maxHz = 1e12, unitPerSlowestSpeed = 1.4;
-        var slowestHz = Math.Max(minHz, Math.Round(world.Devices.SlowestHz));
-        Set(StackelbergPace, slowestHz);
+        var slowestHz = Math.Max(minHz, Math.Round(ProcessorSpeeds.GetSlowestHz(world)));
+
+        // Listed devices may all be faster than the speed distribution, whose maximum is the highest valid pace.
+        Set(StackelbergPace, Math.Min(slowestHz, Math.Max(minHz, world.Devices.FastestHz)));
         Set(ContractFrequencyUnit, Math.Min(Math.Round(unitPerSlowestSpeed * slowestHz), maxHz));
     }
 

@@ -10,6 +10,12 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </remarks>
 public sealed record CollectionOptions
 {
+    /// <summary>
+    /// The condition under which a setting about waiting has an effect. It excludes asynchronous FLchain, which closes
+    /// its blocks by its own settings.
+    /// </summary>
+    private const string IsSynchronous = "scheme!=flchain or flchain.mode=synchronous";
+
     [Setting("Share of each cell's devices that is drawn at random for an episode, rounded up",
         "McMahan 2017: the fraction C", 0.0001, 1, Before = "1", SinceRevision = 2)]
     public double Sample { get; init; } = 1;
@@ -17,15 +23,17 @@ public sealed record CollectionOptions
     [Setting(
         "Stop waiting when this share of the selected updates has arrived, rounded up; per cell, but per task in "
             + "vanilla FL, BLADE-FL and crowdsensing",
-        "Bonawitz 2019: 130 % are selected, which is 0.77", 0.0001, 1, Before = "1", SinceRevision = 2)]
+        "Bonawitz 2019: 130 % are selected, which is 0.77", 0.0001, 1, When = IsSynchronous, Before = "1",
+        SinceRevision = 2)]
     public double Share { get; init; } = 1;
 
     [Setting("Stop waiting for updates this long after training began; 0 s for no limit",
-        "Bonawitz 2019: the reporting window", "0 s", "1000 h", Before = "0 s", SinceRevision = 2)]
+        "Bonawitz 2019: the reporting window", "0 s", "1000 h", When = IsSynchronous, Before = "0 s",
+        SinceRevision = 2)]
     public SimDuration Deadline { get; init; }
 
     [Setting("Abandon an episode in which less than this share of the selected updates has arrived",
-        "Bonawitz 2019", 0, 1, Before = "0", SinceRevision = 2)]
+        "Bonawitz 2019", 0, 1, When = IsSynchronous, Before = "0", SinceRevision = 2)]
     public double Minimum { get; init; }
 
     [Setting("Probability that a selected device drops out, at a random point of its training",

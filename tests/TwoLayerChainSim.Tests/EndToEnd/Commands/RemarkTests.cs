@@ -19,6 +19,26 @@ public sealed class RemarkTests : IDisposable
         Assert.DoesNotContain(warning, Remarks("run", "--set", setting, "--set", active), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("collection.share=0.5", true)]
+    [InlineData("collection.deadline=1 s", true)]
+    [InlineData("collection.minimum=0.5", true)]
+    [InlineData("collection.sample=0.5", false)]
+    [InlineData("collection.drop-out=0.5", false)]
+    public void Asynchronous_FLchain_warns_of_the_collection_keys_that_it_ignores(string setting, bool isIgnored)
+    {
+        var warning = $"{setting.Split('=')[0]}: has no effect here";
+        bool Warns(string scheme, string mode) =>
+            Remarks(
+                "run", "--scheme", scheme, "--set", $"flchain.mode={mode}", "--set", setting,
+                "--set", "learning.mode=timing-only")
+            .Contains(warning, StringComparison.Ordinal);
+
+        Assert.Equal(isIgnored, Warns("flchain", "asynchronous"));
+        Assert.False(Warns("flchain", "synchronous"));
+        Assert.False(Warns("two-layer", "asynchronous"));
+    }
+
     [Fact]
     public void Only_schemes_that_run_are_warned_about()
     {

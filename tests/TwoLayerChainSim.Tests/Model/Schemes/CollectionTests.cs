@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -207,6 +208,21 @@ public class CollectionTests
         var limited = SchemeRuns.Run(scheme, "collection.deadline=100 h").Last;
 
         Assert.Equal(plain, limited with { Collection = null });
+    }
+
+    [Theory]
+    [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]
+    public void Real_training_gives_the_same_results_on_one_and_three_threads(string scheme)
+    {
+        string[] settings =
+            [SchemeRuns.Training, "collection.sample=0.75", "collection.share=0.6", "collection.drop-out=0.2"];
+        IEnumerable<double?> Measure(int threads)
+        {
+            var run = SchemeRuns.Execute(SchemeRuns.Create(scheme, replication: 0, settings, threads));
+            return Measurement.Collect(run.Reports).Select(measurement => measurement.Value);
+        }
+
+        Assert.Equal(Measure(threads: 1), Measure(threads: 3));
     }
 
     private static double[] GetTrainingSeconds(FinishedRun run) =>

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+
 namespace TwoLayerChainSim.Tests.Model.Schemes.Incentives;
 
 /// <summary>Tests incentives and their baseline with measured phones, in 3 cells with 4 devices each.</summary>
@@ -31,6 +34,34 @@ public class MeasuredIncentiveTests
         Assert.Equal((paceHz, unitHz), (options.Stackelberg.PaceHz, options.Contract.FrequencyUnitHz));
     }
 
+    [Theory]
+    [InlineData("0.2", "2", 0.2e9, 0.28e9)]
+    [InlineData("4", "5", 3e9, 5.6e9)] // The pace cannot exceed devices.cpu-max.
+    [InlineData("4", "", 1e9, 1.4e9)] // The second device draws its speed from 1 to 3 GHz.
+    [InlineData("", "", 1.5e9, 2e9)]
+    public void The_default_frequencies_follow_the_slowest_listed_device(
+        string firstGhz, string secondGhz, double paceHz, double unitHz)
+    {
+        var sitePath = Path.GetTempFileName();
+        var devicePath = Path.GetTempFileName();
+        try
+        {
+            File.WriteAllText(sitePath, "lat,lon\n48.00,16\n48.01,16\n48.02,16");
+            File.WriteAllText(devicePath, $"lat,lon,cpu (GHz)\n48.001,16,{firstGhz}\n48.011,16,{secondGhz}");
+            string[] settings =
+                [$"backbone.file={sitePath}", $"network.device-file={devicePath}", "incentive=combined"];
+
+            var options = SchemeRuns.Scenario(settings).Settings.Incentives;
+
+            Assert.Equal((paceHz, unitHz), (options.Stackelberg.PaceHz, options.Contract.FrequencyUnitHz));
+        }
+        finally
+        {
+            File.Delete(sitePath);
+            File.Delete(devicePath);
+        }
+    }
+
     [Fact]
     public void Devices_are_not_paid_for_a_reference_that_their_MEC_node_trains()
     {
@@ -40,6 +71,34 @@ public class MeasuredIncentiveTests
                 .First.Incentive.Payment.InTokens;
 
         Assert.True(GetTokens("mec-node") < GetTokens("devices"));
+    }
+
+    /// <summary>
+    /// A cell whose MEC node malfunctions gets its reference from a neighbour, whose own votes queue behind it.
+    /// </summary>
+    [Theory]
+    [InlineData(1, 2, true)]
+    [InlineData(1, 30, false)]
+    [InlineData(0, 2, false)]
+    public void A_reference_for_another_cell_stalls_an_impatient_local_chain(
+        int malfunctioningNodes, int patience, bool stalls)
+    {
+        var yaml = $$"""
+            environment: metro-5g
+            seed: 1
+            episodes: 6
+            incentive: stackelberg
+            network: {mec-nodes: 3, devices-per-mec: 4}
+            movement: {churn: 0}
+            learning: {mode: timing-only}
+            attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: {{malfunctioningNodes}} }
+            consensus: {patience: {{patience}} }
+            """;
+        var scenario = ScenarioReader.ReadText(yaml, "stall.yaml").Scenario!;
+
+        var run = SchemeRuns.Execute(new RunFactory(scenario, data: null).Create(replication: 0));
+
+        Assert.Equal(stalls, run.Verdicts.Any(verdict => verdict.Stalls > 0));
     }
 
     [Fact]
