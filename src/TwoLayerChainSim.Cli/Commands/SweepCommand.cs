@@ -15,10 +15,14 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
             placeholder: "key=a,b,c");
         var metric = SharedOptions.CreateTextOption(
             "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", placeholder: "name");
-        string[] metrics = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
-
-        // Former metric names remain valid.
-        metric.AcceptOnlyFromAmong([.. metrics, .. RenamedWords.OldNames(metrics)]);
+        metric.CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
+        metric.Validators.Add(result =>
+        {
+            if (result.Tokens is [var name] && FindMetricError(name.Value) is { } error)
+            {
+                result.AddError(error);
+            }
+        });
         return Create(
             "sweep", "Runs a scenario for every combination of the given settings",
             example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
@@ -26,6 +30,18 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
             extraOptions: [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
             createExperiment: (scenario, parsed) =>
                 Experiment.CreateSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
+    }
+
+    /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
+    private static string? FindMetricError(string name)
+    {
+        // Former metric names remain valid. The metrics of a user's training program are known only by their prefix.
+        string[] builtIn = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
+        var isValid = builtIn.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
+        return isValid
+            ? null
+            : $"--metric: '{name}' not recognized; allowed: {string.Join(", ", builtIn)}, or score_NAME for a value "
+                + "that learning.program reports";
     }
 
     /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>

@@ -167,8 +167,8 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             }
 
             var labelled = explanations.Select((explanation, i) => explanation with { Scheme = subjects[i].Label });
-            var settings = subjects.Select(subject => subject.Scenario.Settings);
-            ShortAnswerText.Write(ExplanationAnswer.Build([.. labelled], [.. settings]));
+            var scenarios = subjects.Select(subject => subject.Scenario);
+            ShortAnswerText.Write(ExplanationAnswer.Build([.. labelled], [.. scenarios]));
         });
     }
 

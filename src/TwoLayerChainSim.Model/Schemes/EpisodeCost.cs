@@ -8,8 +8,8 @@ public sealed record EpisodePlan(
     /// <summary>Number of cells with devices, summed over all tasks.</summary>
     public int Cells => World.Tasks * World.CellsPerTask;
 
-    /// <summary>Number of devices, summed over all tasks.</summary>
-    public int Devices => World.DeviceCount;
+    /// <summary>Number of devices, summed over all tasks. Each sybil identity counts as a device.</summary>
+    public int Devices => (int)Math.Min(int.MaxValue, Math.Round(World.DeviceCount * World.IdentitiesPerDevice));
 }
 
 /// <summary>

@@ -159,6 +159,14 @@ public class SweepTests(TinyStudy study)
     }
 
     [Fact]
+    public void A_metric_that_no_program_reports_gets_a_warning()
+    {
+        var (result, _) = Sweep("--axis", "gmuc.shards=1", "--metric", "score_f1");
+
+        Assert.Contains("No learning.program reported score_f1", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Only_the_same_axes_are_resumed()
     {
         var (_, folder) = Sweep("--axis", "gmuc.shards=1");

@@ -88,7 +88,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         }
 
         var best = question.IsDelay
-            ? $"the fastest with {BriefSetup.DescribeSize(question.Baseline.Settings)}"
+            ? $"the fastest with {BriefSetup.DescribeSize(question.Baseline)}"
             : $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
         var leader = legend.Label(baseline.Designs[0].Id);
         var leaderValue = FormatValue(review, baseline.Designs[0]);

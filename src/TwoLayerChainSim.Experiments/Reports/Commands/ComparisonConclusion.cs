@@ -192,8 +192,8 @@ internal sealed class ComparisonConclusion(
                     : string.Empty));
         }
 
-        var timed = timingRun.Scenario.Settings;
-        var title = $"Episode: {timed.Environment}, {BriefSetup.DescribeSize(timed)}";
+        var timed = timingRun.Scenario;
+        var title = $"Episode: {timed.Settings.Environment}, {BriefSetup.DescribeSize(timed)}";
         if (accuracies.Length > 0)
         {
             columns.AddRange(CreateTargetColumn(trainingRun!));

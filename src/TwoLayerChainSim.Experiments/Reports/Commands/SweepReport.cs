@@ -54,9 +54,17 @@ internal sealed class SweepReport(
         var differences = measured
             .SelectMany(item => item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length)))
             .OfType<string>();
+
+        // The name of a training program's metric cannot be validated before the runs, so it may be misspelled.
+        var unreported = metrics.Except(measured.Select(item => item.Metric))
+            .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
+            .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
         return new ReportContent(
             [.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))],
-            [.. StudyFinding.From("trend", Importance.Verdict, differences)])
+            [
+                .. StudyFinding.From("trend", Importance.Verdict, differences),
+                .. StudyFinding.From("unreported-metric", Importance.Warning, unreported),
+            ])
         {
             Conclusion = measured.Length == 0 ? null : new Conclusion(string.Join(' ', ranges)),
         };

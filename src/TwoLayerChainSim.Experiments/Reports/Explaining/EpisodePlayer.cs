@@ -32,10 +32,14 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>The text of player.js in a CDATA section, so that the page is also valid XML.</summary>
     public static Markup Script { get; } = new($"//<![CDATA[\n{ReadScript()}//]]>");
 
-    /// <summary>Returns the number of devices in all tasks of a scenario.</summary>
-    public static long CountDevices(ResolvedScenario scenario) =>
-        (long)scenario.Settings.World.Tasks * scenario.Settings.World.CellsPerTask
-            * scenario.Settings.World.DevicesPerMec;
+    /// <summary>Returns the number of devices in all tasks of a scenario, including sybil identities.</summary>
+    public static long CountDevices(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var devices =
+            world.DeviceList?.Devices.Length ?? ((long)world.Tasks * world.CellsPerTask * world.DevicesPerMec);
+        return (long)Math.Round(devices * world.IdentitiesPerDevice);
+    }
 
     /// <summary>Appends the player to a page.</summary>
     public void AddSection(Html html)

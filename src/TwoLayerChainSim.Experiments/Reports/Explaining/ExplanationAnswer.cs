@@ -18,8 +18,8 @@ internal static class ExplanationAnswer
 
     /// <summary>Builds the answer. The verdict concerns the first design; further designs add a comparison.</summary>
     /// <param name="explanations">One episode of each scheme or variant, with display names in <c>Scheme</c>.</param>
-    /// <param name="scenarios">The settings with which the episodes were simulated.</param>
-    public static ShortAnswer Build(IReadOnlyList<Explanation> explanations, ScenarioSettings[] scenarios)
+    /// <param name="scenarios">The scenarios in which the episodes were simulated.</param>
+    public static ShortAnswer Build(IReadOnlyList<Explanation> explanations, ResolvedScenario[] scenarios)
     {
         var first = explanations[0];
         var verdict = $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
@@ -36,7 +36,7 @@ internal static class ExplanationAnswer
 
         var caveat = new StudyFinding(
             "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
-        var environments = string.Join(" and ", scenarios.Select(scenario => scenario.Environment).Distinct());
+        var environments = string.Join(" and ", scenarios.Select(scenario => scenario.Settings.Environment).Distinct());
         var setup = $"Simulated: timing only; {environments} with {BriefSetup.DescribeSize(scenarios)}.";
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         return new ShortAnswer(verdict, table, [caveat], setup);

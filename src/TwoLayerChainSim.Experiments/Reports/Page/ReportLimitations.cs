@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -20,29 +22,25 @@ internal static class ReportLimitations
     public static ImmutableArray<Func<int, bool>> NotableSampleSizes { get; } = [IsSingle, IsFew];
 
     /// <summary>
-    /// Returns a caveat if only some of the compared schemes check updates against clean reference data (validation
-    /// samples). Such a check gives a scheme an advantage that is not due to its design.
+    /// Returns a caveat if only some of the compared schemes use clean reference data (validation samples), in their
+    /// quality check or their aggregation rule. Such data give a scheme an advantage that is not due to its design.
     /// </summary>
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
     {
-        // Find each scheme's quality check. Reference schemes, which ignore attacks, need none and are left out.
-        var checks = runs.Where(run => run.Trains && !run.IsWhatIf).Select(run => run.Scenario.Settings)
-            .Select(settings => (Scheme: SchemeCatalog.Find(settings.Scheme), Settings: settings))
-            .Where(run => !run.Scheme.IgnoresAttacks)
-            .Select(run => (run.Scheme.Name, Check: run.Scheme.Check(run.Settings.World, run.Settings.Schemes)))
-            .Distinct();
-
-        // Split descriptions such as "FLchain (check: none)" by whether the check uses validation samples.
-        var checksByUseOfSamples = checks.ToLookup(
-            scheme => QualityOptions.HasSamples(scheme.Check),
-            scheme => $"{SchemeStyle.Get(scheme.Name).Label} (check: {KeyChoice.Word(scheme.Check.ToString())})");
-        if (checksByUseOfSamples.Count < 2)
+        // Reference schemes, which ignore attacks, need no defence and are left out.
+        var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.IsWhatIf)
+            .Select(run => run.Scenario.Settings)
+            .Where(settings => !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks)
+            .Select(DescribeDefence)
+            .Distinct()
+            .ToLookup(defence => defence.UsesCleanData, defence => defence.Text);
+        if (defencesByUseOfCleanData.Count < 2)
         {
             return [];
         }
 
-        var filtered = string.Join(", ", checksByUseOfSamples[true]);
-        var unfiltered = string.Join(", ", checksByUseOfSamples[false]);
+        var filtered = string.Join(", ", defencesByUseOfCleanData[true]);
+        var unfiltered = string.Join(", ", defencesByUseOfCleanData[false]);
         return
         [
             $"Not like for like: clean reference data filter the updates of {filtered}, "
@@ -70,6 +68,19 @@ internal static class ReportLimitations
         {
             yield return "Some planned replications gave no value; means over the others may be biased.";
         }
+    }
+
+    /// <summary>
+    /// Returns a text such as "FLchain (check: none)", which also names an aggregation rule that uses clean data.
+    /// </summary>
+    private static (string Text, bool UsesCleanData) DescribeDefence(ScenarioSettings settings)
+    {
+        var check = SchemeCatalog.Find(settings.Scheme).Check(settings.World, settings.Schemes);
+        var rule = AggregationCatalog.Entries.First(entry => entry.Name == settings.World.Aggregation.Rule);
+        var label = SchemeStyle.Get(settings.Scheme).Label;
+        var ruleText = rule.NeedsReference ? $", rule: {rule.Name}" : string.Empty;
+        var text = $"{label} (check: {KeyChoice.Word(check.ToString())}{ruleText})";
+        return (text, UsesCleanData: QualityOptions.HasSamples(check) || rule.NeedsReference);
     }
 
     private static bool IsSingle(int replications) => replications == 1;

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 
@@ -22,19 +23,32 @@ internal static class BriefSetup
         }
 
         var environments = string.Join(" and ", points.Select(point => point.Settings.Environment).Distinct());
-        var size = DescribeSize([.. points.Select(point => point.Settings)]);
+        var size = DescribeSize([.. points.Select(point => point.Run.Scenario)]);
         var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
         var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
         string[] clauses = [activity, $"{environments} with {size}", .. DescribeAttackers(points)];
         return $"Simulated: {string.Join("; ", clauses)}.";
     }
 
-    /// <summary>Returns the size of the network in one or more scenarios, e.g. "3 MEC nodes × 10 devices".</summary>
-    public static string DescribeSize(params ScenarioSettings[] scenarios)
+    /// <summary>
+    /// Returns the size of the network in one or more scenarios, e.g. "3 MEC nodes × 10 devices". For listed devices,
+    /// whose cells differ in size, it is e.g. "3 MEC nodes and 30 devices (4 to 17 per node)".
+    /// </summary>
+    public static string DescribeSize(params ResolvedScenario[] scenarios)
     {
-        var nodes = Count(scenarios.Select(scenario => scenario.World.MecNodes), "MEC node");
-        var devices = Count(scenarios.Select(scenario => scenario.World.DevicesPerMec), "device");
-        return $"{nodes} × {devices}";
+        var worlds = scenarios.Select(scenario => scenario.Settings.World).ToArray();
+        var nodes = Count(worlds.Select(world => world.MecNodes), "MEC node");
+        if (worlds.All(world => world.DeviceList is null))
+        {
+            return $"{nodes} × {Count(worlds.Select(world => world.DevicesPerMec), "device")}";
+        }
+
+        var total = Count(worlds.Select(world => world.DeviceCount), "device");
+        var cellSizes = scenarios.SelectMany(
+            scenario => DeviceFile.CountDevicesByCell(scenario).DefaultIfEmpty(scenario.Settings.World.DevicesPerMec));
+        var range = FormatRange(cellSizes.Select(size => (double)size));
+        var scope = worlds.Any(DeviceFile.VariesByReplication) ? " in replication 0" : string.Empty;
+        return $"{nodes} and {total} ({range} per node{scope})";
     }
 
     private static string DescribeData(ObservedPoint point)

@@ -40,7 +40,7 @@ internal static class PositionFiles
     /// <summary>Returns true if a value of <c>backbone.file</c> names a valid list of sites.</summary>
     public static bool IsSiteList(ScenarioValue file) => TryRead(file, ReadNetwork)?.Sites is not null;
 
-    /// <summary>Returns the world with its list of devices, and with the mean cell size that estimates use.</summary>
+    /// <summary>Returns the world with its list of devices, and with their mean number per cell.</summary>
     /// <param name="file">The value of <c>network.device-file</c>.</param>
     public static WorldOptions AddDeviceList(WorldOptions world, ScenarioValue file)
     {

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -47,16 +48,19 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)
     {
-        var plan = new EpisodePlan(
-            scenario.Settings.World,
-            scenario.Settings.Schemes,
-            ScenarioWork.Parameters(scenario.Settings.World.Learning),
-            scenario.Settings.World.Learning.SamplesPerDevice);
         var scheme = SchemeCatalog.Find(scenario.Settings.Scheme);
+        var world = scenario.Settings.World;
+        var plan = new EpisodePlan(
+            scheme.IgnoresAttacks ? world with { Attacks = AttackOptions.None } : world,
+            scenario.Settings.Schemes,
+            ScenarioWork.Parameters(world.Learning),
+            world.Learning.SamplesPerDevice);
         double episodes = scenario.Settings.Episodes;
 
         // Per episode, count the events of consensus and those of the rest of the scheme.
-        var consensusEvents = scheme.Committees.Sum(committee => EstimateCommitteeEvents(scenario, plan, committee));
+        CommitteeGroup[] committeeGroups =
+            [.. scheme.Committees.SelectMany(kind => CommitteeGroup.List(scenario, plan, kind))];
+        var consensusEvents = committeeGroups.Sum(group => EstimateCommitteeEvents(scenario, group));
         var events = episodes * (scheme.Cost(plan) + consensusEvents);
         WorkEstimate size = scenario.Trains
             ? new WorkEstimate(
@@ -64,9 +68,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
                 episodes * plan.Devices * plan.SamplesPerDevice * scenario.Settings.World.Learning.Training.LocalEpochs,
                 ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
             : new WorkEstimate(events);
-        foreach (var committee in scheme.Committees.Where(one => one.Layer != ChainLayers.Global && !one.IsRelayed))
+        foreach (var group in committeeGroups.Where(group => group.Kind.Layer != ChainLayers.Global))
         {
-            size = size.AddLocalChains(scenario, plan, committee);
+            size = group.Kind.IsRelayed ? size : size.AddLocalChains(scenario, group);
         }
 
         // Shared MEC nodes cost an extra 1.5 microseconds per event and 35 microseconds per device and episode. Both
@@ -96,12 +100,11 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     }
 
     /// <summary>Adds the time and memory that grow faster than the events as the cells get larger.</summary>
-    private WorkEstimate AddLocalChains(ResolvedScenario scenario, EpisodePlan plan, CommitteeOf committee)
+    private WorkEstimate AddLocalChains(ResolvedScenario scenario, CommitteeGroup chains)
     {
-        var (chains, members) = committee.Sizes(plan);
-        var messages = chains * CountMessages(scenario[committee.Consensus].Value.Text, members);
-        double hearers = plan.World.D2d.Enabled ? plan.World.DevicesPerMec : 0;
-        var devicePairs = chains * hearers * hearers;
+        var messages = chains.Count * CountMessages(scenario[chains.Kind.Consensus].Value.Text, chains.Members);
+        double hearers = scenario.Settings.World.D2d.Enabled ? chains.CellDevices : 0;
+        var devicePairs = chains.Count * hearers * hearers;
         return this with
         {
             HearingSeconds =
@@ -110,11 +113,11 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         };
     }
 
-    /// <summary>Estimates the events of all committees of one kind in an episode.</summary>
-    private static double EstimateCommitteeEvents(ResolvedScenario scenario, EpisodePlan plan, CommitteeOf committee)
+    /// <summary>Estimates the events of a group of committees in an episode.</summary>
+    private static double EstimateCommitteeEvents(ResolvedScenario scenario, CommitteeGroup group)
     {
-        var (committees, members) = committee.Sizes(plan);
-        var world = plan.World;
+        var committee = group.Kind;
+        var world = scenario.Settings.World;
 
         // A relayed message is expensive only if the relay sends a separate copy to each receiver.
         var isRelayedPerReceiver = committee.IsRelayed && world.Chain.Relay == RelayedCopies.Each;
@@ -122,7 +125,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var perMessage = isRelayedPerReceiver ? EventsPerRelayedMessage : perDirectMessage;
 
         // committee.Consensus is the scenario key that names the protocol.
-        return committees * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, members);
+        return group.Count * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, group.Members);
     }
 
     /// <summary>Returns the number of messages for one decision without faults; 0 for mining.</summary>

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Schemes;
@@ -6,13 +7,16 @@ using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>Checks that the list of devices in <c>network.device-file</c> is valid and fits the scenario.</summary>
+/// <summary>The validation of the list of devices in <c>network.device-file</c>, and its cell sizes.</summary>
 internal static class DeviceFile
 {
     private const string Key = PositionFiles.DeviceKey;
 
     /// <summary>The maximum distance from a device to its base station: the largest allowed cell radius.</summary>
     private const double MaximumMetres = 50_000;
+
+    /// <summary>The cached results of <see cref="CountDevicesByCell"/>.</summary>
+    private static readonly ConditionalWeakTable<ResolvedScenario, int[]> CountsByScenario = [];
 
     /// <summary>Reads the scenario's list of devices; returns null if it names none.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
@@ -47,23 +51,63 @@ internal static class DeviceFile
                 + "backbone.cells-at-sites true, and a movement.model other than trace");
         }
 
-        var topology = CreateFirstTopology(scenario, world);
+        ValidateReplication(scenario, world, replication: 0);
+        return world;
+    }
+
+    /// <summary>Returns true if there are listed devices and each replication draws other sites for them.</summary>
+    public static bool VariesByReplication(WorldOptions world) =>
+        world.DeviceList is not null && world.Sites.Rule == SiteRule.Random;
+
+    /// <summary>Checks that in one replication every listed device is near a site and every task has one.</summary>
+    /// <param name="world">The scenario's world, with its backbone loaded.</param>
+    /// <exception cref="InputException">The devices do not fit the replication's sites.</exception>
+    public static void ValidateReplication(ResolvedScenario scenario, WorldOptions world, int replication)
+    {
+        var topology = CreateTopology(scenario, world, replication);
+        var prefix = VariesByReplication(world) ? $"with the random sites of replication {replication}, " : "";
         if (DescribeDevicesBeyond(MaximumMetres, topology, world) is { } problem)
         {
             throw CreateError(
                 scenario,
-                $"{problem}; check that both files cover the same area and that latitude and longitude are not "
-                + "exchanged, or use more sites (network.mec-nodes, backbone.sites)");
+                $"{prefix}{problem}; check that both files cover the same area and that latitude and longitude are "
+                + "not exchanged, or use more sites (network.mec-nodes, backbone.sites)");
         }
 
-        // With load.tasks, each task repeats episodes until all tasks have finished. A task without devices would
-        // repeat forever, because its episodes take no simulated time.
+        // The empty episodes of a task without devices would distort the measured load of tasks that share MEC nodes.
         if (world.Load.Tasks > 0 && FindTaskWithoutDevices(topology, world) is { } task)
         {
-            throw CreateError(scenario, $"task {task} gets no device; lower load.tasks, or raise load.task-cells");
+            throw CreateError(
+                scenario, $"{prefix}task {task} gets no device; lower load.tasks, or raise load.task-cells");
         }
+    }
 
-        return world;
+    /// <summary>Returns the number of listed devices in each cell of replication 0.</summary>
+    /// <returns>
+    /// An empty list if the scenario lists no devices or a file is invalid. Preparing the runs reports that error.
+    /// </returns>
+    public static IReadOnlyList<int> CountDevicesByCell(ResolvedScenario scenario)
+    {
+        return scenario.Settings.World.DeviceList is null ? [] : CountsByScenario.GetValue(scenario, _ => Count());
+
+        int[] Count()
+        {
+            try
+            {
+                var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
+                if (!world.HasCellsAtSites)
+                {
+                    return [];
+                }
+
+                var topology = CreateTopology(scenario, world, replication: 0);
+                return [.. topology.Cells.Select(cell => topology.DevicesOf(cell.Id).Length)];
+            }
+            catch (InputException)
+            {
+                return [];
+            }
+        }
     }
 
     /// <summary>Returns warnings about skipped rows, distant devices, empty shards and unused speeds.</summary>
@@ -80,7 +124,8 @@ internal static class DeviceFile
             yield return CreateWarning(skippedRows);
         }
 
-        var topology = CreateFirstTopology(scenario, world);
+        var topology = CreateTopology(scenario, world, replication: 0);
+
         // The distance that a base station serves is set as a multiple of the cell radius.
         var reachMetres = world.Sites.ReachRadii * world.Placement.CellRadiusMetres;
         if (DescribeDevicesBeyond(reachMetres, topology, world) is { } problem)
@@ -108,12 +153,8 @@ internal static class DeviceFile
         ScenarioDiagnostic CreateWarning(string text) => new(Severity.Warning, scenario[Key].Origin, Key, text);
     }
 
-    /// <summary>
-    /// Places the devices as in replication 0. The other replications have the same placement, unless the sites of the
-    /// MEC nodes are chosen at random.
-    /// </summary>
-    private static Topology CreateFirstTopology(ResolvedScenario scenario, WorldOptions world) =>
-        WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, 0));
+    private static Topology CreateTopology(ResolvedScenario scenario, WorldOptions world, int replication) =>
+        WorldLayout.CreateTopology(world, new RandomStreams(scenario.Seed, replication));
 
     private static int? FindTaskWithoutDevices(Topology topology, WorldOptions world)
     {

@@ -53,9 +53,11 @@ internal sealed class RunFactory(
 
     /// <summary>
     /// A value that is equal for two factories if they place devices in the same way, whatever their numbers of
-    /// devices.
+    /// devices. A factory with listed devices and random sites shares its value with no other.
     /// </summary>
-    internal object PlacementKey => (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
+    internal object PlacementKey => DeviceFile.VariesByReplication(_world)
+        ? this
+        : (_world.Placement, _world.Load, _world.MecNodes, _world.Shards, _world.ShardSize);
 
     /// <summary>
     /// The reason for skipping the runs if their background transactions exceed the capacity of a link or a chain;
@@ -68,8 +70,14 @@ internal sealed class RunFactory(
 
     /// <summary>Checks that the devices of a replication can be placed in their cells.</summary>
     /// <exception cref="ArgumentException">The devices do not fit.</exception>
+    /// <exception cref="InputException">Listed devices do not fit the sites that the replication draws.</exception>
     public void CheckPlacement(int replication)
     {
+        if (DeviceFile.VariesByReplication(_world))
+        {
+            DeviceFile.ValidateReplication(scenario, _world, replication);
+        }
+
         var streams = new RandomStreams(scenario.Seed, replication);
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())
         {

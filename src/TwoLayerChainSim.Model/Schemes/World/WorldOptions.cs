@@ -44,6 +44,9 @@ public sealed record WorldOptions
     /// <summary>Number of devices of all tasks together.</summary>
     internal int DeviceCount => DeviceList?.Devices.Length ?? (Tasks * CellsPerTask * DevicesPerMec);
 
+    /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
+    internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));
+
     /// <summary>The placement of cells and devices.</summary>
     [Section("network")]
     public PlacementOptions Placement { get; init; } = new();

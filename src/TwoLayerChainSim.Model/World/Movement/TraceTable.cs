@@ -16,11 +16,13 @@ internal static class TraceTable
 
     /// <summary>
     /// Returns true if a line looks like a table row: it has a separator, or it begins with a letter and contains
-    /// whitespace, as a header like "time id x y" does.
+    /// whitespace, as a header like "time id x y" does, or one of its tab-separated cells is a date.
     /// </summary>
+    /// <remarks>A tab alone is not enough, because it may also separate the numbers of a BonnMotion trace.</remarks>
     public static bool IsRow(string line) =>
         line.AsSpan().IndexOfAny(",;|") >= 0
-            || (char.IsLetter(line.Trim('"').FirstOrDefault()) && line.Any(char.IsWhiteSpace));
+            || (char.IsLetter(line.Trim('"').FirstOrDefault()) && line.Any(char.IsWhiteSpace))
+            || line.Split('\t').Any(cell => TraceNode.ParseDate(cell.Trim('"', ' ')) is not null);
 
     /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <param name="first">The first line with content, from which the separator is inferred.</param>

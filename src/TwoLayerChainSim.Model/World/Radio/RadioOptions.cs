@@ -73,7 +73,7 @@ public sealed record RadioOptions
     // This applies with one gain per transfer, where a gain near 0 would make a transfer last almost forever.
     [Setting("Gain below which nothing is sent in a coherence time",
         "[P] without an outage rule the mean transfer time is infinite", "-100 dB", "0 dB",
-        When = "radio.fading!=none")]
+        When = "radio.fading=per-transfer")]
     public double OutageGainDb { get; init; } = -20;
 
     // There is no such setting for the downlink: its only sender is the base station, which sends first in, first out.

@@ -26,6 +26,25 @@ public class ProgramBackdoorTests
     }
 
     [PythonFact]
+    public void A_sweep_of_sybil_identities_plots_a_metric_of_the_program()
+    {
+        using var study = new ToyStudy("""
+            def train(net, x, y): net += task.is_malicious
+            def score(net, x, y): return 0.5, 1.0, {"poison": net[0]}
+            serve(np.zeros(1), train, score, data=data)
+            """);
+
+        var result = study.Execute(
+            "sweep", "--axis", "attacks.sybil-identities=1,3", "--metric", "score_poison",
+            "--set", "attacks.malicious-fraction=0.25", "--set", "attacks.label-attack=none");
+
+        // Each episode adds the attacker's share of the updates: 1 of 4, and then 3 of 6.
+        Assert.True(result.ExitCode == 0, result.Error);
+        Assert.Equal([0.25, 0.5, 0.5, 1], study.Values("score_poison"));
+        Assert.True(File.Exists(study.PathOf("out/figures/score-poison-by-sybil-identities.svg")));
+    }
+
+    [PythonFact]
     public void A_program_trains_and_scores_on_images_with_the_trigger()
     {
         using var study = new ToyStudy("""

@@ -12,9 +12,22 @@ public class ReportLimitationsTests
             + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the filter.",
         Assert.Single(Of(SchemeRuns.Training, "compare.defence=own")));
 
+    [Fact]
+    public void A_rule_that_uses_reference_data_counts_as_a_filter()
+    {
+        var runs = ((string[])["fltrust", "median"]).SelectMany(rule => Study.FromScenario(
+            SchemeRuns.Scenario(SchemeRuns.Training, "scheme=flchain", $"aggregation.rule={rule}")).PlanRuns());
+
+        Assert.Contains(
+            "of FLchain (check: none, rule: fltrust), but not those of FLchain (check: none).",
+            Assert.Single(ReportLimitations.DescribeUnequalChecks(runs)),
+            StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(SchemeRuns.Training, "aggregation.check=reference")]
     [InlineData(SchemeRuns.Training, "two-layer.quality-check=cosine")]
+    [InlineData(SchemeRuns.Training, "compare.defence=own", "aggregation.rule=fltrust")]
     [InlineData("learning.mode=timing-only")]
     public void Equal_checks_and_timing_only_runs_add_no_limitation(params string[] settings) =>
         Assert.Empty(Of(settings));

@@ -24,6 +24,8 @@ public class WorkEstimateTests
         "network.mec-nodes=6, network.devices-per-mec=6, gmuc.shards=2",
         "network.mec-nodes=12, network.devices-per-mec=4, consensus.processing=0 t",
         "network.mec-nodes=8, network.devices-per-mec=4, load.tasks=4, load.task-cells=2",
+        "network.devices-per-mec=4, attacks.malicious-fraction=0.5, attacks.label-attack=none, "
+            + "attacks.sybil-identities=10",
     ];
 
     [Theory]

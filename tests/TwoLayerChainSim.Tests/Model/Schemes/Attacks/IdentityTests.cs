@@ -44,6 +44,17 @@ public class IdentityTests
     });
 
     [Fact]
+    public void Every_incentive_runs_with_sybils() => Assert.All(IncentiveCatalog.Entries, incentive =>
+    {
+        var run = SchemeRuns.Run("two-layer", "attacks.malicious-fraction=0.25", Sybils, $"incentive={incentive.Name}");
+
+        // Each of the 3 attackers among 12 devices has 2 extra identities.
+        Assert.Equal(18, run.Run.World.Topology.Devices.Length);
+        Assert.Equal(2, run.Reports.Count);
+        Assert.True(run.Last.Counts.Aggregated > 0);
+    });
+
+    [Fact]
     public void Sybil_votes_stall_and_capture_as_in_the_reference_cases() => Assert.All(LoadCases("sybil"), item =>
     {
         var (input, output) = (item.At("input"), item.At("output"));

@@ -21,6 +21,9 @@ public sealed class GpsLogTests : IDisposable
     [InlineData(Headings + First + "7,2008-02-02 15:40:00,,\n" + Second)]
     [InlineData(First + Second + Second)]
     [InlineData("2008-02-02 15:36:08;7;39,921;116,511;1\n2008-02-02 15:46:08;7;39,925;116,513;0")]
+    [InlineData("7\t2008-02-02 15:36:08\t116.511\t39.921\n7\t2008-02-02 15:46:08\t116.513\t39.925")]
+    [InlineData("2008-02-02 15:36:08\t7\t39,921\t116,511\r\n2008-02-02 15:46:08\t7\t39,925\t116,513\r\n")]
+    [InlineData("\"7\"\t\"2008-02-02 15:36:08\"\t116.511\t39.921\n\"7\"\t\"2008-02-02 15:46:08\"\t116.513\t39.925")]
     public void A_flawed_log_gives_the_path_of_the_clean_one(string text) =>
         Assert.Equal(ReadSinglePath(Headings + First + Second), ReadSinglePath(text));
 

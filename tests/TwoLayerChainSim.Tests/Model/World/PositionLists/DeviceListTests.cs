@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
@@ -99,6 +100,53 @@ public sealed class DeviceListTests : IDisposable
         var error = Assert.Throws<InputException>(() => SchemeRuns.World(settings));
 
         Assert.Contains("task 0 gets no device", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_task_without_devices_is_rejected_in_any_replication_with_random_sites()
+    {
+        // Only if the two southern sites are drawn does one of them get all devices.
+        var files = WriteFiles("lat,lon\n48.008,16\n48.02,16\n48.03,16");
+        var scenario = SchemeRuns.Scenario(
+            [.. files, "network.mec-nodes=2", "backbone.sites=random", "load.tasks=2", "load.task-cells=1"]);
+        var factory = new RunFactory(scenario, data: null);
+
+        var error =
+            Assert.Throws<InputException>(() => Enumerable.Range(1, 50).ToList().ForEach(factory.CheckPlacement));
+
+        Assert.Matches(@"random sites of replication [1-9]\d*, task \d gets no device", error.Message);
+    }
+
+    [Theory]
+    [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]
+    public void A_concurrent_task_without_devices_does_not_stop_the_clock(string scheme)
+    {
+        // The change bypasses the validation, and leaves tasks 0 and 3 without devices.
+        var factory = new RunFactory(SchemeRuns.Scenario([.. WriteFiles(Devices), $"scheme={scheme}"]), data: null);
+        var oneTaskPerCell =
+            new RunChange(Episodes: 2, world => world with { Load = world.Load with { Tasks = 4, TaskCells = 1 } });
+
+        var run = SchemeRuns.Execute(factory.Create(replication: 0, change: oneTaskPerCell));
+
+        Assert.Equal(4 * 2, run.Reports.Count);
+    }
+
+    [Fact]
+    public void The_size_of_the_network_gives_the_total_and_the_range_of_the_cells() => Assert.Equal(
+        "4 MEC nodes and 6 devices (0 to 5 per node)",
+        BriefSetup.DescribeSize(SchemeRuns.Scenario(WriteFiles(Devices))));
+
+    [Fact]
+    public void One_crowded_cell_is_estimated_with_its_own_size()
+    {
+        var crowd = "lat,lon" + string.Concat(Enumerable.Repeat("\n48.01,16", 200));
+        var oneCell = WorkEstimate.EstimateRun(
+            SchemeRuns.Scenario("network.mec-nodes=1", "network.devices-per-mec=200"));
+
+        var listed = WorkEstimate.EstimateRun(SchemeRuns.Scenario(WriteFiles(crowd)));
+
+        Assert.InRange(listed.Events / oneCell.Events, 0.99, 1.01);
+        Assert.InRange(listed.LocalChainBytes / oneCell.LocalChainBytes, 0.99, 1.01);
     }
 
     [Fact]
