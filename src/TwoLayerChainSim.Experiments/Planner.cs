@@ -127,7 +127,8 @@ internal sealed class Planner(TimeProvider clock)
             var ledgers = new LedgerVerdicts(results, expected: null);
             var facts = StudyFacts.Collect(scenario, study.Points, study.Data) with
             {
-                Verdicts = [answer.Verdict, .. ledgers.Verdicts],
+                Verdicts = [.. answer.Verdicts, .. ledgers.Verdicts],
+                AnswersQuestion = true,
                 Ledgers = ledgers.Rows,
                 IsInterrupted = state.IsInterrupted,
             };

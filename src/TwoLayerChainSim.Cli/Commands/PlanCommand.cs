@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -11,6 +12,10 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class PlanCommand(Interruption interruption) : ICliCommand
 {
     private const string Example = "plan --devices 200 --sites 8 --deadline 10s --outages 1";
+    private const string ModelSizeKey = "plan.model-size";
+
+    /// <summary>The maximum of <c>--parameters</c>, which is that of the key <c>learning.parameters</c>.</summary>
+    private const double MaximumParameters = 1e9;
 
     /// <summary>The maximum of <c>--time</c>: 1000 hours.</summary>
     private const double MaximumSeconds = 3.6e6;
@@ -22,9 +27,12 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         CreateKeyOption("--sites", "Number of edge sites", "n", "plan.sites"),
         CreateKeyOption("--deadline", "Time within which 95 % of episodes must finish", "time", "plan.deadline"),
         CreateKeyOption("--outages", "Sites that may be down at once", "n", "plan.outages"),
-        CreateKeyOption("--model-size", "Size of the model, such as 2MB", "size", "plan.model-size"),
+        CreateKeyOption("--model-size", "Size of the model, such as 2MB", "size", ModelSizeKey),
         CreateKeyOption("--network", "CSV list of sites, or network in GraphML, GML or JSON", "file", "backbone.file"),
     ];
+
+    private static readonly Option<string?> Parameters = SharedOptions.CreateTextOption(
+        "--parameters", "Parameters of the model, such as 1.6M; replaces --model-size", "n");
 
     private static readonly Option<string?> Time =
         SharedOptions.CreateTextOption(
@@ -42,8 +50,8 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         var command = new CommandWithExample(
             "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
             [
-                .. QuestionOptions.Select(entry => entry.Option), Time, SharedOptions.Set, SharedOptions.Seed,
-                SharedOptions.Format, SharedOptions.Verbose,
+                .. QuestionOptions.Select(entry => entry.Option), Parameters, Time, SharedOptions.Set,
+                SharedOptions.Seed, SharedOptions.Format, SharedOptions.Verbose,
                 SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
                 SharedOptions.Progress,
                 SharedOptions.Engine, DryRun,
@@ -67,6 +75,17 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
             }
         }
 
+        if (parsed.GetValue(Parameters) is { } parameters)
+        {
+            if (overrides.Any(change => change.Key == ModelSizeKey))
+            {
+                throw new InputException($"{Parameters.Name} and --model-size both give the model's size; keep one");
+            }
+
+            var bits = ChainOptions.ModelBits(ParseParameters(parameters));
+            overrides.Add(new ScenarioOverride(ModelSizeKey, $"{bits} bit", Parameters.Name));
+        }
+
         if (file is not null)
         {
             return OperatorQuestion.Expand(ScenarioReader.ReadFile(file, overrides));
@@ -82,6 +101,25 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         }
 
         return OperatorQuestion.Expand(read);
+    }
+
+    /// <summary>Parses a number of parameters, such as <c>25000</c>, <c>25k</c> or <c>1.6M</c>.</summary>
+    private static int ParseParameters(string text)
+    {
+        // The suffix m cannot mean "milli" here. B is not accepted for a billion, because it could mean bytes.
+        var (digits, factor) = text.Trim() switch
+        {
+            [.. var number, 'k' or 'K'] => (number.TrimEnd(), 1e3),
+            [.. var number, 'm' or 'M'] => (number.TrimEnd(), 1e6),
+            [.. var number, 'G'] => (number.TrimEnd(), 1e9),
+            var number => (number, 1),
+        };
+        var isNumber = NumberText.FindProblem(digits) is null;
+        var count = isNumber ? Math.Round(double.Parse(digits, CultureInfo.InvariantCulture) * factor, digits: 3) : 0;
+        return count is >= 1 and <= MaximumParameters && double.IsInteger(count)
+            ? (int)count
+            : throw new InputException(
+                $"{Parameters.Name}: found '{text}'; allowed: a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
     }
 
     /// <summary>Parses a time with a unit, such as <c>5min</c>. Null means no limit.</summary>

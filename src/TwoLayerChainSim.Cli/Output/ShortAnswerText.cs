@@ -32,7 +32,8 @@ internal static class ShortAnswerText
     /// <summary>Returns the lines of the answer. Only the path is never wrapped, so that it can be copied.</summary>
     public static List<string> Format(ShortAnswer answer, string? report)
     {
-        var verdict = Wrap(answer.Verdict, Width, MaxVerdictLines);
+        var explanation = answer.Explanation.Length > 0 ? Wrap(answer.Explanation, Width, MaxVerdictLines) : [];
+        string[] verdict = [.. Wrap(answer.Verdict, Width, MaxVerdictLines), .. explanation];
 
         // The lines below the table are laid out first, because the table gets the room that remains.
         var closing = new List<string>();

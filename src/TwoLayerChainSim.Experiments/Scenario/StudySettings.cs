@@ -171,8 +171,8 @@ internal sealed record PlanSettings
     public int Outages { get; init; }
 
     [Setting(
-        "Size of their model; 0 for the model in the section learning if written, else 100 kB", "[P]", "0 B", "4 GB",
-        Unit = "B", Before = "0 B")]
+        "Size of their model; 0 for that of a written environment or section learning, else 100 kB", "[P]", "0 B",
+        "4 GB", Unit = "B", Before = "0 B")]
     public long ModelSizeBits { get; init; }
 
     [Setting("Keys the planner may change, each as key=a,b,c; at equal cost the earlier value wins",

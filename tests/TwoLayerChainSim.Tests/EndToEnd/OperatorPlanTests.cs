@@ -4,7 +4,6 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
-using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Simulation;
 
@@ -18,20 +17,15 @@ public class OperatorPlanTests(TinyStudy study)
     private static readonly string[] Question = ["--devices", "8", "--sites", "8", "--deadline", "10s"];
 
     [Fact]
-    public void The_tutorial_works_with_smaller_numbers()
+    public void A_met_deadline_is_reported_with_its_outage_headroom_and_assumptions()
     {
-        var smaller = new Dictionary<string, string>
-        {
-            ["8000"] = "8",
-            ["120"] = "4",
-            ["3"] = "1",
-            ["Uninett.graphml"] = SensitivityContexts.GraphMl("towns.graphml"),
-        };
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
-        var steps =
-            Regex.Matches(page, "^twolayerchain plan (--devices.*)$", RegexOptions.Multiline).Select(command => Plan(
-                [.. Regex.Matches(command.Groups[1].Value, "\"[^\"]*\"|\\S+").Select(word => word.Value.Trim('"'))
-                    .Select(word => smaller.GetValueOrDefault(word, word))])).ToArray();
+        string[] question = ["--devices", "8", "--sites", "4", "--deadline", "10 s", "--outages", "1"];
+        (CliResult Result, string Folder)[] steps =
+        [
+            Plan([.. question, "--dry-run"]),
+            Plan(question),
+            Plan([.. question, "--network", SensitivityContexts.GraphMl("towns.graphml"), "--time", "10min"]),
+        ];
 
         Assert.Equal([0, 0, 0], steps.Select(step => step.Result.ExitCode));
         var (estimate, answer, onMap) = (steps[0].Result.Out, steps[1].Result.Out, steps[2].Result.Out);
@@ -42,6 +36,8 @@ public class OperatorPlanTests(TinyStudy study)
         Assert.Matches(
             @"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}\d+ runs", answer);
+        Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
+
         // Two of the four sites have no neighbour.
         Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20);
         var report = File.ReadAllText(Path.Combine(steps[2].Folder, "report.html"));

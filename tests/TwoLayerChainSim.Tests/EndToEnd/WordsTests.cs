@@ -97,7 +97,7 @@ public class WordsTests(TinyStudy study)
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
                 : word == "--all" ? "eyal2014/fig2" // The tests of the papers run the others.
-                : arguments[0] == "plan" && word is "8000" or "120" ? "10"
+                : arguments[0] == "plan" && word is "3000" or "40" ? "10"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];
         string[] small = arguments[0] switch

@@ -39,6 +39,9 @@ internal sealed record ExperimentFacts
     /// <summary>The outcomes of the tested claims, the most important first.</summary>
     public IReadOnlyList<Verdict> Verdicts { get; init; } = [];
 
+    /// <summary>Whether the verdicts answer a user's question, for which no outcome is the expected one.</summary>
+    public bool AnswersQuestion { get; init; }
+
     /// <summary>The final state of each ledger of each finished run, in any order.</summary>
     public IReadOnlyList<LedgerRow> Ledgers { get; init; } = [];
 

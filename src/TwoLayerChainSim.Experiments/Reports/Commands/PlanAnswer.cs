@@ -30,10 +30,16 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private readonly PlanCandidate[] _open =
         [.. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.Open)];
 
+    /// <summary>The parts of the report that are specific to an operator's question; null for other plans.</summary>
+    private readonly OperatorAnswer? _operator = state.Varied is { } chosen ? new(study, state, chosen) : null;
+
     public PlanTables Tables { get; } = new(study.Targets, state);
 
-    /// <summary>The machine-readable verdict on whether some candidate meets all targets.</summary>
-    public Verdict Verdict => new(
+    /// <summary>The machine-readable verdicts on the targets and, if one was simulated, on the outage.</summary>
+    public IEnumerable<Verdict> Verdicts =>
+        state.Outage is { } outage ? [TargetVerdict, CreateOutageVerdict(outage)] : [TargetVerdict];
+
+    private Verdict TargetVerdict => new(
         "A candidate meets all targets",
         (_answer, _open) switch
         {
@@ -63,8 +69,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private ImmutableArray<StudyFinding> Findings =>
     [
         new StudyFinding("decision", Importance.Verdict, Recommendation),
-        .. StudyFinding.From(
-            "best-candidate", Importance.Detail, state.Best is { } best ? DescribeBestCandidate(best) : []),
+        .. state.Best is { } best ? DescribeBestCandidate(best) : [],
+        .. _operator?.Findings ?? [],
+        .. _operator?.Caveats ?? [],
         .. StudyFinding.From(
             "inconclusive", Importance.Caveat,
             _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
@@ -78,25 +85,21 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             _open.Where(candidate => candidate.HasFailed || !state.IsInterrupted)
                 .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
-        .. state.Assumptions.Take(MaxSentences).Select(effect => new StudyFinding(
-            "assumption",
-            state.Best is not null && effect.Choice == state.Best ? Importance.Detail : Importance.Caveat,
-            DescribeEffect(effect))),
+
+        // If the deadline is missed, better conditions that still miss it are not worth a sentence.
+        .. state.Assumptions.Where(effect => state.Best is not null || effect.Choice is not null)
+            .Take(MaxSentences).Select(DescribeAssumption),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
 
     /// <summary>The decision, the numbers behind it, and the rows of the candidates nearest to it.</summary>
-    private Conclusion Conclusion
+    private Conclusion GeneralConclusion
     {
         get
         {
-            var evidence = state.Best is { } best ? DescribeBestCandidate(best) : Refused;
+            var evidence = state.Best is { } best ? DescribeResultsAndOutage(best) : Refused;
             var verdict = string.Join(' ', evidence.Take(1).Prepend(Recommendation));
-            var ledgerProblems = state.Best is null ? string.Empty : DescribeLedgerProblems(state.Best);
-            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Varied ?? state.Candidates[0]))
-            {
-                Caveats = [.. StudyFinding.From("ledger-problems", Importance.Caveat, ledgerProblems)],
-            };
+            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Candidates[0]));
         }
     }
 
@@ -108,7 +111,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     };
 
     /// <summary>The main sentence. Without an answer, it names the cheapest promising open candidate, if any.</summary>
-    private string Recommendation => (_answer, state.Best) switch
+    private string Recommendation => _operator?.Headline ?? (_answer, state.Best) switch
     {
         ({ } answer, _) => $"Use {FullName(answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
             + "that meets every target (95 % confidence).",
@@ -165,12 +168,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             {
                 var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
                 var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
-                var demand = tasks == 1 ? "the task asks" : $"{tasks} tasks ask";
 
                 // Binding names the bottleneck. Asked is the number of episodes per second that the targets imply.
                 yield return $"A chain of {members} MEC nodes carries at most "
                     + $"{Number(capacity.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
-                    + $", bound by {capacity.Binding}; {demand} for {Number(candidate.Asked)}.";
+                    + $", bound by {capacity.Binding}; your targets need {Number(candidate.Asked)} episodes/s.";
             }
         }
     }
@@ -209,12 +211,16 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             "the figures",
             () => PlanFigures.Build(searchRuns, study.Axes, study.Targets, state.Candidates),
             fallback: []);
+        if (_operator?.Options is [_, ..] options)
+        {
+            figures = [DeadlineFigure.Build(options, deadline: study.Targets[0]), .. figures];
+        }
 
         // The map shows the best candidate, with the outage if one was simulated.
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         return new(figures, Findings)
         {
-            Conclusion = Conclusion,
+            Conclusion = _operator is null ? GeneralConclusion : BuildConclusion(_operator),
             Tables = Tables.All,
             Map = sections.TryBuild(
                 "the map",
@@ -227,13 +233,32 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private static string DescribeBottleneck(PlanCandidate candidate) =>
         candidate.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
 
-    private IEnumerable<string> DescribeBestCandidate(PlanCandidate best)
+    /// <summary>Builds the short answer to an operator's question.</summary>
+    private Conclusion BuildConclusion(OperatorAnswer answer)
+    {
+        return new Conclusion(Recommendation, answer.OptionTable)
+        {
+            Explanation = string.Join(' ', answer.Summary.Where(sentence => sentence.Length > 0)),
+            FigureId = DeadlineFigure.Id,
+            Setup = OperatorSetup.DescribeBriefly(study.Scenario),
+        };
+    }
+
+    private IEnumerable<StudyFinding> DescribeBestCandidate(PlanCandidate best) =>
+    [
+        .. StudyFinding.From("best-candidate", Importance.Detail, DescribeResultsAndOutage(best)),
+        .. StudyFinding.From("ledger-problems", Importance.Caveat, DescribeLedgerProblems(best)),
+        .. StudyFinding.From("capture", Importance.Caveat, best.Safety is { } safety ? Safety(safety) : string.Empty),
+        .. StudyFinding.From("best-candidate", Importance.Detail, DescribeBottleneck(best)),
+    ];
+
+    private IEnumerable<string> DescribeResultsAndOutage(PlanCandidate best)
     {
         if (state.Outage is { } outage)
         {
             // The results, then the delay during the outage. The first target is the user's deadline.
             yield return $"{DescribeResults(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s "
-                + $"({outage.Runs} runs)"
+                + $"({outage.Samples.Length} runs)"
                 + (outage.Seconds > study.Targets[0].LimitSeconds
                     ? $", which misses the deadline; the longest stage is then '{outage.Stage}'."
                     : ".");
@@ -246,18 +271,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             yield return DescribeResults(best)
                 + (study.Scenario.Settings.Plan.Outages > 0 ? "; outages were not tried." : ".");
         }
-
-        yield return DescribeLedgerProblems(best);
-
-        if (best.Safety is { } safety)
-        {
-            yield return Safety(safety);
-        }
-
-        if (best.Busiest is not null)
-        {
-            yield return DescribeBottleneck(best);
-        }
     }
 
     private string DescribeResults(PlanCandidate candidate)
@@ -265,6 +278,21 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         var text = string.Join("; ", study.Targets.Select(target => Achieved(target, candidate)));
         return char.ToUpperInvariant(text[0]) + text[1..];
     }
+
+    /// <summary>Creates the verdict on the outage. A missed deadline here does not change the exit code.</summary>
+    private Verdict CreateOutageVerdict(OutageEffect outage)
+    {
+        var isMet = outage.Seconds <= study.Targets[0].LimitSeconds;
+        return new Verdict(
+            $"The deadline is met with {outage.Variation.Words}",
+            Outcome: isMet ? "holds" : "does not hold",
+            IsAsExpected: isMet ? true : null,
+            Evidence: $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs");
+    }
+
+    /// <summary>Describes a changed assumption, as a caveat if it changes the answer.</summary>
+    private StudyFinding DescribeAssumption(AssumptionEffect effect) => new(
+        "assumption", effect.Choice == state.Best ? Importance.Detail : Importance.Caveat, DescribeEffect(effect));
 
     /// <summary>
     /// Says which candidate would be chosen if one assumption changed, and how long an episode of the candidate under

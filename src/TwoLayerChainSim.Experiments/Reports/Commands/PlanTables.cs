@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The tables of the command <c>plan</c>: plan.csv, assumptions.csv and the displayed table of candidates.
+/// The tables of the command <c>plan</c>: plan.csv, assumptions.csv, changes.csv and their displayed forms.
 /// </summary>
 /// <remarks>
 /// A candidate is one configuration, and its samples are its finished runs. Each run gets a score of at most 1 for each
@@ -16,16 +16,18 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
+    private const string ChangesTitle = "Changes that were tried against the deadline";
 
-    /// <summary>The scenario keys in which the candidates differ.</summary>
     /// <summary>The number of rows before and after the main candidate in the table of the short answer.</summary>
     private const int Neighbours = 2;
 
+    /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
     /// <summary>The tables for CSV and JSON, and the table for display.</summary>
-    public OutcomeTables All => new(
-        Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Digest: [Digest]);
+    public OutcomeTables All =>
+        new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Digest: [Digest])
+            .Append(Changes, ChangeDigest);
 
     /// <summary>The short table of candidates, with rounded values, for the terminal and the report page.</summary>
     public ResultTable Digest => ResultTable.Of(
@@ -101,6 +103,35 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         state.Assumptions);
 
+    /// <summary>The changes that were searched to meet a missed deadline, or to find the headroom.</summary>
+    private ImmutableArray<LeverResult> LeverResults => [.. state.Advice.Remedies, .. state.Advice.Headroom];
+
+    private ResultTable Changes => ResultTable.Of(
+        "changes", ChangesTitle,
+        [
+            new("lever", "string", "The kind of change.", result => result.Lever.Name),
+            new("settings", "string", "The scenario keys and values of the change.", result => ListSettings(result)),
+            new("status", "string", "Whether it meets the deadline: confirmed, estimated or insufficient.",
+                result => KeyChoice.Word($"{result.Status}")),
+            new("delay_p95_s", "number", "The 95th percentile of the delay in its runs.",
+                result => targets[0].Measure(result.Samples)),
+            new("updates", "number", "The mean number of updates in a global model.",
+                result => result.Samples.Average(run => run.Updates)),
+            new("runs", "integer", "The number of runs on which the status rests.", result => result.Samples.Length),
+        ],
+        LeverResults);
+
+    private ResultTable ChangeDigest => ResultTable.Of(
+        "changes", ChangesTitle,
+        [
+            new("settings", result => ListSettings(result)),
+            new("status", result => KeyChoice.Word($"{result.Status}")),
+            new(targets[0].Name, result => $"{Number(targets[0].Measure(result.Samples))} s"),
+            new("updates", result => Number(Math.Round(result.Samples.Average(run => run.Updates)))),
+            new("runs", result => result.Samples.Length),
+        ],
+        LeverResults);
+
     /// <summary>Returns the rows of <see cref="Digest"/> for one candidate and its neighbours in price.</summary>
     public ResultTable ExcerptAround(PlanCandidate candidate)
     {
@@ -152,6 +183,9 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>Returns the 95 % confidence interval of a candidate's mean score; null if it has no runs.</summary>
     private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate candidate) =>
         candidate.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. candidate.Samples.Select(target.Score)]);
+
+    private static string ListSettings(LeverResult result) =>
+        string.Join("; ", result.Step.Changes.Select(change => $"{change.Key}={change.Value}"));
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 

@@ -93,5 +93,5 @@ internal static class PlanWords
     public static string Percent(double share) => Invariant($"{share:0 %}");
 
     /// <summary>Returns whether the number of shards is the only key that varies.</summary>
-    private static bool IsAboutShards(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Shards }];
+    public static bool IsAboutShards(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Shards }];
 }

@@ -14,6 +14,11 @@ internal static class AnswerSection
     {
         html.Add($"<section class=\"brief\" aria-label=\"Answer\"><div>");
         html.Add($"<p class=\"verdict\">{answer.Verdict}</p>");
+        if (answer.Explanation.Length > 0)
+        {
+            html.Add($"<p>{answer.Explanation}</p>");
+        }
+
         if (answer.Table is { } table)
         {
             ReportTables.AddTable(html, "Summary", ShortAnswer.LimitRows(table, MaxRows));

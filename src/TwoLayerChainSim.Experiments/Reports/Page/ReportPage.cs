@@ -58,8 +58,10 @@ internal static class ReportPage
         html.Add($"<main>");
         var mainFigure = AddShortAnswer(html, content);
         AddWarnings(html, content.Warnings);
-        var isAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false);
-        if (!isAsExpected)
+
+        // Unexpected verdicts come early, unless the short answer has just given them.
+        var hasSurprise = !facts.AnswersQuestion && facts.Verdicts.Any(verdict => verdict.IsAsExpected == false);
+        if (hasSurprise)
         {
             AddVerdicts(html, facts);
         }
@@ -67,7 +69,7 @@ internal static class ReportPage
         AddAnswer(html, facts, content);
         AddFigures(html, content with { Figures = [.. content.Figures.Where(figure => figure != mainFigure)] });
         content.Player?.AddSection(html);
-        if (isAsExpected)
+        if (!hasSurprise)
         {
             AddVerdicts(html, facts);
         }
@@ -142,7 +144,7 @@ internal static class ReportPage
             var (cssClass, remark) = verdict.IsAsExpected switch
             {
                 true => ("expected", string.Empty),
-                false => ("unexpected", " (not as expected)"),
+                false => ("unexpected", facts.AnswersQuestion ? string.Empty : " (not as expected)"),
                 null => ("open", string.Empty),
             };
             html.Add($"<li class=\"{cssClass}\">“{verdict.Claim}” <strong>{verdict.Outcome}{remark}</strong>.");

@@ -7,8 +7,14 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="Table">A small table that supports the verdict; null to show the study's first table.</param>
 internal sealed record Conclusion(string Verdict, ResultTable? Table = null)
 {
+    /// <summary>Sentences that follow the verdict. The page prints them with less emphasis.</summary>
+    public string Explanation { get; init; } = string.Empty;
+
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
     public string? FigureId { get; init; }
+
+    /// <summary>The study's own description of what it simulated; null for the usual one.</summary>
+    public string? Setup { get; init; }
 
     /// <summary>Caveats about this verdict, in addition to those among the study's findings.</summary>
     public IReadOnlyList<StudyFinding> Caveats { get; init; } = [];

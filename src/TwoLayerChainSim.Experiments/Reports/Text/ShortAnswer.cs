@@ -23,6 +23,9 @@ internal sealed record ShortAnswer(
     private static readonly string[] UrgentIds =
         ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId];
 
+    /// <summary>Sentences that follow the verdict; empty if there are none.</summary>
+    public string Explanation { get; init; } = string.Empty;
+
     /// <summary>Builds the answer of a study from its findings, by their <see cref="Importance"/>.</summary>
     /// <param name="findings">All findings, in reading order.</param>
     /// <param name="tables">The study's rounded tables, the most important first.</param>
@@ -46,9 +49,9 @@ internal sealed record ShortAnswer(
         var otherSetup = findings
             .Where(finding => finding is { Importance: Importance.Setup, Id: not SetupSentence.FindingId })
             .Select(finding => finding.Text);
-        var setup = string.Join(' ', otherSetup.Prepend(briefSetup)).Trim();
+        var setup = string.Join(' ', otherSetup.Prepend(conclusion?.Setup ?? briefSetup)).Trim();
         var table = conclusion?.Table ?? tables.FirstOrDefault(HasValues);
-        return new ShortAnswer(verdict, table, caveats, setup);
+        return new ShortAnswer(verdict, table, caveats, setup) { Explanation = conclusion?.Explanation ?? "" };
     }
 
     /// <summary>Returns a copy of a table with only its first rows, and a title that says so.</summary>

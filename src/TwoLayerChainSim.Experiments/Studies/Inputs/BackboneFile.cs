@@ -45,6 +45,10 @@ internal static class BackboneFile
     public static int CountSites(ResolvedScenario scenario) =>
         (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
 
+    /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static int? CountUnratedLinks(ResolvedScenario scenario) => Import(scenario)?.Notes.DefaultedRates;
+
     /// <summary>
     /// Returns, for each scenario key whose value the network file or the round-trip table replaces, a remark that says
     /// whether the key is still used. The result is empty for a full mesh.

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Schemes;
 using static System.FormattableString;
 
@@ -22,6 +21,9 @@ internal static class OperatorQuestion
     /// <summary>The quantity that the deadline limits: the 95th percentile of the duration of episodes.</summary>
     private const string DeadlineQuantity = "delay p95";
 
+    /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
+    private const int AssumedParameters = 25_000;
+
     /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
     private const int MinSites = 4;
 
@@ -30,7 +32,10 @@ internal static class OperatorQuestion
 
     /// <summary>The numbers of shards that the plan compares, as far as the sites suffice.</summary>
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
-    private static readonly string[] ModelKeys = ["learning.model", "learning.hidden-units", "learning.program"];
+
+    /// <summary>The keys with which a user chooses a model. An environment brings its own.</summary>
+    private static readonly string[] ModelKeys =
+        ["environment", "learning.model", "learning.hidden-units", "learning.program"];
 
     /// <summary>The values assumed for every question.</summary>
     private static readonly (string Key, string Value)[] CommonAssumptions =
@@ -40,7 +45,7 @@ internal static class OperatorQuestion
         ("load.tasks", "1"), ("gmuc.chains", "area"), ("gmuc.shared-sending", "true"),
         ("two-layer.lmuc-committee", "4"),
         ("d2d.enabled", "false"), ("radio.fading", "ergodic"), ("attacks.malicious-fraction", "0"),
-        ("attacks.malfunctioning-mec-nodes", "0"), ("plan.runs", "600"),
+        ("attacks.malfunctioning-mec-nodes", "0"), ("plan.runs", "800"),
         ("consensus.patience", "0"), // A committee that gave up would end its episode early, without a model.
     ];
 
@@ -122,7 +127,7 @@ internal static class OperatorQuestion
         }
         else if (!ModelKeys.Any(key => IsWritten(scenario, key)))
         {
-            values.AddRange(Assume(scenario, (ParametersKey, "25000")));
+            values.AddRange(Assume(scenario, (ParametersKey, $"{AssumedParameters}")));
         }
 
         return RequireValid(scenario.With(values));
@@ -138,37 +143,9 @@ internal static class OperatorQuestion
         Invariant(
             $"A plan for {scenario.Settings.Plan.Devices:N0} devices on {scenario.Settings.World.MecNodes:N0} sites");
 
-    /// <summary>Describes the assumptions of an expanded question in one sentence.</summary>
-    public static string DescribeSetup(ResolvedScenario scenario)
-    {
-        var world = scenario.Settings.World;
-        string Text(string key) => scenario[key].Value.Yaml;
-        var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
-        var uniformLinks = $"links of {Text("backbone.delay-mean")} and {Text("backbone.rate")}";
-        var links = world switch
-        {
-            { BackboneFile: { } file } when BackboneFile.FindSiteList(scenario) is not null =>
-                $"{uniformLinks} between the sites of {Path.GetFileName(file)}",
-            { BackboneFile: { } file } => DescribeNetwork(scenario, Path.GetFileName(file)),
-            { HasNetwork: true } => $"links between regions at {Text("backbone.rate")}",
-            _ => uniformLinks,
-        };
-        string[] parts =
-        [
-            Invariant(
-                $"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}"),
-            $"a model of {FormatModelSize(ScenarioWork.Parameters(world.Learning))}",
-            $"radio and phones of {Text("environment")}",
-            links,
-            $"{Text("gmuc.consensus")} among the sites",
-            $"{Text("two-layer.lmuc-committee")} devices validate in each cell",
-            world.D2d.Enabled ? "D2D links" : "no D2D links",
-            world.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0 }
-                ? "no attackers"
-                : "the scenario's attackers",
-        ];
-        return $"Assumed: {string.Join("; ", parts)}. config.yaml lists every value, and --set changes any.";
-    }
+    /// <summary>Returns whether an expanded question has the small model that is assumed if none is given.</summary>
+    public static bool HasAssumedModel(ResolvedScenario scenario) =>
+        scenario.Settings is { Plan.ModelSizeBits: 0, World.Learning.Parameters: AssumedParameters };
 
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
     public static string FormatModelSize(double parameters)
@@ -191,17 +168,6 @@ internal static class OperatorQuestion
         DeviceFile.Load(scenario) is { } list
             ? RequireValid(scenario.With(Assume(scenario, ("plan.devices", $"{list.Devices.Length}")))).Scenario!
             : scenario;
-
-    /// <summary>Describes the backbone file, and whether the cells lie at the positions of its nodes.</summary>
-    private static string DescribeNetwork(ResolvedScenario scenario, string name)
-    {
-        var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
-        var slowestRate = world.BackboneGraph.Links.Select(link => link.RateBitsPerSecond).DefaultIfEmpty().Min();
-        return Invariant($"the {world.BackboneGraph.Places.Count()} connected nodes of {name}, whose slowest link has ")
-            + Invariant(
-                $"{slowestRate / 1e6:0.###} Mbit/s; ")
-            + (world.HasCellsAtSites ? "cells at their sites" : "cells on a grid");
-    }
 
     /// <summary>
     /// Returns the scenario with settings that allow a backbone file to lack the coordinates of some nodes.

@@ -45,8 +45,10 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     }
 
     /// <summary>Predicts the final number of runs of each candidate.</summary>
-    /// <param name="ofAnswer">The number of further runs that the winning candidate gets after the search.</param>
-    public int[] Runs(int ofAnswer)
+    /// <param name="countLaterRuns">
+    /// Returns the number of runs that follow the search, given whether the search finds an answer.
+    /// </param>
+    public int[] Runs(Func<bool, int> countLaterRuns)
     {
         var counts = new int[work.Length];
         var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
@@ -58,7 +60,7 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
             counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
         }
 
-        counts[search.Best ?? 0] += ofAnswer;
+        counts[search.Best ?? 0] += countLaterRuns(search.Best is not null);
         return counts;
 
         IEnumerable<ImmutableArray<double>> Replay(int candidate, int replication)

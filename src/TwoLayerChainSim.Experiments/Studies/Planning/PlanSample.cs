@@ -13,6 +13,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
+    /// <summary>The label of training among the <see cref="Stages"/>.</summary>
+    public const string TrainingStage = "Training";
+
     public int Replication { get; init; }
 
     /// <summary>The mean number of updates in a global model.</summary>
@@ -36,6 +39,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     /// <summary>The mean duration of each stage of an episode, in seconds.</summary>
     public ImmutableArray<(string Stage, double Seconds)> Stages { get; init; } = [];
+
+    /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
+    public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == TrainingStage).Seconds;
 
     /// <summary>The metrics that each give the duration of one stage of an episode.</summary>
     private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =

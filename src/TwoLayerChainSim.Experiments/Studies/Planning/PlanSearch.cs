@@ -10,10 +10,10 @@ internal readonly record struct Demand(double Least, double Slack);
 
 /// <summary>The search for the cheapest candidate that meets all demands.</summary>
 /// <remarks>
-/// A bisection first guesses the answer. The guess only determines the order of the tests and each candidate's share of
-/// the error probability. The answer must then pass its own <see cref="Trial"/>, a sequential statistical test, and
-/// every cheaper candidate must fail one. The result thus does not assume that more expensive is better, which matters
-/// because delay is not monotone in the number of shards.
+/// The search first guesses the answer as if more expensive were always better. The guess only determines the order of
+/// the tests and each candidate's share of the error probability. The answer must then pass its own
+/// <see cref="Trial"/>, a sequential statistical test, and every cheaper candidate must fail one. The result thus does
+/// not rely on that assumption, which matters because delay is not monotone in the number of shards.
 /// </remarks>
 /// <param name="count">The number of candidates, at least 1. They are indexed from the cheapest.</param>
 /// <param name="runs">
@@ -52,7 +52,9 @@ internal sealed class PlanSearch(
     /// <summary>Searches until the answer is certain, the budget is spent, or no verdict is within reach.</summary>
     public void Run()
     {
-        var guess = Guess();
+        // The guess is count if no candidate looks good. It starts at the cheapest candidate, because a candidate that
+        // misses the demands takes only a few runs, and one that meets them takes a whole batch.
+        var guess = BoundarySearch.Gallop(start: 0, count, IsGoodOnAverage);
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
             ComputeErrorShare(k, guess)))];
@@ -85,22 +87,6 @@ internal sealed class PlanSearch(
 
     private IEnumerable<int> ListUndecidedBelow(int end) =>
         Enumerable.Range(0, end).Where(k => _trials[k].Meets is null);
-
-    /// <summary>
-    /// Guesses the answer by bisection, as if more expensive were always better. Returns the number of candidates if
-    /// none looks good enough.
-    /// </summary>
-    private int Guess()
-    {
-        var (low, high) = (-1, count);
-        while (high - low > 1)
-        {
-            var middle = (low + high) / 2;
-            (low, high) = IsGoodOnAverage(middle) ? (low, middle) : (middle, high);
-        }
-
-        return high;
-    }
 
     /// <summary>
     /// Returns whether the first batch of runs meets the demands on average. Stops once the result is settled.

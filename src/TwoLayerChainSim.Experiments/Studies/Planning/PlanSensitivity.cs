@@ -12,9 +12,11 @@ internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds,
 
 /// <summary>The effect of failed sites (MEC nodes) on the recommended candidate.</summary>
 /// <param name="Seconds">The delay, at the deadline's quantile, with the failed sites.</param>
+/// <param name="Samples">The runs with the failed sites.</param>
 /// <param name="LostShare">The share of the updates that no longer reach the global model.</param>
 /// <param name="Stage">The longest stage of the slowest run.</param>
-internal sealed record OutageEffect(PlanVariation Variation, double Seconds, int Runs, double LostShare, string Stage);
+internal sealed record OutageEffect(
+    PlanVariation Variation, double Seconds, ImmutableArray<PlanSample> Samples, double LostShare, string Stage);
 
 /// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
 /// <param name="deadline">The delay target that represents the operator's deadline.</param>
@@ -37,16 +39,10 @@ internal sealed class PlanSensitivity(
     /// <summary>Estimates the number of runs that the analysis takes.</summary>
     public static int ExpectedRuns(ResolvedScenario scenario)
     {
-        // Only a plan that is given as devices, sites and a deadline gets this analysis.
-        if (!OperatorQuestion.IsAsked(scenario))
-        {
-            return 0;
-        }
-
-        const int TypicalCandidatesPerAssumption = 2;
+        // Most changed assumptions leave the answer as it is, and so need runs of only one candidate.
         var outageRuns = scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0;
         var assumptions = PlanVariation.OfAssumptions(scenario, areWorse: true).Count();
-        return outageRuns + (TypicalCandidatesPerAssumption * PairedRuns * assumptions);
+        return outageRuns + (PairedRuns * assumptions);
     }
 
     /// <summary>
@@ -66,7 +62,7 @@ internal sealed class PlanSensitivity(
         var lostShare = 1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Baseline.Updates));
         var slowest = samples.MaxBy(run => deadline.Measure([run]))!;
         var longestStage = slowest.Stages.MaxBy(stage => stage.Seconds).Stage.ToLowerInvariant();
-        return new OutageEffect(variation, deadline.Measure(samples), samples.Length, lostShare, longestStage);
+        return new OutageEffect(variation, deadline.Measure(samples), [.. samples], lostShare, longestStage);
     }
 
     /// <summary>

@@ -3,41 +3,8 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// A snapshot of the results of the command <c>plan</c>, which searches for the cheapest candidate configuration that
-/// meets all targets.
-/// </summary>
-/// <param name="Candidates">The candidates, the cheapest first.</param>
-/// <param name="Runs">The number of runs used so far.</param>
-internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int Runs)
-{
-    /// <summary>
-    /// The confirmed answer, or else the cheapest undecided (open) candidate whose runs meet the targets so far; null
-    /// if there is neither.
-    /// </summary>
-    public PlanCandidate? Best => Candidates.FirstOrDefault(candidate => candidate.Verdict == PlanVerdict.Answer)
-        ?? Candidates.FirstOrDefault(
-            candidate => candidate is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false });
-
-    /// <summary>Whether a signal or the time limit ended the plan.</summary>
-    public bool IsInterrupted { get; init; }
-
-    /// <summary>Whether the plan has used all of <c>plan.runs</c>.</summary>
-    public bool IsOutOfRuns { get; init; }
-
-    /// <summary>The effect of failed MEC nodes on the best candidate; null if it was not simulated.</summary>
-    public OutageEffect? Outage { get; init; }
-
-    /// <summary>
-    /// The candidate on which the sensitivity analysis changed the assumptions; null if there was no analysis.
-    /// </summary>
-    public PlanCandidate? Varied { get; init; }
-
-    public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
-}
-
-/// <summary>
-/// One execution of a plan: one run of each cheap candidate, then the search, then a sensitivity analysis that runs the
-/// answer with changed settings (variations).
+/// One execution of a plan: one run of each cheap candidate, then the search. For an operator's question, an
+/// <see cref="OperatorAnalysis"/> then runs the answer with changed settings (variations).
 /// </summary>
 internal sealed class PlanSession
 {
@@ -63,8 +30,11 @@ internal sealed class PlanSession
     private readonly PlanBudget _budget;
     private readonly PlanForecast _forecast;
 
-    /// <summary>The part of the budget that is reserved for the sensitivity analysis.</summary>
+    /// <summary>The part of the budget that is reserved for the variations.</summary>
     private readonly int _reserved;
+
+    /// <summary>The runs of each variation of a candidate, so that none is repeated; null if it cannot run.</summary>
+    private readonly Dictionary<(RunKey Candidate, string Variation), PlanRuns?> _variationRuns = [];
 
     public PlanSession(PlanStudy study, TimeProvider clock, CancellationToken cancellation)
     {
@@ -74,7 +44,7 @@ internal sealed class PlanSession
         _candidates = study.Candidates();
         _tried = [.. Enumerable.Range(0, _candidates.Length).Where(k => _candidates[k].Verdict != PlanVerdict.LeftOut)];
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
-        _reserved = Math.Min(PlanSensitivity.ExpectedRuns(study.Scenario), _budget.Runs / 4);
+        _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
             study.Targets, [.. _tried.Select(k => study.Points[k].Work)], _budget.Runs - _reserved);
     }
@@ -116,7 +86,7 @@ internal sealed class PlanSession
             return [];
         }
 
-        var runCounts = _forecast.Runs(ofAnswer: _reserved);
+        var runCounts = _forecast.Runs(ExpectVariationRuns);
         return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k)))];
     }
 
@@ -143,9 +113,11 @@ internal sealed class PlanSession
         EnsureRuns(candidates: FirstLook, minimum: 1);
         search.Run();
         EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
-        var state = WithVariations(
-            Snapshot(runs, search),
-            (candidate, variation) => RunVariation(candidate, variation, folder, threads).Select(ReportProgress));
+        var analysis = new OperatorAnalysis(
+            _study,
+            (candidate, variation, first) =>
+                RunVariation(candidate, variation, first, folder, threads).Select(ReportProgress));
+        var state = analysis.AddTo(Snapshot(runs, search));
         return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
 
         void EnsureRuns(int candidates, int minimum)
@@ -174,46 +146,38 @@ internal sealed class PlanSession
 
     private double EstimateSecondsLeft(PlanRuns runs)
     {
-        // Runs that belong to no candidate of the search are those of the sensitivity analysis.
+        // Runs that belong to no candidate of the search are those of the variations.
         var variationRuns = _budget.Used - Enumerable.Range(0, _tried.Length).Sum(k => runs.Used(k).Count);
-        return _forecast.Runs(ofAnswer: Math.Max(1, _reserved - variationRuns))
+        return _forecast.Runs(hasAnswer => Math.Max(1, ExpectVariationRuns(hasAnswer) - variationRuns))
             .Select((total, k) => Math.Max(0, total - runs.Used(k).Count) * _forecast.SecondsPerRun(k)).Sum();
     }
 
-    /// <summary>Adds the sensitivity analysis, if the plan was given as devices, sites and a deadline.</summary>
-    private PlanState WithVariations(PlanState state, Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
+    /// <summary>Estimates the number of runs that follow the search.</summary>
+    private int ExpectVariationRuns(bool hasAnswer)
     {
-        PlanCandidate[] ran = [.. state.Candidates.Where(candidate => candidate.Samples.Count > 0)];
-        if (!OperatorQuestion.IsAsked(_study.Scenario) || ran.Length == 0)
-        {
-            return state;
-        }
-
-        // The first target of such a plan is its deadline. Without an answer, analyse the fastest candidate.
-        var deadline = _study.Targets[0];
-        var chosen = state.Best ?? ran.MinBy(candidate => deadline.Measure(candidate.Samples))!;
-        var sensitivity = new PlanSensitivity(_study.Scenario, deadline, chosen, runs);
-        return state with
-        {
-            Varied = chosen,
-            Outage = state.Best is null ? null : sensitivity.Outage(),
-            Assumptions = sensitivity.Assumptions(ran),
-        };
+        // A search without an answer usually ends early and leaves most of the budget.
+        var expected = OperatorAnalysis.ExpectRuns(_study.Scenario, hasAnswer);
+        return Math.Min(expected, hasAnswer ? _reserved : _budget.Runs * 3 / 4);
     }
 
-    /// <summary>Enumerates the runs of a changed candidate; none if the change is invalid.</summary>
+    /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
     private IEnumerable<PlanSample> RunVariation(
-        PlanCandidate candidate, PlanVariation variation, ResultFolder folder, int threads)
+        PlanCandidate candidate, PlanVariation variation, int firstReplication, ResultFolder folder, int threads)
     {
-        if (_budget.IsCancelled || _study.PrepareVariation(candidate, variation) is not { } prepared)
+        var id = (candidate.Key, variation.Name);
+        if (!_variationRuns.TryGetValue(id, out var runs))
         {
-            return [];
+            var mayRun = !_budget.IsCancelled && _budget.Left > 0;
+            if (mayRun && _study.PrepareVariation(candidate, variation) is { } prepared)
+            {
+                ReplicationResult Execute(int _, RunKey key) => _study.Execute(prepared.Factory, key, _cancellation);
+                runs = new PlanRuns([prepared.First], Execute, folder, threads, _budget);
+            }
+
+            _variationRuns[id] = runs;
         }
 
-        var runs = new PlanRuns(
-            [prepared.First], (_, key) => _study.Execute(prepared.Factory, key, _cancellation), folder, threads,
-            _budget);
-        return runs.EnumerateFrom(candidate: 0, replication: 0);
+        return runs?.EnumerateFrom(candidate: 0, firstReplication) ?? [];
     }
 
     private ReplicationResult RunTimed(int k, RunKey key, int threads)

@@ -115,7 +115,7 @@ internal sealed class PlanStudy
             // A plan that is given only as devices, sites and a deadline assumes many settings, so list them.
             if (OperatorQuestion.IsAsked(Scenario))
             {
-                yield return OperatorQuestion.DescribeSetup(Scenario);
+                yield return OperatorSetup.Describe(Scenario);
             }
         }
     }
@@ -148,7 +148,8 @@ internal sealed class PlanStudy
     }
 
     /// <summary>
-    /// Prepares a changed candidate: its first run key and its run factory. Returns null if the change is invalid.
+    /// Prepares a changed candidate: its first run key and its run factory. Returns null if the change is invalid or
+    /// too large to simulate.
     /// </summary>
     public (RunKey First, RunFactory Factory)? PrepareVariation(PlanCandidate candidate, PlanVariation variation)
     {
@@ -160,9 +161,14 @@ internal sealed class PlanStudy
         };
         try
         {
-            return ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
-                ? (key, _prepare([new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed))]).Factories[changed])
-                : null;
+            if (ScenarioOf(candidate).With(variation.Changes).Scenario is not { } changed)
+            {
+                return null;
+            }
+
+            var firstRun = new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
+            var factory = _prepare([firstRun]).Factories[changed];
+            return factory.OverloadReason is null ? (key, factory) : null;
         }
         catch (InputException)
         {

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>One change to the scenario of an operator's question, for the sensitivity analysis of a plan.</summary>
+/// <summary>One change to the scenario of an operator's question, for its advice or sensitivity analysis.</summary>
 /// <param name="Name">The label of its runs in the column <see cref="Column"/>.</param>
 /// <param name="Words">The description of the change, worded to follow "with".</param>
 internal sealed record PlanVariation(string Name, string Words, params ImmutableArray<ScenarioOverride> Changes)
@@ -40,6 +40,10 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
             }
         }
     }
+
+    /// <summary>Returns a variation that makes the changes of this one and of another.</summary>
+    public PlanVariation Add(PlanVariation other) =>
+        new($"{Name}_{other.Name}", $"{Words} and {other.Words}", Changes.AddRange(other.Changes));
 
     /// <summary>Returns whether the question itself determines a setting, so that it is no assumption.</summary>
     private static bool IsGiven(string key, ResolvedScenario scenario) => key switch

@@ -8,6 +8,12 @@ internal static class TargetLabel
     /// </summary>
     public static bool IsAtRight(Figure figure, double target)
     {
+        if (figure.Form == FigureForm.Stacks)
+        {
+            // A stacked curve has a point in every bar. The label goes above the lower of the two outer bars.
+            return figure.Curves.Sum(curve => curve.Points[^1].Y) < figure.Curves.Sum(curve => curve.Points[0].Y);
+        }
+
         // All positions and distances are shares of the plot's width and height.
         var xScale = (figure.X, FigureTicks.ChooseX(figure));
         var yScale = (figure.Y, FigureTicks.ChooseY(figure));

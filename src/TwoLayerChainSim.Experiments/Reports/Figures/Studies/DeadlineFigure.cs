@@ -1,0 +1,76 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>One way to run an operator's system, such as "as planned" or "4-bit updates", with its runs.</summary>
+internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> Samples)
+{
+    /// <summary>Splits the delay at the deadline's quantile, such as the 95th percentile, into stages.</summary>
+    /// <remarks>
+    /// A run keeps only the mean of each stage over its episodes. The stages are therefore those of the run that
+    /// contains the episode at the quantile, scaled to the delay of that episode.
+    /// </remarks>
+    public ImmutableArray<(string Stage, double Seconds)> ListStagesAtQuantile(PlanTarget deadline)
+    {
+        var delay = deadline.Measure(Samples);
+        var stages = Samples.First(run => run.Delays.Contains(delay)).Stages
+            .Select(stage => stage with { Seconds = double.IsNaN(stage.Seconds) ? 0 : stage.Seconds })
+            .ToArray();
+        var scale = delay / stages.Sum(stage => stage.Seconds);
+        return [.. stages.Select(stage => (stage.Stage, scale * stage.Seconds))];
+    }
+}
+
+/// <summary>The main figure of an operator's plan: a stacked bar for each option, and the deadline as a line.</summary>
+internal static class DeadlineFigure
+{
+    public const string Id = "deadline";
+
+    /// <summary>The minimum share of some option's delay for a stage to be shown.</summary>
+    private const double MinimumShare = 0.005;
+
+    /// <param name="options">At least one option.</param>
+    public static Figure Build(ImmutableArray<DeadlineOption> options, PlanTarget deadline)
+    {
+        var bars = options.Select(option => option.ListStagesAtQuantile(deadline)).ToArray();
+        double[] totals = [.. options.Select(option => deadline.Measure(option.Samples))];
+
+        // Every bar lists all stages in the same order, and a stage's position determines its colour.
+        var curves = new List<Curve>();
+        foreach (var (index, (stage, _)) in bars[0].Index())
+        {
+            double[] seconds = [.. bars.Select(bar => bar[index].Seconds)];
+            if (seconds.Zip(totals, (part, total) => part / total).Max() >= MinimumShare)
+            {
+                var color = StageFigures.Colors[index % StageFigures.Colors.Length];
+                curves.Add(new Curve(stage.ToLowerInvariant(), [.. seconds.Select(CreatePoint)])
+                {
+                    Style = new PlotStyle(stage, color, Dash: "", Marker.Square, IsOpen: false),
+                });
+            }
+        }
+
+        return new Figure
+        {
+            Id = Id,
+            Title = "Episodes and the deadline",
+            Description = "The time within which 95 % of the episodes finish, split into stages. "
+                + "Each stage is counted from the end of the previous one. The dashed line is the deadline.",
+            WidthMillimetres = Figure.TwoColumns,
+            Form = FigureForm.Stacks,
+            X = new FigureAxis("option", "Option", Unit: "1") { Names = [.. options.Select(option => option.Label)] },
+            Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
+            Curves = curves,
+            Targets = [deadline.LimitSeconds],
+            HasSummaryTable = false,
+        };
+    }
+
+    /// <summary>Creates a point without a confidence interval. The bars stand at x = 1, 2 and so on.</summary>
+    private static CurvePoint CreatePoint(double seconds, int barIndex) => new(
+        X: barIndex + 1,
+        new Estimate(Count: 1, Mean: seconds, StandardDeviation: null, Low: null, High: null),
+        Censored: 0);
+}

@@ -1,0 +1,197 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
+using static System.FormattableString;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>
+/// The levers of an operator's question: the changes that may meet a missed deadline (remedies), and the ways in which
+/// a system that meets its deadline may grow (headroom).
+/// </summary>
+/// <param name="scenario">The scenario of the configuration to change.</param>
+internal sealed class LeverCatalog(ResolvedScenario scenario)
+{
+    private const string CompressionName = "compression";
+    private const string SamplingName = "sampling";
+
+    /// <summary>The minimum share of the updates that is worth keeping when late ones are ignored.</summary>
+    private const double MinTimelyShare = 0.25;
+
+    /// <summary>The leading digits of round numbers. Neighbours differ by about 12 %.</summary>
+    private static readonly decimal[] RoundDigits =
+        [10, 11, 12, 14, 16, 18, 20, 22, 25, 28, 30, 35, 40, 45, 50, 55, 60, 70, 80, 90];
+
+    private static readonly int[] UpdateBits = [16, 12, 8, 6, 4, 3, 2];
+    private static readonly double[] AwaitedShares = [0.98, 0.95, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, MinTimelyShare];
+
+    private readonly WorldOptions _world = scenario.Settings.World;
+
+    private double Parameters => ScenarioWork.Parameters(_world.Learning);
+
+    /// <summary>Lists the remedies in the order in which they are recommended.</summary>
+    /// <remarks>Radio spectrum comes last because an operator can rarely get more of it.</remarks>
+    public IEnumerable<PlanLever> ListRemedies() =>
+    [
+        CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(),
+        CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
+    ];
+
+    /// <summary>Lists the changes that are added to other remedies, unless the scenario already goes as far.</summary>
+    public IEnumerable<SecondChange> ListSecondChanges()
+    {
+        const double Share = 0.2;
+        if (_world.Collection.Sample > Share)
+        {
+            yield return new SecondChange(SamplingName, CreateSamplingStep(Share), Share / _world.Collection.Sample);
+        }
+
+        const int Bits = 4;
+        if (_world.Compression.Bits > Bits)
+        {
+            yield return new SecondChange(CompressionName, CreateCompressionStep(Bits), UpdateShare: 1);
+        }
+    }
+
+    /// <summary>Creates the lever of models that are up to <paramref name="maxFactor"/> times as large.</summary>
+    public PlanLever CreateLargerModel(double maxFactor) => new(
+        "model-size", [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
+
+    /// <summary>Creates the lever of up to four times as many devices. It has no steps for a list of devices.</summary>
+    public PlanLever CreateMoreDevices()
+    {
+        const string Key = "network.devices-per-mec";
+        var perCell = _world.DevicesPerMec;
+        var cells = _world.DeviceCount / perCell;
+        var counts = _world.DeviceFile is null ? ListWholeNumbers(start: 4.0 * perCell, end: perCell) : [];
+        var steps = counts.Select(count => CreateStep(Key, count, Invariant($"{count * cells:N0} devices")));
+        return new PlanLever("devices", [.. steps]);
+    }
+
+    /// <summary>Lists the round numbers between two positive limits, in order from the start to the end.</summary>
+    private static IEnumerable<double> ListRoundNumbers(double start, double end)
+    {
+        var low = Math.Min(start, end);
+        var high = Math.Max(start, end);
+
+        // The arithmetic is decimal, so that a number such as 0.14 is written without rounding errors.
+        var numbers =
+            from exponent in Enumerable.Range(-6, 20)
+            from digits in RoundDigits
+            let number = (double)(digits * (decimal)Math.Pow(10, exponent))
+            where number >= low && number <= high
+            select number;
+        return start < end ? numbers : numbers.Reverse();
+    }
+
+    /// <summary>Lists the whole round numbers from the start to the end, without the end itself.</summary>
+    private static IEnumerable<double> ListWholeNumbers(double start, double end) =>
+        ListRoundNumbers(start, end).Where(number => double.IsInteger(number) && number != end);
+
+    /// <summary>Lists the whole round numbers below a current value, in descending order.</summary>
+    private static IEnumerable<double> ListWholeNumbersBelow(double current, double maxDivisor) =>
+        ListWholeNumbers(start: current / maxDivisor, end: current).Reverse();
+
+    private static PlanVariation CreateStep(string key, double value, string words, string unit = "")
+    {
+        // The name labels the runs in result files, for example "bits-4" for compression.bits.
+        var number = Invariant($"{value:0.######}");
+        var name = $"{key.Split('.')[^1]}-{number}";
+        return new PlanVariation(name, words, new ScenarioOverride(key, $"{number} {unit}".TrimEnd()));
+    }
+
+    private static PlanVariation CreateCompressionStep(int bits) =>
+        CreateStep("compression.bits", bits, $"{bits}-bit updates");
+
+    private static PlanVariation CreateSamplingStep(double share) =>
+        CreateStep("collection.sample", share, Invariant($"{share:0.## %} of the devices per episode"));
+
+    private PlanLever CreateCompression() => new(
+        CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
+
+    private PlanLever CreateFasterBackhaul()
+    {
+        // In a network file, backbone.rate applies only to the links without a rate of their own.
+        var unratedLinks = BackboneFile.CountUnratedLinks(scenario);
+        if (unratedLinks == 0)
+        {
+            return new PlanLever("backhaul", Steps: []);
+        }
+
+        var links = unratedLinks is null ? "backhaul links" : "unrated links";
+        var megabits = _world.Backbone.RateBitsPerSecond / 1e6;
+        var rates = ListRoundNumbers(start: megabits, end: 100 * megabits).Where(rate => rate > megabits);
+        var steps = rates.Select(rate =>
+            CreateStep("backbone.rate", rate, Invariant($"{links} of {rate:#,0.###} Mbit/s"), "Mbit/s"));
+        return new PlanLever("backhaul", [.. steps]) { AffectsLearning = false };
+    }
+
+    /// <summary>
+    /// Creates the lever that widens both radio bands. Updates use the downlink too, to reach the validating devices.
+    /// </summary>
+    private PlanLever CreateMoreSpectrum()
+    {
+        static ScenarioOverride SetBand(string key, double hertz) => new(key, Invariant($"{hertz / 1e6:0.######} MHz"));
+        var steps = ListRoundNumbers(start: 1.1, end: 16).Select(factor => new PlanVariation(
+            Invariant($"spectrum-{factor}"),
+            Invariant($"{factor} times the radio spectrum"),
+            SetBand("radio.uplink-bandwidth", factor * _world.Radio.UplinkBandwidthHz),
+            SetBand("radio.downlink-bandwidth", factor * _world.Radio.DownlinkBandwidthHz)));
+        return new PlanLever("spectrum", [.. steps]) { AffectsLearning = false };
+    }
+
+    /// <summary>Creates the lever that ignores the updates that arrive after a fixed time.</summary>
+    private PlanLever CreateCutOff()
+    {
+        var deadline = scenario.Settings.Plan.Deadline.TotalSeconds;
+        var steps = ListRoundNumbers(start: deadline, end: deadline / 2).Select(seconds =>
+            CreateStep("collection.deadline", seconds, Invariant($"a cut-off for updates at {seconds} s"), "s"));
+        return new PlanLever("cut-off", [.. steps]) { MinUpdateShare = MinTimelyShare };
+    }
+
+    /// <summary>Creates the lever that stops waiting when a share of the updates has arrived.</summary>
+    private PlanLever CreateFastestShare()
+    {
+        var steps = AwaitedShares.Where(share => share < _world.Collection.Share).Select(share =>
+            CreateStep("collection.share", share, Invariant($"the fastest {share:0 %} of the updates")));
+        return new PlanLever("fastest-share", [.. steps]);
+    }
+
+    /// <summary>Creates the lever that draws a random share of the devices for each episode.</summary>
+    private PlanLever CreateSampling()
+    {
+        // Shares that round up to the same number of devices in an average cell would give the same runs.
+        var current = _world.Collection.Sample;
+        var perCell = (double)_world.DeviceCount / (_world.Tasks * _world.CellsPerTask);
+        var shares = ListRoundNumbers(start: current, end: current / 100).Prepend(current)
+            .DistinctBy(share => Rounding.Up(share * perCell))
+            .Skip(1);
+        return new PlanLever(SamplingName, [.. shares.Select(CreateSamplingStep)]);
+    }
+
+    private PlanLever CreateLessTraining()
+    {
+        var steps = ListWholeNumbersBelow(_world.Learning.SamplesPerDevice, maxDivisor: 10).Select(samples =>
+            CreateStep("learning.samples-per-device", samples, Invariant($"{samples:N0} samples per device")));
+        return new PlanLever("local-training", [.. steps]);
+    }
+
+    private PlanLever CreateSmallerModel() =>
+        new("model-size", [.. ListWholeNumbersBelow(Parameters, maxDivisor: 100).Select(CreateModelStep)]);
+
+    /// <summary>Creates a step to a model of another size, with the same training work per parameter.</summary>
+    private PlanVariation CreateModelStep(double parameters)
+    {
+        var step = CreateStep("learning.parameters", parameters, Invariant($"a model of {parameters:N0} parameters"));
+
+        // Without learning.operations, a model takes one operation per parameter, like a dense network.
+        var operationsPerParameter = _world.Learning.SizeOfModel().OperationCount / Parameters;
+        if (operationsPerParameter == 1 && _world.Learning.Operations == 0)
+        {
+            return step;
+        }
+
+        var operations = Invariant($"{parameters * operationsPerParameter:0}");
+        return step with { Changes = step.Changes.Add(new ScenarioOverride("learning.operations", operations)) };
+    }
+}

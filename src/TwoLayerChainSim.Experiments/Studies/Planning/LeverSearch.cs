@@ -1,0 +1,162 @@
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The search for the first step of a <see cref="PlanLever"/> that meets an operator's deadline.</summary>
+/// <remarks>
+/// The search first estimates the step with few runs. They repeat the replications that were the slowest without any
+/// change: equal replications share their random draws, so these are likely to be slow again. The estimate is then
+/// confirmed on new replications, which makes the confirmation independent of it.
+/// </remarks>
+/// <param name="targets">The targets of the plan. The first one is the deadline.</param>
+/// <param name="baseline">The runs without any change.</param>
+/// <param name="runs">
+/// Enumerates the runs of a step from a given replication on. The sequence ends when a run fails or the plan must stop,
+/// and is empty if the step is invalid.
+/// </param>
+internal sealed class LeverSearch(
+    ImmutableArray<PlanTarget> targets,
+    IReadOnlyCollection<PlanSample> baseline,
+    Func<PlanVariation, int, IEnumerable<PlanSample>> runs)
+{
+    /// <summary>The number of runs on which an estimate rests.</summary>
+    private const int ScreeningRuns = 8;
+
+    /// <summary>The factor by which an estimate leaves room for slower runs than those that it has seen.</summary>
+    private const double Margin = 1.03;
+
+    /// <summary>The further room that an estimate leaves, in standard deviations of its runs.</summary>
+    private const double SpreadMargin = 1.5;
+
+    private const int MaxConfirmationRuns = 150;
+
+    /// <summary>
+    /// The attempts to confirm an estimate: the number of steps beyond it, and the permitted probability of a false
+    /// confirmation. The probabilities add up to 5 %.
+    /// </summary>
+    private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
+
+    private readonly PlanTarget _deadline = targets[0];
+
+    private readonly int[] _slowestReplications =
+    [
+        .. baseline.OrderByDescending(run => targets[0].Measure([run])).Take(ScreeningRuns)
+            .Select(run => run.Replication),
+    ];
+
+    /// <summary>Estimates the first step that meets the deadline; null if the lever could not be simulated.</summary>
+    public LeverResult? Estimate(PlanLever lever)
+    {
+        // One run of the fastest step shows whether the lever addresses the cause of the delay at all.
+        var last = lever.Steps.Length - 1;
+        if (last < 0 || Screen(lever.Steps[last]).FirstOrDefault() is not { } fastestRun)
+        {
+            return null;
+        }
+
+        if (!IsInTime(fastestRun))
+        {
+            return new LeverResult(lever, last, LeverStatus.Insufficient, [fastestRun]);
+        }
+
+        // Bisect with one run per step, then move on from there until all screening runs leave enough room.
+        bool IsFirstRunInTime(int step) => Screen(lever.Steps[step]).Take(1).Any(IsInTime);
+        var guess = BoundarySearch.Bisect(failing: -1, passing: last, IsFirstRunInTime);
+        var found = BoundarySearch.Gallop(guess, lever.Steps.Length, step => HasRoom(lever.Steps[step]));
+
+        var index = Math.Min(found, last);
+        ImmutableArray<PlanSample> samples = [.. Screen(lever.Steps[index])];
+        var status = found <= last && IsUseful(lever, samples) ? LeverStatus.Estimated : LeverStatus.Insufficient;
+        return samples.Length == _slowestReplications.Length ? new LeverResult(lever, index, status, samples) : null;
+    }
+
+    /// <summary>Confirms an estimated step, or a slightly faster one if the estimate was too optimistic.</summary>
+    /// <returns>The estimate itself if the runs ended before they could decide.</returns>
+    public LeverResult Confirm(LeverResult estimate)
+    {
+        var lever = estimate.Lever;
+        var result = estimate;
+        var last = lever.Steps.Length - 1;
+        var attempts = Attempts
+            .Select(attempt => (Index: Math.Min(estimate.StepIndex + attempt.ExtraSteps, last), attempt.Error))
+            .DistinctBy(attempt => attempt.Index);
+        foreach (var (index, error) in attempts)
+        {
+            var (meetsTargets, samples) = Test(lever.Steps[index], error);
+            if (meetsTargets is null)
+            {
+                break;
+            }
+
+            var isConfirmed = meetsTargets.Value && IsUseful(lever, samples);
+            result = new LeverResult(
+                lever, index, isConfirmed ? LeverStatus.Confirmed : LeverStatus.Insufficient, samples);
+            if (meetsTargets.Value)
+            {
+                break;
+            }
+        }
+
+        return result;
+    }
+
+    /// <summary>Tests a step against all targets on new replications.</summary>
+    /// <remarks>
+    /// For each target, the evidence is the product of the runs' scores, each divided by the required mean score. If
+    /// the true mean is too low, this product ever reaches 1 / error with a probability of at most error (Ville's
+    /// inequality). For a 95th percentile and an error of 4 %, that takes 63 runs without a late episode.
+    /// </remarks>
+    /// <returns>The outcome, which is null if the runs ended too early, and the runs that were used.</returns>
+    private (bool? MeetsTargets, ImmutableArray<PlanSample> Samples) Test(PlanVariation step, double error)
+    {
+        var evidence = targets.Select(_ => 1.0).ToArray();
+        var samples = new List<PlanSample>();
+        var firstNewReplication = baseline.Max(run => run.Replication) + 1;
+        foreach (var run in runs(step, firstNewReplication))
+        {
+            samples.Add(run);
+            foreach (var (index, target) in targets.Index())
+            {
+                evidence[index] *= Math.Max(0, target.Score(run)) / target.Least;
+            }
+
+            var weakest = evidence.Min();
+            var isMet = weakest >= 1 / error;
+            if (isMet || weakest < error || samples.Count == MaxConfirmationRuns)
+            {
+                return (isMet, [.. samples]);
+            }
+        }
+
+        return (null, [.. samples]);
+    }
+
+    /// <summary>Enumerates the runs of a step in the slowest replications of the baseline.</summary>
+    private IEnumerable<PlanSample> Screen(PlanVariation step) =>
+        _slowestReplications.SelectMany(replication => runs(step, replication).Take(1));
+
+    private bool IsInTime(PlanSample run) => Margin * _deadline.Measure([run]) <= _deadline.LimitSeconds;
+
+    /// <summary>Returns whether all screening runs of a step stay below the deadline by both margins.</summary>
+    private bool HasRoom(PlanVariation step)
+    {
+        double[] delays = [.. Screen(step).TakeWhile(IsInTime).Select(run => _deadline.Measure([run]))];
+        if (delays.Length < _slowestReplications.Length)
+        {
+            return false;
+        }
+
+        var mean = delays.Average();
+        var sumOfSquares = delays.Sum(delay => (delay - mean) * (delay - mean));
+        var deviation = Math.Sqrt(sumOfSquares / Math.Max(1, delays.Length - 1));
+        return (Margin * delays.Max()) + (SpreadMargin * deviation) <= _deadline.LimitSeconds;
+    }
+
+    /// <summary>Returns whether the runs still produce models. An episode that fails can be very short.</summary>
+    private bool IsUseful(PlanLever lever, ImmutableArray<PlanSample> samples)
+    {
+        var minUpdates = lever.MinUpdateShare * baseline.Average(run => run.Updates);
+        var isNewLedgerProblem = samples.Any(run => run.HasLedgerProblem) && !baseline.Any(run => run.HasLedgerProblem);
+        return !isNewLedgerProblem
+            && samples.All(run => run.Updates > 0)
+            && samples.Sum(run => run.Updates) >= minUpdates * samples.Length;
+    }
+}

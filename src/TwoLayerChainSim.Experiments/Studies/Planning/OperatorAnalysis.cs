@@ -1,0 +1,71 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>
+/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>: it simulates the outage,
+/// changes the assumptions, and finds the remedies for a missed deadline or the headroom of one that is met.
+/// </summary>
+/// <param name="runs">Enumerates the runs of a candidate with a change, from a given replication on.</param>
+internal sealed class OperatorAnalysis(
+    PlanStudy study, Func<PlanCandidate, PlanVariation, int, IEnumerable<PlanSample>> runs)
+{
+    /// <summary>The ratio to the lowest delay up to which a cheaper candidate counts as equally fast.</summary>
+    private const double SimilarDelayRatio = 1.05;
+
+    /// <summary>The first target of an operator's question is its deadline.</summary>
+    private readonly PlanTarget _deadline = study.Targets[0];
+
+    /// <summary>Estimates the number of runs of the analysis, given whether the search finds an answer.</summary>
+    public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
+    {
+        var adviceRuns = hasAnswer ? PlanAdvisor.TypicalHeadroomRuns : PlanAdvisor.TypicalRemedyRuns;
+        return OperatorQuestion.IsAsked(scenario) ? adviceRuns + PlanSensitivity.ExpectedRuns(scenario) : 0;
+    }
+
+    /// <summary>Adds the analysis to the result of the search. Other kinds of plan stay unchanged.</summary>
+    public PlanState AddTo(PlanState state)
+    {
+        PlanCandidate[] ran = [.. state.Candidates.Where(candidate => candidate.Samples.Count > 0)];
+        if (!OperatorQuestion.IsAsked(study.Scenario) || ran.Length == 0)
+        {
+            return state;
+        }
+
+        var chosen = state.Best ?? ChooseAmongFastest(ran);
+        var sensitivity = new PlanSensitivity(
+            study.Scenario, _deadline, chosen, (candidate, variation) => runs(candidate, variation, 0));
+        var outage = state.Best is null ? null : sensitivity.Outage();
+        var assumptions = sensitivity.Assumptions(ran);
+        var advice = Advise(chosen, outage);
+        return state with { Varied = chosen, Outage = outage, Assumptions = assumptions, Advice = advice };
+    }
+
+    /// <summary>Returns the cheapest candidate that is about as fast as the fastest one.</summary>
+    private PlanCandidate ChooseAmongFastest(PlanCandidate[] candidates)
+    {
+        double MeasureDelay(PlanCandidate candidate) => _deadline.Measure(candidate.Samples);
+        var fastest = candidates.MinBy(MeasureDelay)!;
+        var similarSeconds = SimilarDelayRatio * MeasureDelay(fastest);
+        return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
+    }
+
+    private PlanAdvice Advise(PlanCandidate chosen, OutageEffect? outage)
+    {
+        var advisor = new PlanAdvisor(
+            study.ScenarioOf(chosen), study.Targets, (variation, first) => runs(chosen, variation, first));
+        if (outage?.Seconds > _deadline.LimitSeconds)
+        {
+            return advisor.FindRemedies(outage.Samples);
+        }
+
+        if (chosen.Verdict == PlanVerdict.Answer)
+        {
+            return advisor.FindHeadroom(outage?.Samples ?? chosen.Samples);
+        }
+
+        // If no episode was late, the plan stopped early or misses another target. Remedies help with neither.
+        var hasLateEpisodes = chosen.Samples.Any(run => _deadline.Score(run) < 1);
+        return hasLateEpisodes ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
+    }
+}

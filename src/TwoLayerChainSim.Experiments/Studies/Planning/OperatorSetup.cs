@@ -1,0 +1,99 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using static System.FormattableString;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The sentences that list the assumptions of an expanded <see cref="OperatorQuestion"/>.</summary>
+internal static class OperatorSetup
+{
+    /// <summary>Describes all main assumptions, and says how to change them.</summary>
+    public static string Describe(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
+        string[] parts =
+        [
+            Invariant($"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}"),
+            $"a model of {OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning))}",
+            $"radio and phones of {GetText(scenario, "environment")}",
+            DescribeLinks(scenario),
+            .. DescribeCells(scenario),
+            $"{GetText(scenario, "gmuc.consensus")} among the sites",
+            $"{GetText(scenario, "two-layer.lmuc-committee")} devices validate in each cell",
+            world.D2d.Enabled ? "D2D links" : "no D2D links",
+            DescribeAttackers(scenario),
+        ];
+        return $"Assumed: {string.Join("; ", parts)}. config.yaml lists every value, and --set changes any.";
+    }
+
+    /// <summary>Describes the assumptions that matter most, in two or three lines.</summary>
+    public static string DescribeBriefly(ResolvedScenario scenario)
+    {
+        string[] parts =
+        [
+            $"radio and phones of {GetText(scenario, "environment")}",
+            DescribeLinks(scenario),
+            $"{GetText(scenario, "gmuc.consensus")} among the sites",
+            DescribeAttackers(scenario),
+        ];
+        return $"Assumed: {string.Join("; ", parts)}.";
+    }
+
+    private static string GetText(ResolvedScenario scenario, string key) => scenario[key].Value.Yaml;
+
+    private static string DescribeAttackers(ResolvedScenario scenario) =>
+        scenario.Settings.World.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0 }
+            ? "no attackers"
+            : "the scenario's attackers";
+
+    /// <summary>Says where the cells of a network file with links lie; nothing for other scenarios.</summary>
+    private static IEnumerable<string> DescribeCells(ResolvedScenario scenario)
+    {
+        if (BackboneFile.CountUnratedLinks(scenario) is not null)
+        {
+            var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
+            yield return world.HasCellsAtSites ? "cells at their sites" : "cells on a grid";
+        }
+    }
+
+    private static string DescribeLinks(ResolvedScenario scenario)
+    {
+        var rate = GetText(scenario, "backbone.rate");
+        var uniformLinks = $"links of {GetText(scenario, "backbone.delay-mean")} and {rate}";
+        var world = scenario.Settings.World;
+        if (world.BackboneFile is null)
+        {
+            return world.HasNetwork ? $"links between regions at {rate}" : uniformLinks;
+        }
+
+        var file = Path.GetFileName(world.BackboneFile);
+        return BackboneFile.CountUnratedLinks(scenario) is { } unratedLinks
+            ? DescribeNetwork(scenario, file, unratedLinks)
+            : $"{uniformLinks} between the sites of {file}";
+    }
+
+    /// <summary>Describes a network file, and tells the rates in the file apart from the assumed one.</summary>
+    private static string DescribeNetwork(ResolvedScenario scenario, string file, int unratedLinks)
+    {
+        var graph = BackboneFile.Load(scenario);
+        var network = Invariant($"the {graph.Places.Count()} connected nodes of {file}");
+        var assumedRate = GetText(scenario, "backbone.rate");
+
+        // In the graph, an unrated link has the scenario's rate. Removing these leaves the rates of the file.
+        var rates = graph.Links.Select(link => link.RateBitsPerSecond).ToList();
+        for (var removed = 0; removed < unratedLinks; removed++)
+        {
+            rates.Remove(scenario.Settings.World.Backbone.RateBitsPerSecond);
+        }
+
+        if (rates.Count == 0)
+        {
+            return $"{network}; {assumedRate} for all links, as the file gives no rates";
+        }
+
+        var rated = Invariant($"{network}, whose slowest rated link has {rates.Min() / 1e6:#,0.###} Mbit/s");
+        var links = unratedLinks == 1 ? "link" : "links";
+        return unratedLinks == 0 ? rated : $"{rated}; {assumedRate} for its {unratedLinks} unrated {links}";
+    }
+}

@@ -1,0 +1,124 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>
+/// The advice that follows the answer to an operator's question. If the question names outages, all runs behind it have
+/// that number of sites down.
+/// </summary>
+internal sealed record PlanAdvice
+{
+    /// <summary>The changes that were tried because the deadline is missed, the recommended ones first.</summary>
+    public ImmutableArray<LeverResult> Remedies { get; init; } = [];
+
+    /// <summary>The largest model and number of devices with which a met deadline still holds.</summary>
+    public ImmutableArray<LeverResult> Headroom { get; init; } = [];
+
+    /// <summary>The runs without any change that were made because no candidate meets the deadline.</summary>
+    public ImmutableArray<PlanSample> Unchanged { get; init; } = [];
+
+    /// <summary>A deadline that 95 % of the episodes meet without any change, with 95 % confidence.</summary>
+    public double? AchievableSeconds { get; init; }
+}
+
+/// <summary>Finds the changes that would meet a missed deadline, or the headroom of a deadline that is met.</summary>
+/// <param name="scenario">The scenario of the candidate that the advice is about.</param>
+/// <param name="targets">The targets of the plan. The first one is the deadline.</param>
+/// <param name="runs">Enumerates the runs of that candidate with a change, from a given replication on.</param>
+internal sealed class PlanAdvisor(
+    ResolvedScenario scenario,
+    ImmutableArray<PlanTarget> targets,
+    Func<PlanVariation, int, IEnumerable<PlanSample>> runs)
+{
+    /// <summary>The usual number of runs that the search for remedies takes.</summary>
+    public const int TypicalRemedyRuns = 300;
+
+    /// <summary>The usual number of runs that the search for the headroom takes.</summary>
+    public const int TypicalHeadroomRuns = 95;
+
+    /// <summary>The number of remedies after which the others stay estimates, to limit the wait.</summary>
+    private const int MaxConfirmed = 3;
+
+    /// <summary>The number of remedies below which pairs of changes are tried too.</summary>
+    private const int MinRemedies = 2;
+
+    /// <summary>
+    /// The number of runs whose maximum exceeds the 95th percentile with 95 % confidence: 0.95^59 is below 0.05.
+    /// </summary>
+    private const int RunsForAchievableDeadline = 59;
+
+    private readonly LeverCatalog _levers = new(scenario);
+
+    /// <summary>Finds the deadline that can be met without any change, and then the remedies.</summary>
+    /// <param name="searched">The earlier runs of the candidate, whose replications are not used again.</param>
+    public PlanAdvice AdviseOnMissedDeadline(IReadOnlyCollection<PlanSample> searched)
+    {
+        var firstNewReplication = searched.Max(run => run.Replication) + 1;
+        var noChange = new PlanVariation("unchanged", Words: "no change");
+        ImmutableArray<PlanSample> unchanged =
+            [.. RunWithOutage(noChange, firstNewReplication).Take(RunsForAchievableDeadline)];
+        if (unchanged.Length < RunsForAchievableDeadline)
+        {
+            return new PlanAdvice { Unchanged = unchanged };
+        }
+
+        return FindRemedies(unchanged) with
+        {
+            Unchanged = unchanged,
+            AchievableSeconds = unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay),
+        };
+    }
+
+    /// <summary>Estimates the effect of every lever, and confirms the first few that meet the deadline.</summary>
+    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
+    public PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline)
+    {
+        var search = new LeverSearch(targets, baseline, RunWithOutage);
+        var results = new List<LeverResult>();
+        int CountConfirmed() => results.Count(result => result.Status == LeverStatus.Confirmed);
+
+        void Try(IEnumerable<PlanLever> levers)
+        {
+            // All estimates come first, so that an interrupted plan still names them.
+            foreach (var estimate in levers.Select(search.Estimate).OfType<LeverResult>().ToArray())
+            {
+                var isWorthConfirming = estimate.Status == LeverStatus.Estimated && CountConfirmed() < MaxConfirmed;
+                results.Add(isWorthConfirming ? search.Confirm(estimate) : estimate);
+            }
+        }
+
+        Try(_levers.ListRemedies());
+
+        // If both training and transfers take too long, a change to one of them cannot suffice.
+        PlanLever[] insufficient =
+            [.. results.Where(result => result.Status == LeverStatus.Insufficient).Select(result => result.Lever)];
+        foreach (var second in _levers.ListSecondChanges().TakeWhile(_ => CountConfirmed() < MinRemedies))
+        {
+            Try(insufficient.Where(lever => lever.Name != second.LeverName).Select(lever => lever.CombineWith(second)));
+        }
+
+        return new PlanAdvice { Remedies = [.. results.OrderByDescending(result => result.Status)] };
+    }
+
+    /// <summary>Finds how large the model, or else the number of devices, may become.</summary>
+    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
+    public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline)
+    {
+        var search = new LeverSearch(targets, baseline, RunWithOutage);
+
+        // A part of the delay does not depend on the model, so the model can grow by a larger factor than the delay.
+        var allowedSlowdown = targets[0].LimitSeconds / targets[0].Measure(baseline);
+        var model = search.Estimate(_levers.CreateLargerModel(maxFactor: Math.Min(4 * allowedSlowdown, 1000)));
+        if (model is { Status: LeverStatus.Estimated })
+        {
+            model = search.Confirm(model);
+        }
+
+        // Runs with more devices take several times as long, so their number stays an estimate.
+        LeverResult?[] results = [model, search.Estimate(_levers.CreateMoreDevices())];
+        return new PlanAdvice { Headroom = [.. results.OfType<LeverResult>()] };
+    }
+
+    private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) => runs(
+        scenario.Settings.Plan.Outages > 0 ? change.Add(PlanVariation.Outage(scenario)) : change, firstReplication);
+}

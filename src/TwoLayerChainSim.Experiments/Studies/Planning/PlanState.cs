@@ -1,0 +1,39 @@
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>
+/// A snapshot of the results of the command <c>plan</c>, which searches for the cheapest candidate configuration that
+/// meets all targets.
+/// </summary>
+/// <param name="Candidates">The candidates, the cheapest first.</param>
+/// <param name="Runs">The number of runs used so far.</param>
+internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int Runs)
+{
+    /// <summary>
+    /// The confirmed answer, or else the cheapest undecided (open) candidate whose runs meet the targets so far; null
+    /// if there is neither.
+    /// </summary>
+    public PlanCandidate? Best => Candidates.FirstOrDefault(candidate => candidate.Verdict == PlanVerdict.Answer)
+        ?? Candidates.FirstOrDefault(
+            candidate => candidate is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false });
+
+    /// <summary>Whether a signal or the time limit ended the plan.</summary>
+    public bool IsInterrupted { get; init; }
+
+    /// <summary>Whether the plan has used all of <c>plan.runs</c>.</summary>
+    public bool IsOutOfRuns { get; init; }
+
+    /// <summary>The effect of failed MEC nodes on the best candidate; null if it was not simulated.</summary>
+    public OutageEffect? Outage { get; init; }
+
+    /// <summary>
+    /// The candidate that <see cref="Assumptions"/> and <see cref="Advice"/> are about; null unless the plan answers an
+    /// operator's question and has runs.
+    /// </summary>
+    public PlanCandidate? Varied { get; init; }
+
+    /// <summary>The effect of each assumption that the sensitivity analysis changed.</summary>
+    public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
+
+    /// <summary>The ways to meet a missed deadline, or the headroom of one that is met.</summary>
+    public PlanAdvice Advice { get; init; } = new();
+}
