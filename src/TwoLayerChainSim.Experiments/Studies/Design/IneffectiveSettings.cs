@@ -37,7 +37,7 @@ internal static class IneffectiveSettings
     /// <summary>
     /// Warns of each written key whose condition for taking effect (<c>When</c>) holds at no point of the study.
     /// </summary>
-    private static IEnumerable<ScenarioDiagnostic> WarnOfIneffectiveKeys(
+    private static ScenarioDiagnostic[] WarnOfIneffectiveKeys(
         ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {
         if (IsGenerated(scenario))

@@ -239,7 +239,7 @@ internal sealed class LineDrawing
         DrawBand(band, curve.Style.Color);
     }
 
-    private void DrawBand(IReadOnlyList<CurvePoint> points, string color)
+    private void DrawBand(List<CurvePoint> points, string color)
     {
         if (points.Count > 1)
         {
