@@ -55,7 +55,7 @@ public class PlanAdviceTests(TinyStudy study)
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
             @"^With 1 site down, episodes take [\d.]+ s and miss your 1 s deadline\. With all sites up, it is met by "
-                + "1 shard ",
+                + "1 shard .*onfirmed ways? to meet it: .*a leader timeout of ",
             answer);
         Assert.Contains(
             "target 1 s", File.ReadAllText(Path.Combine(folder, "figures", "deadline.svg")), StringComparison.Ordinal);

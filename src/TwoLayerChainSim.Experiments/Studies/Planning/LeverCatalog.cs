@@ -33,8 +33,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     /// <remarks>Radio spectrum comes last because an operator can rarely get more of it.</remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(),
-        CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
+        CreateShorterTimeout(), CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(),
+        CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
     ];
 
     /// <summary>Lists the changes that are added to other remedies, unless the scenario already goes as far.</summary>
@@ -108,6 +108,17 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
 
     private PlanLever CreateCompression() => new(
         CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
+
+    /// <summary>Creates the lever that replaces a failed leader sooner. It has no steps without outages.</summary>
+    private PlanLever CreateShorterTimeout()
+    {
+        const string Key = "consensus.view-timeout";
+        var current = scenario[Key].Value.Number;
+        var timeouts = scenario.Settings.Plan.Outages > 0 ? ListRoundNumbers(start: current, end: current / 10) : [];
+        var steps = timeouts.Where(seconds => seconds < current)
+            .Select(seconds => CreateStep(Key, seconds, Invariant($"a leader timeout of {seconds} s"), "s"));
+        return new PlanLever("leader-timeout", [.. steps]) { AffectsLearning = false };
+    }
 
     private PlanLever CreateFasterBackhaul()
     {
