@@ -13,6 +13,7 @@ internal enum SuiteVersion
 /// <summary>One attack of the suite, defined by the scenario keys that it sets.</summary>
 /// <param name="Name">The word in <c>stress.attacks</c> and in result files.</param>
 /// <param name="Label">The short name in charts and sentences.</param>
+/// <param name="Meaning">The description in the list of keys.</param>
 /// <param name="Settings">The keys that define the attack, each as <c>key=value</c>.</param>
 internal sealed record SuiteAttack(string Name, string Label, string Meaning, params ImmutableArray<string> Settings)
 {
@@ -49,6 +50,7 @@ internal static class AttackSuite
     private const string InnerProduct = "attacks.update-attack=ipm";
     private const string Collude = "attacks.mec-attack=collude";
 
+    /// <summary>The attacks, in the order of the chart's columns. IPM is inner-product manipulation.</summary>
     public static ImmutableArray<SuiteAttack> Attacks { get; } =
     [
         new("label-flip", "Label flip", "Devices train on flipped labels", FlipLabels, KeepUpdate),
@@ -81,7 +83,7 @@ internal static class AttackSuite
             UsesDevices = false,
             UsesMecNodes = true,
         },
-        new("collusion", "Collusion", "Such MEC nodes collude with the same share of devices that flip labels",
+        new("collusion", "Collusion", "The attack mec-nodes, joined by the same share of label-flipping devices",
             Collude, FlipLabels, KeepUpdate)
         {
             UsesMecNodes = true,

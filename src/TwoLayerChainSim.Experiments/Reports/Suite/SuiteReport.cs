@@ -6,6 +6,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the attack suite: each design's weakest point, the chart and the tables.</summary>
+/// <remarks>A design is a scheme or a variant. Its baseline is its result without attackers.</remarks>
 /// <param name="points">The breaking point of each design, partition of the data and attack.</param>
 internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
 {
@@ -14,6 +15,9 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
 
     /// <summary>The maximum number of clauses about weakest points in the verdict. The table has all designs.</summary>
     private const int MaxClauses = 4;
+
+    /// <summary>The number of shares for which a caveat lists the attacks that break every design.</summary>
+    private const int MaxUnbeatenShares = 2;
 
     private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(points);
 
@@ -30,6 +34,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             .. StudyFinding.From("unequal-baselines", Importance.Caveat, DescribeUnequalBaselines()),
             .. StudyFinding.From("no-learning", Importance.Warning, DescribeWeakBaselines()),
             .. StudyFinding.From("replications", Importance.Caveat, DescribeAgreement()),
+            new("suite", Importance.Setup, DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, suite.Designs.Select(ListBreakingPoints)),
         ];
         return new ReportContent([SuiteChart.Build(suite, points, legend, breakingPoints)], findings)
@@ -39,7 +44,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         }.WithLegend(legend);
     }
 
-    /// <summary>Sorts the cells in which a design broke: smallest share first, then most severe outcome.</summary>
+    /// <summary>Lists the results in which a design broke: smallest share first, then most severe outcome.</summary>
     private IEnumerable<BreakingPoint> ListBreaks(string design) => points
         .Where(point => point.Cell.Design == design && point.Worst.IsBroken)
         .OrderBy(point => point.Worst.Percent)
@@ -60,9 +65,10 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// </summary>
     private string DescribeWeakestPoints()
     {
+        // The result reads "Weakest point of A: unsafe at 20 % attackers (Sybils). B and C: backdoored at ...".
         var groups = suite.Designs
             .OrderByDescending(design => FindWeakestPoint(design)?.Worst.Percent ?? int.MaxValue)
-            .GroupBy(DescribeWeakestPoint, legend.Label)
+            .GroupBy(keySelector: DescribeWeakestPoint, elementSelector: legend.Label)
             .ToArray();
         var clauses = groups.Take(MaxClauses).Select(group => $"{SuiteWords.JoinNames(group)}: {group.Key}.");
         var others = groups.Length > MaxClauses ? " The table has the other designs." : string.Empty;
@@ -99,7 +105,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             .. suite.Attacks.GroupBy(FindBreakOfBestDesign, attack => attack.Label)
                 .Where(attacks => attacks.Key is not null)
                 .OrderBy(attacks => attacks.Key)
-                .Take(2)
+                .Take(MaxUnbeatenShares)
                 .Select(attacks => $"{attacks.Key} % attackers under {SuiteWords.JoinNames(attacks)}"),
         ];
         return clauses.Length == 0 || suite.Designs.Length == 1
@@ -112,17 +118,28 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// </summary>
     private string DescribeUnequalBaselines()
     {
-        var gaps =
-            from baseline in _baselines
-            let best = _baselines.Where(other => other.Partition == baseline.Partition).Max(other => other.Accuracy)
-            where best - baseline.Accuracy > suite.Settings.MaxAccuracyLoss
-            orderby best - baseline.Accuracy descending
-            select FormattableString.Invariant(
-                $"{legend.Label(baseline.Design)} has {baseline.Accuracy:0.00} on {baseline.Partition} data, and the ")
-                + FormattableString.Invariant($"best design {best:0.00}.");
-        return gaps.FirstOrDefault() is { } gap
-            ? $"Each design is measured against its own accuracy without attack: {gap}"
-            : string.Empty;
+        double? GetGapToBest(DesignBaseline baseline) =>
+            _baselines.Where(other => other.Partition == baseline.Partition).Max(other => other.Accuracy)
+            - baseline.Accuracy;
+
+        var worst = _baselines.MaxBy(GetGapToBest)!;
+        if (GetGapToBest(worst) is not { } gap || gap <= suite.Settings.MaxAccuracyLoss)
+        {
+            return string.Empty;
+        }
+
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Each design is measured against its own accuracy without attack. That of {legend.Label(worst.Design)} "
+            + $"is {gap:0.00} below the best on {worst.Partition} data.");
+    }
+
+    private string DescribeSuite()
+    {
+        var version = KeyChoice.Word(suite.Settings.Suite.ToString());
+        var percentages = suite.Settings.MaliciousDevices.Where(percent => percent > 0);
+        return $"Suite {version}, {suite.Attacks.Length} of {AttackSuite.Attacks.Length} attacks, "
+            + $"at {string.Join(", ", percentages)} %.";
     }
 
     private string DescribeWeakBaselines()

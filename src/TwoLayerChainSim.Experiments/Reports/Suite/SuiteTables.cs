@@ -20,6 +20,8 @@ internal static class SuiteTables
                 point => point.Worst.IsBroken ? point.Worst.Percent : ResultCell.Missing),
             new("outcome", "string", "holds, inaccurate, backdoored, stalled, unsafe, or unknown if a run failed",
                 point => SuiteWords.GetName(point.Worst.Outcome)),
+
+            // Null sorts first, so this cell is empty if any replication did not even hold without attackers.
             new("holds_up_to_percent", "integer", "largest share up to which every replication held",
                 point => (double?)point.Replications.Select(result => result.HeldPercent).Order().First()),
             new("replications", "integer", "number of replications", point => point.Replications.Length),
@@ -35,7 +37,7 @@ internal static class SuiteTables
                 point => point.Worst.Health?.BackdoorSuccess),
             new("undecided_share", "number", $"share of episodes without a decision, {InThatRun}",
                 point => point.Worst.Health?.UndecidedShare),
-            new("slowdown", "number", $"mean delay over that without attack, {InThatRun}",
+            new("slowdown", "number", $"mean delay divided by that without attack, {InThatRun}",
                 point => point.Worst.Health?.DelaySeconds / point.Worst.Baseline?.DelaySeconds),
             new("suite", "string", "the version of the suite", _ => KeyChoice.Word(version.ToString())),
         ];

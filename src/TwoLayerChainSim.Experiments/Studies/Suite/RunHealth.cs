@@ -42,11 +42,14 @@ internal sealed record RunHealth(
             .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(LastEpisodes))
             .Select(number => number.Value);
 
-        // An undefined accuracy means that the model's parameters overflowed.
+        // An undefined accuracy means that the model's parameters overflowed, so it counts as 0.
+        var accuracies = GetLastValues(Metrics.Accuracy).Select(accuracy => accuracy ?? 0);
+        var updatesByEpisode = byMetric[Metrics.Aggregated].ToArray();
+        var undecidedEpisodes = updatesByEpisode.Count(updates => updates.Value == 0);
         return new RunHealth(
-            Accuracy: GetLastValues(Metrics.Accuracy).Min(accuracy => (double?)(accuracy ?? 0)) ?? 0,
+            Accuracy: accuracies.DefaultIfEmpty(0).Min(),
             BackdoorSuccess: GetLastValues(Metrics.BackdoorSuccess).Max(),
-            UndecidedShare: byMetric[Metrics.Aggregated].Average(updates => updates.Value > 0 ? 0 : (double?)1) ?? 1,
+            UndecidedShare: (double)undecidedEpisodes / Math.Max(1, updatesByEpisode.Length),
             DelaySeconds: byMetric[Metrics.Delay].Average(delay => delay.Value) ?? 0,
             IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged));
     }

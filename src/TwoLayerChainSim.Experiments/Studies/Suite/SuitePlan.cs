@@ -5,6 +5,9 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>All runs that the attack suite may need. <see cref="BreakingSearch"/> chooses which are executed.</summary>
+/// <remarks>
+/// A series is one design under one attack with a growing share of attackers. Its baseline is the run without them.
+/// </remarks>
 internal sealed record SuitePlan
 {
     /// <summary>The result column for the name of the attack.</summary>
@@ -108,9 +111,10 @@ internal sealed record SuitePlan
     /// <summary>Plans the series of attacks that have the same precondition and therefore share baselines.</summary>
     private IEnumerable<AttackSeries> PlanSeries(IGrouping<ScenarioOverride?, SuiteAttack> attacks)
     {
+        // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
         var system = _scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
 
-        // The user's own value of the precondition's key is kept.
+        // A precondition is a setting that the attack needs. It is applied unless the user has changed its key.
         if (attacks.Key is { } precondition
             && system[precondition.Key].Value.Yaml == ResolvedScenario.Default[precondition.Key].Value.Yaml)
         {
