@@ -72,7 +72,9 @@ internal sealed class PreparedSuite : IPreparedStudy
 
     public ResultPlan Plan { get; }
 
-    public IReadOnlyList<PlannedRun> Points { get; }
+    /// <summary>All runs. <see cref="Analyse"/> removes those that stalled.</summary>
+    /// <remarks>The pipeline warns of a defence that never acted in a run. After a stall, that is expected.</remarks>
+    public IReadOnlyList<PlannedRun> Points { get; private set; }
 
     public Legend Legend { get; }
 
@@ -118,7 +120,16 @@ internal sealed class PreparedSuite : IPreparedStudy
     public StudyAnalysis Analyse(ResultFolder folder)
     {
         var search = new BreakingSearch(_suite.Settings, folder.Find);
-        var report = new SuiteReport(_suite, BreakingPoint.Collect(_suite.Series.Select(search.Evaluate)), Legend);
+        SeriesResult[] outcomes = [.. _suite.Series.Select(search.Evaluate)];
+        var report = new SuiteReport(_suite, BreakingPoint.Collect(outcomes), Legend);
+        var stalledRuns =
+            from outcome in outcomes
+            where outcome.Outcome == AttackOutcome.Stalled
+            from step in outcome.Series.Steps
+            where step.Percent == outcome.Percent
+            select step.Run.Key;
+        Points = [.. Points.ExceptBy(stalledRuns, run => run.Key)];
+
         var results = folder.Results();
         var ledgers = new LedgerVerdicts(results, expected: null);
         var facts = _facts with { Verdicts = ledgers.Verdicts, Ledgers = ledgers.Rows };

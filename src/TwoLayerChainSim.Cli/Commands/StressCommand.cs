@@ -9,7 +9,7 @@ internal sealed class StressCommand(Interruption interruption, IExperimentRunner
     public override Command Create() => Create(
         name: "stress",
         description: "Finds the share of attackers that breaks each design, and how often consensus fails",
-        example: "stress attack-suite --quick",
+        example: "stress topologies/stress-gmuc.yaml --quick",
         extraOptions: [SharedOptions.Variant],
         createExperiment: (scenario, _) => Experiment.CreateStress(scenario));
 }

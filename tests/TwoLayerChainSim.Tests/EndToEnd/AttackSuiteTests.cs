@@ -29,7 +29,6 @@ public class AttackSuiteTests(TinyStudy study)
         Assert.All(
             ResultFolderCheck.Rows(Path.Combine(folder, "without-attack.csv")),
             row => Assert.InRange(double.Parse(row["accuracy"], CultureInfo.InvariantCulture), 0.8, 1));
-        Assert.Empty(ResultFolderCheck.Problems(folder));
     }
 
     [Fact]
@@ -38,11 +37,15 @@ public class AttackSuiteTests(TinyStudy study)
         string[] tiny =
         [
             "episodes=2", "network.devices-per-mec=2", "learning.train-samples=1000", "learning.test-samples=100",
-            "stress.schemes=[vanilla-plain]", "stress.attacks=[ipm-strong, mec-nodes]", "stress.partitions=[iid]",
-            "stress.malicious-devices=[20, 60]",
+            "stress.schemes=[flchain, blockfl-bft]", "compare.variants={}", "stress.partitions=[iid]",
+            "stress.malicious-devices=[20, 40, 60]", "stress.max-accuracy-loss=1",
+
+            // These two schemes share trained updates, and the number of a sybil identity depends on the share.
+            "stress.attacks=[sybils, mec-nodes]",
         ];
         var whole = study.NewFolder();
         Run(whole, tiny);
+        Assert.Empty(ResultFolderCheck.Problems(whole));
 
         // There are only two designs, so the third part is empty. The first part is run twice.
         var parts = study.NewFolder();

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -31,7 +30,7 @@ internal static class ResultFolderCheck
     /// <summary>The rows of a table as cells by column.</summary>
     public static IReadOnlyList<Dictionary<string, string>> Rows(string file)
     {
-        var lines = File.ReadAllText(file).TrimEnd('\n').Split('\n').Select(SplitCells).ToList();
+        var lines = File.ReadAllText(file).TrimEnd('\n').Split('\n').Select(line => line.Split(',')).ToList();
         return
         [
             .. lines.Skip(1).Select(cells => lines[0].Zip(cells).ToDictionary(cell => cell.First, cell => cell.Second)),
@@ -67,12 +66,6 @@ internal static class ResultFolderCheck
         }
     }
 
-    /// <summary>Splits a line at the commas outside quotes: those that an even number of quotes follows.</summary>
-    private static string[] SplitCells(string line) =>
-        line.Contains('"', StringComparison.Ordinal)
-            ? Regex.Split(line, ",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)")
-            : line.Split(',');
-
     private static IEnumerable<string> TableProblems(string folder)
     {
         var described =
@@ -97,7 +90,7 @@ internal static class ResultFolderCheck
         var columns = schema.GetProperty("fields").EnumerateArray()
             .Select(field =>
                 (Name: field.GetProperty("name").GetString()!, Type: field.GetProperty("type").GetString()!)).ToList();
-        var lines = text.TrimEnd('\n').Split('\n').Select(SplitCells).ToList();
+        var lines = text.TrimEnd('\n').Split('\n').Select(line => line.Split(',')).ToList();
         if (!lines[0].SequenceEqual(columns.Select(column => column.Name))
             || lines.Any(line => line.Length != columns.Count))
         {

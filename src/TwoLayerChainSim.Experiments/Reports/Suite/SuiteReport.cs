@@ -197,12 +197,12 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
 
         return ResultTable.Of(
             "answer",
-            "Attackers that break a design; its accuracy and delay without attack",
+            "Worst and median attack; accuracy and delay without attack",
             [
                 new("Design", design => legend.Label(design)),
-                new("Weakest to", design => FindWeakestPoint(design)?.Cell.Attack.Label ?? "-"),
+                new("Attack", design => FindWeakestPoint(design)?.Cell.Attack.Label ?? "-"),
                 new("At", design => FindWeakestPoint(design) is { } point ? $"{point.Worst.Percent} %" : "-"),
-                new("Median attack", design => FormatMedianBreak(design)),
+                new("Median", design => FormatMedianBreak(design)),
                 new("Accuracy", design => FormatMean(design, baseline => baseline.Accuracy, digits: 2)),
                 new("Delay", design => FormatMean(design, baseline => baseline.DelaySeconds, digits: 2, unit: " s")),
             ],

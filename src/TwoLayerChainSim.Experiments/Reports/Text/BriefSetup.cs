@@ -72,7 +72,14 @@ internal static class BriefSetup
 
         if (runs.Any(run => CountMalicious(run) > 0))
         {
-            var percentages = runs.Select(run => 100.0 * CountMalicious(run) / run.Devices);
+            // The runs count each sybil identity as a device, but the share refers to physical devices.
+            var percentages =
+                from point in points
+                where !point.Scheme.IgnoresAttacks
+                from run in point.Counts
+                let identities = (double)point.Attacks.SybilIdentities
+                let extraIdentities = run.MaliciousDevices - (run.MaliciousDevices / identities)
+                select 100.0 * CountMalicious(run) / identities / (run.Devices - extraIdentities);
             string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
             var knowledge = scopes.Length > 0 ? $" that know {string.Join(" or ", scopes)}" : string.Empty;
             yield return $"{FormatRange(percentages)} % malicious devices{knowledge}";

@@ -96,6 +96,10 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// The model of the user's training program, which identifies that program; null for the built-in training.
 /// </param>
 /// <param name="IsMalicious">Whether the user's program is told that the device attacks.</param>
+/// <param name="Device">
+/// The device number, which the update carries. Runs with different numbers of devices or sybil identities can give the
+/// same stream to different numbers.
+/// </param>
 internal readonly record struct TrainingKey(
     int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
-    IModelSize? Program = null, bool IsMalicious = false);
+    IModelSize? Program = null, bool IsMalicious = false, int Device = 0);
