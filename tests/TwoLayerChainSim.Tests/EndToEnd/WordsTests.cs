@@ -102,6 +102,11 @@ public class WordsTests(TinyStudy study)
         ];
         string[] small = arguments[0] switch
         {
+            "stress" when arguments.Contains("attack-suite") =>
+            [
+                .. TinyStudy.Small(arguments), "--set", "stress.attacks=[mec-nodes]",
+                "--progress", "off", "--output", study.NewFolder(),
+            ],
             "compare" or "run" or "stress" or "sweep" =>
                 [.. TinyStudy.Small(arguments), "--progress", "off", "--output", study.NewFolder()],
             "plan" when arguments.Contains("--devices") => ["--progress", "off", "--output", study.NewFolder()],
