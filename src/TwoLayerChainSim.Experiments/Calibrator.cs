@@ -55,10 +55,12 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         var inputsComment = FormattableString.Invariant(
             $"# measurements: {fileHash}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
 
-        // ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
+        // OwnParts are the schemes, metrics and other entries that a user's C# program has added. ConfigComment names
+        // them.
         var configYaml = OwnParts.ConfigComment + inputsComment + scenario.ToYaml();
 
-        // The run ids begin with a hash of config.yaml, which is as long as a scenario's own hash prefix.
+        // The run ids begin with a hash of config.yaml. It is cut to the length of Configuration, the hash that begins
+        // the run ids of an ordinary study.
         var runIdPrefix = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length];
 
         // The plan is open: it lists no runs in advance, because the fit decides which runs are needed.

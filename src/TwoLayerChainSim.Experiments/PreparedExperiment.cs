@@ -52,12 +52,15 @@ internal sealed class PreparedExperiment : IPreparedStudy
         _ownRuns = settings.Share is { } share ? [.. share.Part.SelectRuns(runs)] : [.. runs];
         _facts = StudyFacts.Collect(scenario, runs, data);
         _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoadWarning).OfType<string>().Distinct()];
+
+        // OwnParts.ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
         var configYaml = OwnParts.ConfigComment + _experiment.ConfigComments + scenario.ToYaml();
         Plan = new ResultPlan(scenario.Name, configYaml, _experiment.SweptKeys, [.. runs.Select(run => run.Key)]);
     }
 
     public ResultPlan Plan { get; }
 
+    /// <summary>All planned runs. The interface asks for at least one run of each point of the study.</summary>
     public IReadOnlyList<PlannedRun> Points => _experiment.Runs;
 
     public Legend Legend => _experiment.Legend;
@@ -106,10 +109,12 @@ internal sealed class PreparedExperiment : IPreparedStudy
         string[] errors =
             [.. ended.Select(run => run.CensoredBecause).OfType<string>().Where(reason => !Overload.IsReason(reason))];
 
-        // The player and the explanation of delays simulate runs again. Another build could give other results.
+        // The report's episode player (an animation) and its explanation of delays both simulate runs again. They are
+        // omitted if another build of the simulator made the stored runs, because the results could differ.
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
         string[] buildNotes = folder.HasRunsOfAnotherModel ? [OtherBuildNote] : [];
 
+        // A study that explores where ledgers fail expects no particular verdict, so it passes null.
         var expectedVerdicts = _experiment.Scenario.Settings.Verdicts;
         var ledgers = new LedgerVerdicts(results, _experiment.ExpectsVerdicts ? expectedVerdicts : null);
         var facts = _facts with
@@ -120,9 +125,13 @@ internal sealed class PreparedExperiment : IPreparedStudy
             Notes = [.. buildNotes, .. overloads, .. divergences, .. _loadWarnings, .. _facts.Notes],
         };
 
+        // If an optional section cannot be built, the report omits it and LeftOut gives the reason.
         var optional = new OptionalSections();
-        var map = optional.TryBuild("the map of the scenario", () => WorldMap.Create(_experiment.Scenario), null);
-        var player = canReplay ? optional.TryBuild("the episode player", () => RecordEpisodes(folder), null) : null;
+        var map = optional.TryBuild(
+            "the map of the scenario", () => WorldMap.Create(_experiment.Scenario), fallback: null);
+        var player = canReplay
+            ? optional.TryBuild("the episode player", () => RecordEpisodes(folder), fallback: null)
+            : null;
         ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
             var content = _experiment.BuildContent(table, summary).WithLegend(_experiment.Legend);
@@ -137,8 +146,12 @@ internal sealed class PreparedExperiment : IPreparedStudy
         return new StudyAnalysis(facts, BuildContent)
         {
             FindReasons = canReplay ? (table, summary) => ExplainDelays(folder, table, summary) : null,
+
+            // Means collects the averages over runs that BuildTables needs.
             Means = _experiment.Means,
             BuildTables = content => _experiment.BuildTables(content, ledgers),
+
+            // The terminal prints the opening findings before the answer, and the closing findings after it.
             Opening = isInterrupted ? [DescribeInterruption(folder, ended.Length - errors.Length)] : [],
             Closing =
             [
@@ -146,6 +159,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
                 .. StudyFinding.From("overload", Importance.Caveat, overloads),
                 .. StudyFinding.From("diverged", Importance.Caveat, divergences),
                 .. StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut),
+
+                // This caveat appears if only some of the compared schemes check updates against clean samples.
                 .. StudyFinding.From(
                     "unequal-checks", Importance.Caveat, ReportLimitations.DescribeUnequalChecks(_experiment.Runs)),
                 .. ledgers.Verdicts.Select(DescribeLedgers),
@@ -156,7 +171,10 @@ internal sealed class PreparedExperiment : IPreparedStudy
         };
     }
 
-    /// <summary>Adds the verdict of a command that builds it separately from its report.</summary>
+    /// <summary>
+    /// Adds the study's overall verdict, which <c>Conclude</c> builds. If the study has no such function, the content
+    /// is returned unchanged.
+    /// </summary>
     private ReportContent AddConclusion(ReportContent content, MetricTable table, LedgerVerdicts ledgers)
     {
         if (_experiment.Conclude is not { } conclude)
@@ -166,7 +184,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
         var blockchains = ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
         var optional = new OptionalSections();
-        var conclusion = optional.TryBuild("the verdict", () => conclude(table, content.Figures, blockchains), null);
+        var conclusion =
+            optional.TryBuild("the verdict", () => conclude(table, content.Figures, blockchains), fallback: null);
         return content with { Conclusion = conclusion, LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
     }
 
@@ -179,6 +198,10 @@ internal sealed class PreparedExperiment : IPreparedStudy
             : null;
     }
 
+    /// <summary>
+    /// Explains the largest gap between two schemes in the delay figures, which <c>DrawDelays</c> builds. A study
+    /// without that function gets no explanation.
+    /// </summary>
     private IEnumerable<StudyFinding> ExplainDelays(
         ResultFolder folder, MetricTable table, IReadOnlyList<SummaryRow> summary)
     {

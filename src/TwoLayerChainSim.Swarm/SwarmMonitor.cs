@@ -21,7 +21,10 @@ internal sealed class SwarmMonitor(
     /// </summary>
     private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _firstValues = [];
 
-    /// <summary>For each height, the first prepared value that a correct replica reported in a view change.</summary>
+    /// <summary>
+    /// For each height, the first prepared value that a correct replica reported in a view change. A value is prepared
+    /// once a quorum has voted for it, before it is decided.
+    /// </summary>
     private readonly Dictionary<int, Digest> _prepared = [];
 
     // For each replica, its last received message and the time at which its last timer expired.
@@ -123,6 +126,8 @@ internal sealed class SwarmMonitor(
     /// <summary>Returns true if a replica is within a crash that has a fixed start time and a fixed end time.</summary>
     private bool IsTemporarilyDown(int replica, SimTime now)
     {
+
+        // With AfterInputs above 0, the crash starts after that many messages and timers instead of at a fixed time.
         var crash = _crashes[replica];
         return crash is not null
             && !crash.IsPermanentCrash
@@ -145,6 +150,8 @@ internal sealed class SwarmMonitor(
     private void ProbeCrashWithinBroadcast(int receiver, in ConsensusMessage message)
     {
         var sender = message.From;
+
+        // AfterOutputs is the number of sent messages after which the replica crashes; 0 means no such crash.
         var messagesUntilCrash = _crashes[sender]?.AfterOutputs ?? 0;
         if (messagesUntilCrash > 0)
         {
@@ -174,6 +181,7 @@ internal sealed class SwarmMonitor(
         }
         else if (message.Kind == MessageKind.Fetch && _lastArrivals[message.From].Kind == MessageKind.Checkpoint)
         {
+            // Another replica's checkpoint has shown the sender that it lags behind, so it fetches the decisions.
             probes.Record(SwarmProbe.CatchUpByCheckpoint);
         }
         else
@@ -204,6 +212,8 @@ internal sealed class SwarmMonitor(
         var hasJustReceivedProposal =
             lastArrival.At == now && lastArrival.Kind is MessageKind.PrePrepare or MessageKind.NewView;
         var hasJustTimedOut = _lastTimers[message.From] == now;
+
+        // A view change directly after a proposal, without a timeout, means that the replica refused the proposal.
         probes.Record(SwarmProbe.ProposalRefused, isHit: hasJustReceivedProposal && !hasJustTimedOut);
 
         // A view change carries the sender's prepared value, if any.
@@ -222,6 +232,8 @@ internal sealed class SwarmMonitor(
         var height = decision.Height;
         _decidedViews[height] = decision.View;
         var viewOfPreviousHeight = height > 0 ? _decidedViews[height - 1] : 0;
+
+        // Each failed leader raises the view by one. Views from 3 on count as late.
         probes.Record(SwarmProbe.TwoBadLeaders, isHit: decision.View >= viewOfPreviousHeight + 2);
         probes.Record(SwarmProbe.DecisionInLateView, isHit: decision.View >= 3);
         var lastArrival = _lastArrivals[replica];

@@ -37,7 +37,8 @@ internal sealed class SelfishMining(
         _withheld.Enqueue(block);
         if (block.Parent!.Miner == attacker && block.Parent.Height == _honestHeight)
         {
-            // The attacker's public branch was tied with the honest one. Publishing this block wins the race.
+            // The parent is the attacker's own block, and the honest chain has the same height. The two branches were
+            // therefore tied. Publishing this block wins the race.
             PublishUpTo(block.Height);
         }
     }

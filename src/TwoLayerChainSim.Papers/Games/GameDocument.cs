@@ -28,6 +28,8 @@ public static class GameDocument
             text.Append($"\n### {game.Kind}\n\n{game.Description} ({game.Source}). Example: ")
                 .Append($"[{game.Kind}.yaml](../topologies/games/{game.Kind}.yaml).\n\n");
             Append(text, GameCatalog.GetKeys(game));
+
+            // NewClient returns an item of the game file's list "clients", or null if the game has no such list.
             if (game.NewClient() is { } client)
             {
                 text.Append("\nItems of its list `clients`:\n\n");
@@ -43,7 +45,7 @@ public static class GameDocument
         text.Append("| key | default | allowed | meaning | source |\n|---|---|---|---|---|\n");
         foreach (var key in keys)
         {
-            // The key "kind" is required, so it has no default.
+            // The first common key is "kind". It is required, so it has no default.
             var defaultValue = key == GameCatalog.Common[0] ? "" : $"`{key.Default}`";
             text.Append($"| `{key.Path}` | {defaultValue} | {key.Allowed} | {Describe(key)} | ")
                 .Append($"{key.Source} |\n");

@@ -7,13 +7,15 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// of edge servers that share it.
 /// </summary>
 /// <remarks>
-/// The paper's edge servers are the learners, so the scenario simulates them as devices. Runs are indexed by
-/// configuration, replication and round.
+/// The paper's edge servers are the learners, so the scenario simulates them as devices. A configuration is one choice
+/// of the number of servers and of their samples. Arrays of reports are indexed [configuration][replication][round].
 /// </remarks>
 internal sealed class Fig5() : Reproduction(
     "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it",
     $"{HuSetting.Paper}, Fig. 5")
 {
+    // The scheme vanilla-ideal is plain federated learning without attackers or a chain. Validation samples serve the
+    // quality check, which plays no role in this figure, so their number is the allowed minimum.
     private const string Scenario = """
         scheme: vanilla-ideal
         episodes: 40
@@ -27,8 +29,8 @@ internal sealed class Fig5() : Reproduction(
         """;
 
     /// <summary>
-    /// The amounts of data: samples per server, and the fraction of the paper's data set, FEMNIST, that gives a server
-    /// the same number of samples per class.
+    /// The amounts of data. <c>Share</c> is the fraction of its data set, FEMNIST, that the paper uses. <c>Samples</c>
+    /// is the number of samples per server here. Both give a server the same number of samples per class.
     /// </summary>
     private static readonly (int Samples, double Share)[] Amounts = [(3, 0.001), (17, 0.005), (165, 0.05)];
 

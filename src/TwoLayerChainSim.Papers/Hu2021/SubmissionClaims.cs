@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 
 /// <summary>Checks of the general claims of Hu et al. 2021 about their data submission game.</summary>
 /// <remarks>
-/// An edge server buys a datum from a device. The server offers a profit s, the device answers by asking for a value
-/// v*(s), and the server pays both; s̄ and v̄ are their upper bounds. "As published" means the paper's formulas, and
+/// An edge server buys a datum from a device. The price is the sum of two amounts, which the paper calls "profit" and
+/// "value". The server offers the profit s, and the device answers by asking for the value v*(s). A star marks an
+/// optimal choice, and s̄ and v̄ are the upper bounds of the amounts. "As published" means the paper's formulas, and
 /// "exact" the optimum within the bounds.
 /// </remarks>
 internal static class SubmissionClaims
@@ -36,7 +37,8 @@ internal static class SubmissionClaims
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
             // The claim holds if the published pair is within the bounds and optimal for over 99 % of the parameter
-            // sets. ηξ is the device's privacy loss per unit of value; "(exact)" is the kind of confidence interval.
+            // sets. ηξ is the device's privacy loss per unit of value. The paper's formulas are defined only for
+            // ηξ > 1. "(exact)" is the kind of confidence interval.
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
                 + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
@@ -78,6 +80,7 @@ internal static class SubmissionClaims
             "Sec. III",
             "The mechanism restrains leakage of private data by the server",
             "shape of the utility of the server against its privacy leakage θ: falls",
+            // Check that the curve of the exact utility falls as θ rises.
             new Shape(utilities).Judge(Finding.Exact, Course.Falls));
     }
 

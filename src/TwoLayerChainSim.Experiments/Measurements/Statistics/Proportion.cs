@@ -2,7 +2,7 @@ using MathNet.Numerics.Distributions;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A share of successes with its exact interval (Clopper and Pearson 1934).</summary>
+/// <summary>A share of successes with its exact confidence interval (Clopper and Pearson 1934).</summary>
 /// <param name="Trials">Number of independent trials, at least 1.</param>
 /// <param name="Low">Lower end of the interval, in [0, 1].</param>
 /// <param name="High">Upper end of the interval, in [0, 1].</param>
@@ -12,6 +12,7 @@ internal readonly record struct Proportion(int Successes, int Trials, double Low
     /// Computes the interval from quantiles of the beta distribution. Its coverage is at least <paramref name="level"/>
     /// for every true share.
     /// </summary>
+    /// <param name="level">The confidence level; 0.95 by default.</param>
     public static Proportion Compute(int successes, int trials, double level = Estimate.Level)
     {
         Require.That(

@@ -6,7 +6,8 @@ internal static class FileLines
     private const int InitialBufferBytes = 1 << 18;
 
     /// <summary>
-    /// Yields the offset and bytes of each line, without its line feed. An unterminated last line is skipped.
+    /// Yields the offset and bytes of each line, without its line feed. An unterminated last line is skipped, because
+    /// an interrupted write may have left it incomplete.
     /// </summary>
     /// <remarks>The bytes are valid only until the next line is requested.</remarks>
     public static IEnumerable<(long Start, ReadOnlyMemory<byte> Line)> Read(Stream file)

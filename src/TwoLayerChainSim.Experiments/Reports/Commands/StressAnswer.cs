@@ -18,7 +18,8 @@ internal static class StressAnswer
 
     private static IEnumerable<string> DescribeFailures(StressResults results)
     {
-        // Points without a size combine several committees and are skipped. The order is that of the figures.
+        // A point without a committee size describes a whole episode with several committees, so it is skipped. The
+        // misbehaviours are in the order of the figures.
         foreach (var misbehaviour in results.Failures.Where(point => point.Size is not null)
             .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.GetRank(points.Key)))
         {
@@ -51,7 +52,7 @@ internal static class StressAnswer
     /// </summary>
     private static string FormatProbability(FailurePoint point)
     {
-        var (_, mean, _, low, high) = point.Probability;
+        var (_, mean, _, low, high) = point.Probability; // The count and the standard deviation are not shown.
         var closedFormLabel = StressFigures.IsBound(point.Misbehaviour) ? "at most" : "closed form";
         return string.Create(
             CultureInfo.InvariantCulture,
@@ -61,11 +62,11 @@ internal static class StressAnswer
     /// <summary>Lists the share of trials with each kind of failure, in brackets; empty if none failed.</summary>
     private static string ListFailureKinds(FailurePoint point)
     {
-        (string Word, int Count)[] parts =
+        (string Word, int Count)[] kinds =
             [("no progress", point.NoProgress), ("captured", point.Captured), ("diverged", point.Diverged)];
-        var found = parts.Where(part => part.Count > 0)
-            .Select(part =>
-                string.Create(CultureInfo.InvariantCulture, $"{part.Word} {(double)part.Count / point.Trials:0.000}"));
+        var found = kinds.Where(kind => kind.Count > 0)
+            .Select(kind =>
+                string.Create(CultureInfo.InvariantCulture, $"{kind.Word} {(double)kind.Count / point.Trials:0.000}"));
         return point.Failures == 0 ? string.Empty : $" ({string.Join(", ", found)})";
     }
 
@@ -93,6 +94,7 @@ internal static class StressAnswer
         }
 
         // The best and the worst cell of the heat map, as "accuracy (malicious devices, malfunctioning MEC nodes)".
+        // Each curve is a row of the map, and its Place is the row's percentage of malicious devices.
         foreach (var map in StressFigures.BuildAccuracyMap(results))
         {
             var cells = map.Curves

@@ -1,13 +1,13 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// An axis of a winner map: its name and the display text of each of its values (places), in axis order.
+/// An axis of a winner map. A place is a position on the axis; <c>Places</c> has the display text of each, in order.
 /// </summary>
 internal sealed record MapAxis(string Name, ImmutableArray<string> Places);
 
 /// <summary>
-/// The description in words of a set of cells in a winner map, the grid over two settings that shows which design is
-/// best in each cell.
+/// The description in words of a region of a winner map. A winner map is a grid over two settings that shows the winner
+/// of a comparison at each combination of their values. In this file, a cell is a grid cell, not a radio cell.
 /// </summary>
 internal static class Region
 {
@@ -24,52 +24,52 @@ internal static class Region
     /// <param name="cells">The column and row of each cell; at least one.</param>
     public static string Describe(IReadOnlyCollection<(int Column, int Row)> cells, MapAxis x, MapAxis y)
     {
-        var byRow = DescribeBlocks([.. cells.Select(cell => (cell.Row, cell.Column))], lines: y, places: x);
-        var byColumn = DescribeBlocks(cells, lines: x, places: y);
-        var parts = CountAlternatives(byRow) <= CountAlternatives(byColumn) ? byRow : byColumn;
+        var byRow = DescribeBands([.. cells.Select(cell => (cell.Row, cell.Column))], lines: y, places: x);
+        var byColumn = DescribeBands(cells, lines: x, places: y);
+        var conditions = CountAlternatives(byRow) <= CountAlternatives(byColumn) ? byRow : byColumn;
 
         // A single empty condition means that the cells cover both axes completely.
-        if (parts is [""])
+        if (conditions is [""])
         {
             return "everywhere";
         }
 
-        return CountAlternatives(parts) <= MaxAlternatives
-            ? "where " + string.Join(", or ", parts)
+        return CountAlternatives(conditions) <= MaxAlternatives
+            ? "where " + string.Join(", or ", conditions)
             : FormattableString.Invariant($"at {cells.Count} of {x.Places.Length * y.Places.Length} points");
     }
 
-    private static int CountAlternatives(string[] parts) => parts.Sum(part => part.Split(Or).Length);
+    private static int CountAlternatives(string[] conditions) => conditions.Sum(text => text.Split(Or).Length);
 
     /// <summary>
-    /// Returns one condition for each block of cells. A line is a row or a column, and a place is a position along it.
-    /// Adjacent lines form a block if they contain the same places.
+    /// Returns one condition for each band of cells. A line is a row or a column, and a place is a position along it.
+    /// Adjacent lines form a band if they contain the same places.
     /// </summary>
     /// <param name="lines">The axis whose values select a line.</param>
     /// <param name="places">The axis that runs along each line.</param>
-    private static string[] DescribeBlocks(
+    private static string[] DescribeBands(
         IReadOnlyCollection<(int Line, int Place)> cells, MapAxis lines, MapAxis places)
     {
-        var blocks = new List<(List<int> Lines, string PlacesText)>();
+        var bands = new List<(List<int> Lines, string PlacesText)>();
         foreach (var line in cells.GroupBy(cell => cell.Line, cell => cell.Place).OrderBy(line => line.Key))
         {
             var placesText = DescribePlaces(line, places);
 
-            // Extend the last block if this line follows it directly and has the same places.
-            if (blocks is [.., var last] && last.PlacesText == placesText && last.Lines[^1] == line.Key - 1)
+            // Extend the last band if this line follows it directly and has the same places.
+            if (bands is [.., var last] && last.PlacesText == placesText && last.Lines[^1] == line.Key - 1)
             {
                 last.Lines.Add(line.Key);
             }
             else
             {
-                blocks.Add(([line.Key], placesText));
+                bands.Add(([line.Key], placesText));
             }
         }
 
         return
         [
-            .. from block in blocks
-               let conditions = new[] { block.PlacesText, DescribePlaces(block.Lines, lines) }
+            .. from band in bands
+               let conditions = new[] { band.PlacesText, DescribePlaces(band.Lines, lines) }
                select string.Join(" and ", conditions.Where(condition => condition.Length > 0)),
         ];
     }

@@ -26,8 +26,10 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
     public EpisodeReport Episode => episode;
 
+    /// <summary>The critical path: the chain of activities that determined the episode's delay.</summary>
     public CriticalPath? Path => path;
 
+    /// <summary>The names of the nodes that causes mention. A cause describes why simulated time has passed.</summary>
     public CauseNames Names { get; } = new(run.World);
 
     public SimTime Start { get; } = episode.EndedAt - episode.Delay.Total;
@@ -93,6 +95,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
                 return false;
             }
 
+            // The template's first node is the origin and its second the destination. -1 means that there is none.
             var from = nodes.IsEmpty ? -1 : nodes[0](cause);
             var to = nodes.Length < 2 ? -1 : nodes[1](cause);
             Kept.Add(new RecordedEvent(activity, begin, end, from, to));

@@ -45,7 +45,10 @@ internal sealed record DataFolders(string Working, string Home, string SystemDat
         return candidates.Select(Path.GetFullPath).FirstOrDefault(HasAllFiles);
     }
 
-    /// <summary>Returns whether a folder has each of the four files, with or without gzip compression.</summary>
+    /// <summary>
+    /// Returns whether a folder has all four files of a data set: the images and the labels, for training and for
+    /// testing. Their names end in .gz. An unpacked file, without that extension, also counts.
+    /// </summary>
     private static bool HasAllFiles(string folder) => NamedDataSet.FileNames
         .Select(name => Path.Combine(folder, name))
         .All(path => File.Exists(path) || File.Exists(Path.ChangeExtension(path, extension: null)));

@@ -10,7 +10,10 @@ public sealed record KnownUpdate(int Device, int Samples, float[] Parameters);
 /// <param name="Label">The label after the scenario's label attack.</param>
 public sealed record KnownSample(float[] Features, int Label);
 
-/// <summary>The input of <see cref="LearningAttack.InformedUpdate"/>: one attacking device in one episode.</summary>
+/// <summary>
+/// The input of <see cref="LearningAttack.InformedUpdate"/>: one attacking device in one episode. The device is
+/// informed: it knows the updates of other devices before it sends its own.
+/// </summary>
 /// <param name="Own">The update that the device has trained, on its samples after the label attack.</param>
 /// <param name="Knowledge">The knowledge that the device shares with its accomplices.</param>
 /// <param name="Options">The attack settings, including <see cref="AttackOptions.UpdateStrength"/>.</param>
@@ -22,8 +25,9 @@ public sealed record InformedAttacker(
     public Func<IReadOnlyList<KnownSample>> ReadSamples { get; init; } = () => [];
 
     /// <summary>
-    /// The function that returns the reference: the update that the device's validator trains on clean samples, to
-    /// compare other updates with it. It returns null if the learning task has no such samples.
+    /// The function that returns the reference update, or null if the learning task has no clean samples. The validator
+    /// is the node that checks the device's updates. It trains the reference on clean samples and compares other
+    /// updates with it.
     /// </summary>
     public Func<float[]?> GetReference { get; init; } = () => null;
 

@@ -37,7 +37,7 @@ internal sealed class AutoencoderLayer
     public double[] Parameters { get; }
 
     /// <summary>
-    /// Derivative of the loss with respect to each parameter, summed over the points since the last step.
+    /// Derivative of the loss with respect to each parameter, summed over the training samples since the last step.
     /// </summary>
     public double[] Gradient { get; }
 
@@ -60,7 +60,7 @@ internal sealed class AutoencoderLayer
         return output;
     }
 
-    /// <summary>Backpropagates one point and adds its contribution to <see cref="Gradient"/>.</summary>
+    /// <summary>Backpropagates one training sample and adds its contribution to <see cref="Gradient"/>.</summary>
     /// <param name="input">The input of the forward pass.</param>
     /// <param name="output">The output of the forward pass.</param>
     /// <param name="outputGradient">Derivative of the loss with respect to each output.</param>

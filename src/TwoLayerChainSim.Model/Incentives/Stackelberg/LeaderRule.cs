@@ -3,20 +3,25 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// The rule by which the model owner, the leader of the Stackelberg game, prices the work of a client. The source "[P]"
-/// marks a rule of this project.
+/// The rule by which the model owner, the leader of the Stackelberg game, prices the work of a client (a device).
 /// </summary>
+/// <remarks>
+/// The owner pays for training and for mining, and each payment has an upper bound. Theorems refer to Wang et al. 2022
+/// (arXiv:2202.10938), whose Problem 2 is the owner's optimisation. The source "[P]" marks a rule of this project.
+/// </remarks>
 public enum LeaderRule
 {
     [Choice("The lowest prices a device accepts: the optimum of Problem 2", "[P] closed form")]
     Exact,
 
+    // The owner knows the client's work (complete information). It pays the upper bound for training and for mining.
     [Choice("Theorem 3.2 with its exponent corrected: exhausts both bounds", "arXiv:2202.10938")]
     PublishedComplete,
 
     [Choice("Theorem 3.2 as printed, whose units do not agree", "arXiv:2202.10938")]
     PublishedCompleteAsPrinted,
 
+    // The owner knows only the work that the client reports (incomplete information).
     [Choice("Theorem 4.1, for devices that report their work", "arXiv:2202.10938")]
     PublishedIncomplete,
 
@@ -26,9 +31,9 @@ public enum LeaderRule
 
 /// <summary>Computes the prices per minute of training and mining under each <see cref="LeaderRule"/>.</summary>
 /// <remarks>
-/// Theorems and equations refer to Wang et al. 2022 (arXiv:2202.10938); Problem 2 is the model owner's optimisation.
-/// Symbols: μ and ψ are the client's training and mining work, T its deadline, ρ its energy constant, R_t and R_m the
-/// bounds on the two payments, and pt and pm the two prices.
+/// Theorems and equations refer to Wang et al. 2022 (arXiv:2202.10938).
+/// Symbols: μ and ψ are the client's training and mining work, T its deadline, ρ its chip's energy constant, R_t and
+/// R_m the bounds on the two payments, and pt and pm the two prices.
 /// </remarks>
 public static class LeaderPricing
 {
@@ -50,7 +55,7 @@ public static class LeaderPricing
                 work, bounds, Math.Pow(work.ChipConstant * work.TrainingGhzMinutes, 1.5) / Math.Sqrt(bounds.Training)),
             LeaderRule.PublishedIncomplete => QuoteWithIncompleteInformation(work, bounds),
             LeaderRule.PostedPrice => QuotePostedPrice(work, largestGhzMinutes),
-            _ => QuoteOptimum(work, bounds, margin),
+            _ => QuoteOptimum(work, bounds, margin), // LeaderRule.Exact
         };
 
     /// <summary>
@@ -99,8 +104,8 @@ public static class LeaderPricing
             : null;
 
     /// <summary>
-    /// Returns one price for both tasks, ρ ((μ_max + ψ) / T)^3. A client's report cannot change it, so it is incentive
-    /// compatible. Every client with μ ≤ μ_max gains by taking part; smaller workloads gain more.
+    /// Returns one price for both training and mining, ρ ((μ_max + ψ) / T)^3. A client's report cannot change it, so it
+    /// is incentive compatible. Every client with μ ≤ μ_max gains by taking part; smaller workloads gain more.
     /// </summary>
     private static Prices QuotePostedPrice(ClientWork work, double largestGhzMinutes)
     {

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <param name="size">The side of the canvas in pixels.</param>
 internal sealed class DigitPen(int size)
 {
-    private const int CurveSteps = 5; // straight pieces between two points of a curve
+    private const int CurveSteps = 5; // straight segments between two consecutive points of a curve
 
     // Padded by one SIMD vector, because DrawSegment reads and writes whole vectors and may reach past the last pixel.
     private readonly float[] _ink = new float[size * size + Vector256<float>.Count];
@@ -35,8 +35,9 @@ internal sealed class DigitPen(int size)
     /// <summary>Returns the point of the Catmull-Rom spline after a number of steps.</summary>
     private static Vector2 Interpolate(ReadOnlySpan<Vector2> points, int step)
     {
-        // The curve runs from p1 to p2 as t goes from 0 to 1. It is the cubic polynomial whose slope at each of these
-        // points is given by that point's two neighbours.
+        // A piece is the stretch of the curve between two consecutive points, p1 and p2. It runs from p1 to p2 as t
+        // goes from 0 to 1. It is the cubic polynomial whose slope at each of these points is given by that point's two
+        // neighbours.
         var piece = Math.Min(step / CurveSteps, points.Length - 2);
         var t = step / (float)CurveSteps - piece;
         var p1 = points[piece];

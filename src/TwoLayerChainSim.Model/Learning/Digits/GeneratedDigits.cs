@@ -26,11 +26,11 @@ public static class GeneratedDigits
     public static DigitData Create(int trainCount, int testCount, ulong seed)
     {
         var streams = new RandomStreams(seed, replication: 0);
-        return new DigitData(CreateSet(trainCount, streams, part: 0), CreateSet(testCount, streams, part: 1));
+        return new DigitData(CreateSet(trainCount, streams, setIndex: 0), CreateSet(testCount, streams, setIndex: 1));
     }
 
-    /// <param name="part">0 for the training set, 1 for the test set; it gives each set its own random streams.</param>
-    private static LabelledImages CreateSet(int count, RandomStreams streams, int part)
+    /// <param name="setIndex">0 for the training set, 1 for the test set. Each has its own random streams.</param>
+    private static LabelledImages CreateSet(int count, RandomStreams streams, int setIndex)
     {
         var labels = new byte[count];
         for (var i = 0; i < count; i++)
@@ -38,14 +38,14 @@ public static class GeneratedDigits
             labels[i] = (byte)(i % Classes);
         }
 
-        streams.Stream("generated digit labels", part: part).Shuffle<byte>(labels);
+        streams.Stream("generated digit labels", part: setIndex).Shuffle<byte>(labels);
         var pixels = new byte[count * Side * Side];
         ParallelLoop.For((count + ImagesPerBatch - 1) / ImagesPerBatch, batch =>
         {
             var writer = new DigitWriter(Side);
             for (var i = batch * ImagesPerBatch; i < Math.Min(count, (batch + 1) * ImagesPerBatch); i++)
             {
-                var stream = streams.Stream("generated digit", entity: i, part);
+                var stream = streams.Stream("generated digit", entity: i, part: setIndex);
                 writer.Write(labels[i], stream, pixels.AsSpan(i * Side * Side, Side * Side));
             }
         });

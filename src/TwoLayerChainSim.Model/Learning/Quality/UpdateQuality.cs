@@ -36,11 +36,13 @@ public static class UpdateQuality
                 return new ReferenceCheck(options.ReferenceThreshold, options.NormBound)
                     .Judge(updates, judge.Reference());
             case QualityCheck.Roni:
-                // Reject on negative influence: an update may raise the validation loss only by the tolerance.
-                var lossWithoutUpdate = judge.LossWith(update: default);
+                // RONI (reject on negative influence): an update may raise the validation loss only by the tolerance.
+                var lossWithoutUpdate = judge.LossWith(update: ReadOnlySpan<float>.Empty);
                 var limit = lossWithoutUpdate + options.RoniTolerance;
                 return updates.Select(update => judge.LossWith(update.Delta.Span) <= limit);
             case QualityCheck.Watermark:
+                // Each device adds its own noise sequence, a watermark, to its update. An update that contains another
+                // device's watermark is a copy. SnrDb is the signal-to-noise ratio that sets the watermark's strength.
                 return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb).Select(isCopy => !isCopy);
             case QualityCheck.Cosine when !updates.IsEmpty:
                 return CosinesToMedian(updates).Select(cosine => cosine >= options.CosineThreshold);
@@ -67,7 +69,9 @@ public interface IJudge
     /// <summary>Number of the episode in which the updates were made.</summary>
     int Episode { get; }
 
-    /// <summary>Trains the reference update on the validator's own samples. Its weight is their number.</summary>
+    /// <summary>
+    /// Trains the reference update on the validator's own samples. The update's weight is the number of these samples.
+    /// </summary>
     ModelUpdate Reference();
 
     /// <summary>

@@ -18,8 +18,8 @@ public sealed class LedgerAudit
     public bool IsStalled { get; private set; }
 
     /// <summary>
-    /// True if malicious devices were among the voters of the most recent failed decision, whether or not they caused
-    /// the failure.
+    /// True if malicious devices were among the voters of the most recent failed decision. The ledger's verdict then
+    /// calls the stall "outvoted". The audit does not check whether their votes caused the failure.
     /// </summary>
     public bool IsOutvoted { get; private set; }
 

@@ -14,7 +14,10 @@ internal sealed record ModelBlock(
     ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Relayed,
     Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true);
 
-/// <summary>One task's request to a <see cref="ModelChain"/>. A block may combine the parts of several tasks.</summary>
+/// <summary>
+/// One task's request to a <see cref="ModelChain"/>. It is called a part because one block may combine the requests of
+/// several tasks.
+/// </summary>
 /// <param name="Before">The task's current model.</param>
 /// <param name="Next">The next model as a correct node computes it.</param>
 /// <param name="Done">The signal that the chain has decided on this part, or failed to.</param>
@@ -38,12 +41,15 @@ internal sealed record ModelPart(
     public ImmutableArray<Transaction> CreateEntries(GlobalModel model, int proposer) =>
         [
             .. Content.Entries,
+
+            // The model's entry holds only its digest. RecordBits is the size of such a short entry.
             new Transaction(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest),
         ];
 
     /// <summary>
     /// Returns the next model as a MEC node computes it; the model is corrupt if that node malfunctions.
     /// </summary>
+    /// <remarks><c>Forwarding</c> holds each MEC node's behaviour in the episode, honest or malfunctioning.</remarks>
     public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
 
     /// <summary>Remembers a wrong model that a node proposes, because the block records only its digest.</summary>

@@ -5,8 +5,9 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
-/// The token accounts of one crowdsensing task (Hu et al. 2021, Sec. IV-D). Edge servers pay devices for data in
-/// advance. Each block then bills the requestor, the task's customer, for its round.
+/// The token accounts of one crowdsensing task (Hu et al. 2021, Sec. IV-D). Edge servers pay devices for data from
+/// their own funds; these payments are called advances. Each block then bills the requestor, the task's customer, for
+/// its round. The round's leader is the edge server that aggregates the updates and proposes the block.
 /// </summary>
 /// <remarks>
 /// The bill is the sum of the advances, a flat rate per valid update, and flat rates for the leader's aggregation and
@@ -36,8 +37,9 @@ internal sealed class TaskPayments
     private readonly List<(int Cell, Tokens Payment)> _advanced = [];
 
     /// <summary>
-    /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
-    /// already in a block, or are the initial minting, which no block records.
+    /// The index of the first transfer that the next block must record. It points into <c>Journal</c>, the token
+    /// ledger's list of transfers. Earlier ones are already in a block, or are the initial minting, which no block
+    /// records.
     /// </summary>
     private int _firstUnrecorded;
 
@@ -47,6 +49,8 @@ internal sealed class TaskPayments
         _world = world;
         _task = task.Index;
         _options = options.Settlement;
+
+        // ZeroDeterminant configures a strategy that enforces a linear relation between both players' long-run payoffs.
         _leaderStrategy = _options.Leader.Strategy(Game, _options.ZeroDeterminant);
 
         // The requestor's mixed strategy: its probabilities of paying after the leader cooperated and defected.

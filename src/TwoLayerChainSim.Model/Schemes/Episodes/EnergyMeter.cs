@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The processors' energy use in one episode.</summary>
 /// <remarks>
 /// A cycle at frequency f costs κ f² joules, where κ is <see cref="DeviceOptions.EnergyCoefficient"/> (Li et al. 2020).
-/// In a measured environment, κ = 0 selects the powers of <see cref="MeasuredHardware"/> instead.
+/// In a measured environment, κ = 0 means that the wattages of <see cref="MeasuredHardware"/> are used instead.
 /// </remarks>
 internal sealed class EnergyMeter(WorldOptions options)
 {
@@ -28,7 +28,10 @@ internal sealed class EnergyMeter(WorldOptions options)
         ? MeasuredHardware.ServerWatts * cycles / frequencyHz
         : _coefficient * cycles * frequencyHz * frequencyHz;
 
-    /// <summary>Adds the energy of processing messages or mining, given as time at the reference frequency.</summary>
+    /// <summary>
+    /// Adds the energy of processing messages or mining. The times are those of a processor at the reference frequency.
+    /// That is <c>ConsensusCpuHz</c> if it is set, and otherwise the devices' mean frequency.
+    /// </summary>
     public void Process(double deviceSeconds, double mecSeconds)
     {
         var watts = _coefficient * Math.Pow(options.Devices.ReferenceFrequencyHz, 3);

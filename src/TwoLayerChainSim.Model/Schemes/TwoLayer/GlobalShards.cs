@@ -1,12 +1,12 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>A shard of the global chain together with those cells of one task that report to it.</summary>
+/// <summary>A shard of the global chain, and the part of one task's cells that reports to it.</summary>
 internal sealed record ShardPart(ModelChain Chain, ImmutableArray<int> Cells);
 
 /// <summary>The assignment of tasks to the shards of the global chain. Each shard is a chain of its own.</summary>
 /// <remarks>
-/// By default every task gets its own shard. If tasks share MEC nodes and <c>gmuc.chains</c> is <c>area</c>, the nodes
-/// are split into areas of consecutive numbers instead, and all tasks in an area use its shard.
+/// By default every task gets its own shard. If tasks share MEC nodes and <c>gmuc.chains</c> is <c>area</c>, every area
+/// gets one instead. An area is a range of consecutively numbered MEC nodes. All tasks in an area use its shard.
 /// </remarks>
 internal sealed class GlobalShards
 {

@@ -52,7 +52,7 @@ internal static class BonnMotion
     private static void RejectLog(List<(string FileAndLine, string[] Numbers)> lines)
     {
         var hasOnePositionPerLine = lines.TrueForAll(line => line.Numbers.Length is 3 or 4 or 5);
-        var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any();
+        var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any(); // at least two distinct times
         if (hasOnePositionPerLine && timesDiffer)
         {
             // The message explains the BonnMotion format, and asks for a header row so that a log is read as a table.

@@ -74,6 +74,8 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         }
 
         var firstLine = beginning.Split('\r', '\n')[0];
+
+        // Echo prepares a text for quoting in a message: it shortens the text and replaces control characters.
         var shortenedLine = LatencyError.Echo(firstLine);
         return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{shortenedLine}'";
     }

@@ -30,8 +30,11 @@ internal struct Transmission
     /// </summary>
     private double _secondsAlone;
 
-    /// <summary>Starts a transfer taken from the channel's queue with the number <paramref name="queue"/>.</summary>
-    /// <param name="slowness">Factor on the transfer's size; 1 unless a what-if run changes this link's speed.</param>
+    /// <summary>Starts a transfer that was taken from one of the channel's queues.</summary>
+    /// <param name="queue">The number of that queue. Each sender has its own, unless all share queue 0.</param>
+    /// <param name="slowness">
+    /// A factor on the transfer's size. It is 1 unless the run tests the effect of a faster or slower link.
+    /// </param>
     public Transmission(int queue, in Transfer transfer, ChannelOptions options, SimTime now, double slowness)
     {
         Queue = queue;
@@ -76,6 +79,8 @@ internal struct Transmission
     {
         _updatedAt = StartedAt = now;
         _gainBlock = _options.BlockAt(now);
+        // With one gain per transfer, a gain near 0 would make the transfer last almost forever. A transfer to several
+        // receivers runs at the rate of the worst link, so that link's gain counts.
         InOutage = _options.Fading == FadingMode.PerTransfer
             && Transfer.Path.WorstGain(_gainBlock) < _options.OutageGain;
         EventAt = InOutage ? now + _options.CoherenceTime : now;
@@ -129,8 +134,9 @@ internal struct Transmission
     {
         var coherence = _options.CoherenceTime;
 
-        // The remaining blocks must carry this sum of bit/s per Hz. BlocksBelow returns a number of blocks that almost
-        // certainly carry less, or 0 if there are too few to be worth skipping.
+        // The rate of a block per Hz is its spectral efficiency. To carry the bits, the efficiencies of the remaining
+        // blocks must add up to this sum. BlocksBelow returns a number of blocks that almost certainly stay below the
+        // sum. It returns 0 if they are too few to be worth skipping.
         var spectralEfficiencySum = bits / (_shareHz * coherence.TotalSeconds);
         var skippedBlocks = FadingSum.BlocksBelow(Transfer.Path.MeanWorstSnr(_shareHz), spectralEfficiencySum);
         return skippedBlocks * coherence.TotalSeconds < LongestTransferSeconds

@@ -9,9 +9,11 @@ public enum FadingMode
     [Choice("A new gain every coherence time", "[P] a long transfer sees many gains")]
     Block,
 
+    // The gain at the start of a transfer lasts until its end. This is the literal reading of Feng et al. 2022.
     [Choice("One gain per transfer", "Feng 2022 read literally")]
     PerTransfer,
 
+    // No gains are drawn. A link always has its rate averaged over all gains, the ergodic rate.
     [Choice("Mean rate of the fading channel", "[P] for very large runs")]
     Ergodic,
 
@@ -20,9 +22,9 @@ public enum FadingMode
 }
 
 /// <summary>
-/// Block fading without state. A link's power gain in a block is exponentially distributed with mean 1 and is computed
-/// from a hash of the link and the block. All compared schemes therefore see the same gains, whatever and whenever they
-/// send.
+/// Block fading without state. A block is a period of one coherence time. A link's power gain in a block is
+/// exponentially distributed with mean 1 and is computed from a hash of the link and the block. All compared schemes
+/// therefore see the same gains, whatever and whenever they send.
 /// </summary>
 public static class BlockFading
 {

@@ -23,7 +23,7 @@ internal interface IFigureCanvas
     /// <summary>Fills a polygon without an outline.</summary>
     void Area(IEnumerable<(double X, double Y)> outline, string fill, double opacity = 1);
 
-    /// <summary>Draws a thin line, for axes, grids and leader lines.</summary>
+    /// <summary>Draws a thin line, for axes, grids and the lines that point from a label to its object.</summary>
     void Line(double x1, double y1, double x2, double y2, string color);
 
     /// <summary>Draws a polyline.</summary>

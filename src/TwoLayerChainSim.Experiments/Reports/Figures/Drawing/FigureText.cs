@@ -7,12 +7,13 @@ internal static class FigureText
     public const double Size = 8;
 
     private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹";
-    /// <summary>The advance width assumed for characters outside <see cref="Advances"/>.</summary>
+
+    /// <summary>The width assumed for characters outside <see cref="Advances"/>.</summary>
     private const int DefaultAdvance = 838;
 
     /// <summary>
-    /// Advance widths of DejaVu Sans for the ASCII characters from space to tilde, in thousandths of the font size.
-    /// DejaVu Sans is the widest common fallback for Helvetica.
+    /// The advance width (the horizontal space) of each ASCII character from space to tilde, in thousandths of the font
+    /// size. The font is DejaVu Sans, the widest common fallback for Helvetica.
     /// </summary>
     private static readonly int[] Advances =
     [
@@ -34,6 +35,7 @@ internal static class FigureText
             return value.ToString("0.######", CultureInfo.InvariantCulture).Replace('-', '−');
         }
 
+        // The logarithm of a power of ten may come out slightly too low. Adding 1e-9 keeps Floor from losing 1.
         var power = (int)Math.Floor(Math.Log10(magnitude) + 1e-9);
         var digits = Math.Abs(power).ToString(CultureInfo.InvariantCulture).Select(digit => Superscripts[digit - '0']);
         var exponent = (power < 0 ? "⁻" : string.Empty) + string.Concat(digits);
@@ -41,7 +43,9 @@ internal static class FigureText
         return mantissa == 1 ? $"10{exponent}" : $"{FormatTick(mantissa)}·10{exponent}";
     }
 
-    /// <summary>Returns the label of a line that marks a target value.</summary>
+    /// <summary>
+    /// Returns the label of a line that marks a target value. The unit "1" means dimensionless and is not shown.
+    /// </summary>
     public static string FormatTarget(double value, FigureAxis axis) =>
         axis.Unit == "1" ? $"target {FormatTick(value)}" : $"target {FormatTick(value)} {axis.Unit}";
 

@@ -16,6 +16,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </remarks>
 internal static class StressFigures
 {
+    // An axis has a CSV column name, a title and a unit. The unit "1" means dimensionless.
     private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Byzantine MEC nodes", "1");
     private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
 
@@ -46,27 +47,27 @@ internal static class StressFigures
     private static IEnumerable<Figure> BuildFailureCurves(StressResults results) =>
         from point in results.Failures
         where point.Size is not null
-        group point by point.Misbehaviour into figure
-        orderby GetRank(figure.Key)
+        group point by point.Misbehaviour into misbehaviour
+        orderby GetRank(misbehaviour.Key)
         select new Figure
         {
-            Id = $"failure-{figure.Key}",
-            Title = $"Failure of consensus when Byzantine MEC nodes {GetVerbPhrase(figure.Key)}",
+            Id = $"failure-{misbehaviour.Key}",
+            Title = $"Failure of consensus when Byzantine MEC nodes {GetVerbPhrase(misbehaviour.Key)}",
             Description =
                 "Share of simulated committees without progress, captured or diverged, against the Byzantine "
                     + "ones among all MEC nodes: for a shard drawn at random and for all MEC nodes in one committee. "
                     + "Bands are exact 95 % intervals. "
                     + "Open markers with dots: hypergeometric probability that enough members are Byzantine"
-                    + (IsBound(figure.Key) ? ", an upper bound here, since only a leader can equivocate." : "."),
+                    + (IsBound(misbehaviour.Key) ? ", an upper bound here, since only a leader can equivocate." : "."),
             X = ByzantineNodes,
             Y = Failure,
             EstimateWords = "share [exact 95 % confidence interval]",
             Curves =
             [
                 // The descending order puts "shard" before "gmuc".
-                .. figure.GroupBy(point => point.Committee)
+                .. misbehaviour.GroupBy(point => point.Committee)
                     .OrderByDescending(curve => curve.Key, StringComparer.Ordinal)
-                    .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(figure.Key))),
+                    .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(misbehaviour.Key))),
             ],
         };
 
@@ -77,6 +78,8 @@ internal static class StressFigures
     {
         // A curve's name selects its label and style in SchemeStyle.
         yield return new Curve(committee, ToPoints(point => point.Probability));
+
+        // The closed form is computed, not sampled, so it has no count and no confidence interval.
         yield return new Curve(
             committee + (isBound ? "-bound" : "-closed-form"),
             ToPoints(point => new(Count: 0, Mean: point.ClosedForm, StandardDeviation: null, Low: null, High: null)));
@@ -85,6 +88,7 @@ internal static class StressFigures
             yield return new Curve(committee + "-captured", ToPoints(point => point.CaptureProbability));
         }
 
+        // Censored is the number of replications that gave no value.
         CurvePoint[] ToPoints(Func<FailurePoint, Estimate> getEstimate) =>
         [
             .. points.OrderBy(point => point.ByzantineMecNodes)
@@ -136,12 +140,12 @@ internal static class StressFigures
     /// </remarks>
     internal static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
         .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))
-        .Select(figure => new Figure
+        .Select(misbehaviour => new Figure
         {
-            Id = $"accuracy-{figure.Key}",
+            Id = $"accuracy-{misbehaviour.Key}",
             Title =
-                $"Accuracy of {results.Legend.Label(figure.First().Scheme)} when chosen ones "
-                    + $"{GetVerbPhrase(figure.Key)}",
+                $"Accuracy of {results.Legend.Label(misbehaviour.First().Scheme)} when chosen ones "
+                    + $"{GetVerbPhrase(misbehaviour.Key)}",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against "
                     + "the number of those who misbehave. "
@@ -150,7 +154,7 @@ internal static class StressFigures
             Y = Accuracy,
             Curves =
             [
-                .. figure.GroupBy(row => row.GetSweptValue(StressPlan.Targets)).Select((curve, i) =>
+                .. misbehaviour.GroupBy(row => row.GetSweptValue(StressPlan.Targets)).Select((curve, i) =>
                     BuildCurve(curve.Key, curve, StressPlan.Taken) with
                     {
                         Style =
@@ -177,7 +181,7 @@ internal static class StressFigures
                 "Share of the test set that the global model classifies correctly after the last episode, mean over "
                     + "replications. The malfunctioning MEC nodes are drawn anew in each episode among all. Darker is "
                     + "worse.",
-            Form = FigureForm.Cells,
+            Form = FigureForm.Cells, // a heat map
             X = ByzantineNodes with { Title = "Malfunctioning MEC nodes" },
             CurveAxis = MaliciousDevices,
             Y = Accuracy with { IsBetterMore = true },
@@ -194,22 +198,23 @@ internal static class StressFigures
     private static IEnumerable<Figure> BuildFailureMap(StressResults results) =>
         from point in results.Failures
         where point.MaliciousPercent is not null
-        group point by point.Misbehaviour into figure
+        group point by point.Misbehaviour into misbehaviour
         select new Figure
         {
             Id = "map-failure",
-            Title = $"Failure of some committee of an episode when Byzantine validators {GetVerbPhrase(figure.Key)}",
+            Title =
+                $"Failure of some committee of an episode when Byzantine validators {GetVerbPhrase(misbehaviour.Key)}",
             Description =
                 "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its MEC "
                     + "nodes came to no decision, was captured or diverged. Malicious devices are validators of their "
                     + "local chains. Darker is worse.",
-            Form = FigureForm.Cells,
+            Form = FigureForm.Cells, // a heat map
             X = ByzantineNodes,
             CurveAxis = MaliciousDevices,
             Y = Failure,
             Curves =
             [
-                .. figure.GroupBy(point => point.MaliciousPercent!.Value).OrderBy(row => row.Key)
+                .. misbehaviour.GroupBy(point => point.MaliciousPercent!.Value).OrderBy(row => row.Key)
                     .Select(row => new Curve(
                         $"{row.Key}",
                         [.. row.Select(cell => new CurvePoint(cell.ByzantineMecNodes, cell.Probability, Censored: 0))])

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// A Byzantine replica that withholds its votes, and also decision messages, whose certificates may contain its votes.
 /// It still proposes as leader and takes part in view changes.
 /// </summary>
+/// <param name="window">The period in which the fault is active.</param>
 internal sealed class WithholdingReplica(FaultWindow window) : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(

@@ -12,8 +12,8 @@ internal class DagBlock : IMessageBody
     public const long ReferenceBits = 8 * Digest.Bytes;
 
     /// <param name="ballot">
-    /// The author's signed vote for the previous round's leader block, or for none. Its View is this block's round, and
-    /// its Height is the index of the decision that the graph is for.
+    /// The author's signed vote for the previous round's leader block, or for none. Its View is this block's round. Its
+    /// Height is the height of the chain at which the graph of blocks is to decide a value.
     /// </param>
     /// <param name="others">The references other than the vote.</param>
     /// <param name="payload">Digest of the value that the block carries, if any.</param>
@@ -106,6 +106,7 @@ internal sealed class LeaderBlock(
 
     public override long SizeBits => base.SizeBits + (isRepeated ? 0 : proposal.SizeBits) + (noVotes?.SizeBits ?? 0);
 
+    /// <summary>The digest that replicas vote for. It is the block's id, not the proposed value's digest.</summary>
     Digest IProposalBody.Vote => Id;
 
     IProposalBody IProposalBody.Replace(Proposal other) =>
@@ -126,8 +127,8 @@ internal sealed record RelayedBlock(ConsensusMessage Original) : IMessageBody
 }
 
 /// <summary>
-/// The body of a request for missing blocks: the ids of the requester's blocks, each with a flag that is true if the
-/// block is certified.
+/// The body of a request for missing blocks. It lists the ids of the blocks that the requester already has. An id's
+/// flag is true if the block is certified, that is, if enough replicas have acknowledged it with their signatures.
 /// </summary>
 internal sealed record Inventory(IReadOnlyDictionary<Digest, bool> Blocks) : IMessageBody
 {
