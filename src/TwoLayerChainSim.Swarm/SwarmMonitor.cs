@@ -126,7 +126,6 @@ internal sealed class SwarmMonitor(
     /// <summary>Returns true if a replica is within a crash that has a fixed start time and a fixed end time.</summary>
     private bool IsTemporarilyDown(int replica, SimTime now)
     {
-
         // With AfterInputs above 0, the crash starts after that many messages and timers instead of at a fixed time.
         var crash = _crashes[replica];
         return crash is not null
