@@ -19,8 +19,8 @@ internal static partial class NameRule
     public static bool IsName(string text) => NamePattern().IsMatch(text);
 
     /// <summary>
-    /// Returns whether the text is a name, hyphenated words in any script, or a finite number such as <c>-3</c> or
-    /// <c>1E-05</c>.
+    /// Returns whether the text is allowed as the value of a swept key. It must be a name, hyphenated words in any
+    /// script, or a finite number such as <c>-3</c> or <c>1E-05</c>.
     /// </summary>
     public static bool IsValue(string text) =>
         IsName(text)

@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>data-submission</c>: a device sells a sensing datum to its edge server (Hu et al. 2021).
 /// </summary>
 /// <remarks>
-/// The payment has two parts: the server offers a "profit" s, and the device then asks for a "value" v = v*(s). The
-/// result compares the exact optimum with the paper's solution (s, v), which ignores the bounds on s and v.
+/// The payment is the sum of a "profit" s, which the server offers, and a "value" v, which the device asks for. The
+/// device commits in advance to a rule v*(s) that gives its value for each offer. Both s and v must lie between 0 and a
+/// maximum. The result compares the exact optimum with the paper's solution (s, v), which ignores these bounds.
 /// </remarks>
 internal sealed class DataSubmission() : Game(
     "data-submission", "A device sells a sensing datum to its edge server by a rule that it commits to", Hu)
@@ -27,8 +28,9 @@ internal sealed class DataSubmission() : Game(
     public override GameResult? Play(GameFile file)
     {
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
-        // The device's rule v*(s) is defined only if its privacy loss per unit of value (eta × xi in the paper) exceeds
-        // 1.
+
+        // The rule v*(s) is defined only if the device's privacy loss per unit of value is greater than 1. The paper
+        // writes this loss as eta × xi.
         if (options.LossPerValue <= 1)
         {
             file.Reject(

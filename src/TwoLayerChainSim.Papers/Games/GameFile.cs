@@ -30,9 +30,9 @@ internal sealed record GameFile(
     /// </param>
     public void Reject(string allowed, params IReadOnlyList<string> keys)
     {
-        var values = keys.Select(key => Values.First(value => value.Key.Path == key)).ToArray();
+        var suspects = keys.Select(key => Values.First(entry => entry.Key.Path == key)).ToArray();
         var (faultyKey, value, origin) =
-            values.FirstOrDefault(value => value.Origin != ValueOrigin.Default) ?? values[0];
+            suspects.FirstOrDefault(suspect => suspect.Origin != ValueOrigin.Default) ?? suspects[0];
         Diagnostics.Error(
             origin == ValueOrigin.Default ? Origin : origin, KeyPrefix + faultyKey.Path, $"found '{value.Yaml}'",
             allowed);

@@ -16,9 +16,11 @@ internal sealed class PbftTimes() : Game(
     "pbft-timing", "How long blockchain nodes take to agree on a block of edge servers' updates", Hu)
 {
     private const string Hu = "Hu et al. 2021, Fig. 6";
+
+    /// <summary>The maximum number of curves in the figure. The table still lists every combination.</summary>
     private const int MaxCurves = 5;
 
-    // Whether the nodes have their own machines or share one, and whether votes carry the whole block.
+    // Whether the nodes have their own machines (the default) or share one, and whether votes carry the whole block.
     [Setting("What the nodes share", "[P]")]
     public PbftTimingMode Mode { get; init; }
 
@@ -90,5 +92,6 @@ internal sealed class PbftTimes() : Game(
     }
 
     /// <summary>One combination of the two numbers, with the times of its PBFT round.</summary>
+    /// <remarks>The type of <c>Times</c> is the model's result, which has the same name as this game.</remarks>
     private readonly record struct Point(int Nodes, int EdgeServers, Model.Incentives.PbftTiming.PbftTimes Times);
 }

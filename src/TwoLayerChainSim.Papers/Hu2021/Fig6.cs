@@ -21,10 +21,12 @@ internal sealed class Fig6() : Reproduction(
 
     private static FigureAxis ServersAxis { get; } = new("edge_servers", "Number of edge servers", Unit: "1");
 
-    /// <summary>Numbers of edge servers at 10 nodes. Default 5, 10, ..., 50.</summary>
+    /// <summary>The swept numbers of edge servers, each with 10 blockchain nodes. Default 5, 10, ..., 50.</summary>
     public IReadOnlyList<int> EdgeServers { get; init; } = [.. Enumerable.Range(1, 10).Select(i => 5 * i)];
 
-    /// <summary>Numbers of nodes n = 3f+1 at 10 edge servers. Default 4, 7, ..., 40.</summary>
+    /// <summary>
+    /// The swept numbers n = 3f+1 of blockchain nodes, each with 10 edge servers. Default 4, 7, ..., 40.
+    /// </summary>
     public IReadOnlyList<int> Nodes { get; init; } = [.. Enumerable.Range(1, 13).Select(f => (3 * f) + 1)];
 
     /// <summary>Message sizes and the speeds of links and processors.</summary>
@@ -49,7 +51,8 @@ internal sealed class Fig6() : Reproduction(
                     "R² of a straight line, at least 0.999",
                     [.. byServers.Select(CheckLinear)]),
                 byNodes.Claim(
-                    "Fig. 6, right", "The time grows with the number of blockchain nodes", Course.Rises, time => time),
+                    "Fig. 6, right", "The time grows with the number of blockchain nodes", claimed: Course.Rises,
+                    quantity: time => time),
                 // Holds if an exponential fits the times better (has a higher R²) than a power law does.
                 new Claim(
                     "Fig. 6, right", "The time grows nearly exponentially with the number of blockchain nodes",
@@ -110,6 +113,7 @@ internal sealed class Fig6() : Reproduction(
     private static (double Slope, double RSquared) FitLine(
         Reading<double> reading, Func<double, double> x, Func<double, double> y)
     {
+        // A point's At is the result at its X: here, the time in seconds.
         double[] positions = [.. reading.Points.Select(point => x(point.X))];
         double[] heights = [.. reading.Points.Select(point => y(point.At))];
         var (intercept, slope) = Fit.Line(positions, heights);

@@ -9,7 +9,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// </summary>
 internal readonly record struct Utilities(double Server, double Device)
 {
-    /// <summary>The two utilities swapped, as the paper's text seems to have them.</summary>
+    /// <summary>
+    /// The two utilities swapped. The paper's text seems to mix up the curves of the server and the device, so its
+    /// claims are also checked with these values.
+    /// </summary>
     public Utilities Exchanged => new(Device, Server);
 
     /// <summary>
@@ -28,12 +31,14 @@ internal readonly record struct Utilities(double Server, double Device)
     }
 
     /// <summary>Creates the four curves of Figs. 3 and 4: server and device, as published and exact.</summary>
+    /// <param name="published">The utilities at the paper's solution, for each position on the x axis.</param>
+    /// <param name="exact">The utilities at the server's best offer, for each position on the x axis.</param>
     /// <param name="shown">Maps a utility to its plotted value, or to null to omit the point.</param>
     public static Curve[] Curves(Reading<Utilities> published, Reading<Utilities> exact, Func<double, double?> shown) =>
     [
-        published.Curve("server, published", color: 0, CurveLine.Solid, at => shown(at.Server)),
-        exact.Curve("server, exact", color: 0, CurveLine.Dashed, at => shown(at.Server)),
-        published.Curve("device, published", color: 1, CurveLine.Solid, at => shown(at.Device)),
-        exact.Curve("device, exact", color: 1, CurveLine.Dashed, at => shown(at.Device)),
+        published.Curve("server, published", color: 0, CurveLine.Solid, utilities => shown(utilities.Server)),
+        exact.Curve("server, exact", color: 0, CurveLine.Dashed, utilities => shown(utilities.Server)),
+        published.Curve("device, published", color: 1, CurveLine.Solid, utilities => shown(utilities.Device)),
+        exact.Curve("device, exact", color: 1, CurveLine.Dashed, utilities => shown(utilities.Device)),
     ];
 }

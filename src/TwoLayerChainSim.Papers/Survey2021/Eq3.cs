@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Survey2021;
 /// after each fork, and the queueing of updates for miners.
 /// </summary>
 /// <remarks>
-/// In Eq. (3), τ_out is the wait for updates, T_g the mining time, p_fork the fork probability, τ_global the
-/// aggregation and τ_gdn the download. It is checked as published and with the block's propagation added to each
-/// attempt.
+/// In Eq. (3), τ_out is the wait for updates, T_g is the mining time, and p_fork is the fork probability. The times
+/// τ_global and τ_gdn are those of the aggregation and of the download. The equation is checked twice: as published,
+/// and with the block's propagation time added to each attempt.
 /// </remarks>
 internal sealed class Eq3() : Reproduction(
     "survey2021/eq3", "Delay of a round of FLchain, and queues of updates",
@@ -18,8 +18,8 @@ internal sealed class Eq3() : Reproduction(
 {
     private const string WithPropagation = "with the propagation of the block";
 
-    // For the queue by the number of miners: updates that arrive per second, and blocks that all miners together find
-    // per second.
+    // The rates in the experiment that varies the number of miners. ArrivalsHz counts the updates that arrive per
+    // second, and BlocksHz the blocks that all miners together find per second.
     private const double ArrivalsHz = 4;
     private const double BlocksHz = 5;
 
@@ -43,6 +43,8 @@ internal sealed class Eq3() : Reproduction(
         var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
         var withPropagation =
             new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
+
+        // The first claim below compares the formula with the simulation at one of these rates only.
         var checkedRateIndex = Array.IndexOf(rates, 0.4);
 
         // The time until an update is in a block by the number of miners: as a simulated race, and as an M/M/c queue.
@@ -85,6 +87,7 @@ internal sealed class Eq3() : Reproduction(
             ],
             [
                 // Judge.Agrees requires a formula to be within three standard errors of the simulated mean.
+                // A point's At is the time that the formula predicts.
                 new Claim(
                     "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn",
                     $"{Judge.AgreementInWords} at 0.4 Hz",

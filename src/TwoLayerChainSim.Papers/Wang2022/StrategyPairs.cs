@@ -13,17 +13,16 @@ public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 /// <remarks>
 /// Theorem 3.1 is the paper's client strategy, and Theorem 3.2 its pricing strategy. Each client's share of the
 /// budget bounds its payments; "cut at the bounds" means that a higher payment is reduced to that bound.
+/// Each parameter is described as "the clients' strategy against the owner's strategy".
 /// </remarks>
 /// <param name="Published">Theorem 3.1 against Theorem 3.2.</param>
-/// <param name="ExactClient">
-/// Clients that maximise their utility against Theorem 3.2, payments cut at the bounds.
-/// </param>
-/// <param name="Exact">Clients that maximise their utility against the owner's optimal prices.</param>
+/// <param name="ExactClient">Utility-maximising clients against Theorem 3.2, payments cut at the bounds.</param>
+/// <param name="Exact">Utility-maximising clients against the owner's optimal prices.</param>
 /// <param name="RandomClient">Random clients against Theorem 3.2.</param>
 /// <param name="RandomClientUncapped">Random clients against Theorem 3.2, payments not cut at the bounds.</param>
 /// <param name="RandomOwner">Theorem 3.1 against random prices.</param>
 /// <param name="ExactAgainstRandom">
-/// Clients that maximise their utility against random prices, payments cut at the bounds.
+/// Utility-maximising clients against random prices, payments cut at the bounds.
 /// </param>
 /// <param name="BothRandom">Random clients against random prices.</param>
 internal sealed record StrategyPairs(
@@ -33,9 +32,11 @@ internal sealed record StrategyPairs(
     /// <summary>Computes the utilities of all pairs.</summary>
     public static StrategyPairs Compute(WangSetting setting, int clients, ReproductionSettings settings)
     {
-        var work = setting.Client;
+        var work = setting.Client; // The workload, deadline and CPU of one client.
         var bounds = setting.EqualBounds(clients);
-        // The prices of Theorem 3.2, which also serve as the upper limits of random prices, and the optimal prices.
+
+        // The published prices are those of Theorem 3.2, with its exponent corrected. They also serve as the upper
+        // limits of random prices. The exact prices are the owner's optimum.
         var published = LeaderRule.PublishedComplete.Quote(work, bounds)!.Value;
         var exact = LeaderOptimum.Of(work, bounds)!.Value.Prices;
 
@@ -53,6 +54,8 @@ internal sealed record StrategyPairs(
 
         ClientReply AgainstRandom(ClientRule strategy, RandomStream draws) =>
             RandomPlay.DrawPrices(work, published, bounds, strategy, draws).Reply;
+
+        // ClientRule.Capped maximises a client's utility when its payments are cut at the bounds.
         return new StrategyPairs(
             Published: PlayOnce(ClientRule.Published, published),
             ExactClient: PlayOnce(ClientRule.Capped, published),

@@ -5,6 +5,8 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// systems made robust", OPODIS 2021).
 /// </summary>
 /// <remarks>
+/// Twins imitates a Byzantine replica by two correct nodes, the twins, which share one identity. Each twin may talk to
+/// different replicas, so together they can send conflicting messages.
 /// A configuration fixes the leader of one view and a partition of the five nodes into the sides 0 and 1. A schedule is
 /// an integer with one configuration per view, view 0 in the lowest bits.
 /// </remarks>

@@ -33,6 +33,7 @@ internal static class DelayReason
         // resource that these steps do not use, because it would help the faster scheme too.
         bool IsRelevant(Saving saving)
         {
+            // A change either speeds up a resource or removes a fault. In the second case, it names no resource.
             var removesFault = saving.Resource.What is null;
             return removesFault || saving.Resource.What == cause.Resource.What;
         }

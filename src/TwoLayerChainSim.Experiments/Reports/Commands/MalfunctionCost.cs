@@ -13,6 +13,7 @@ internal static class MalfunctionCost
     /// <summary>
     /// Returns a sentence that lists the schemes with a significant extra delay; empty if there are none.
     /// </summary>
+    /// <param name="legend">The labels and the order of the schemes; null for the standard ones.</param>
     public static string Describe(MetricTable table, Legend? legend = null)
     {
         legend ??= Legend.OfSchemes;
@@ -24,7 +25,8 @@ internal static class MalfunctionCost
                 && row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.Malfunctions)
             .GroupBy(row => row.Run.Scheme).OrderBy(scheme => legend.Rank(scheme.Key)).ToArray();
 
-        // An extra delay is significant if its whole confidence interval lies above 0.
+        // An extra delay is significant if its whole confidence interval lies above 0. The intervals are widened by the
+        // number of comparisons, one per scheme (Bonferroni correction).
         string[] costs =
         [
             .. from scheme in schemes
@@ -32,7 +34,7 @@ internal static class MalfunctionCost
                let healthy = GetDelays(scheme, hasMalfunctions: false)
                let difference = PairedComparison.Compute(faulty, healthy, comparisons: schemes.Length).Difference
                where difference.Low > 0
-               select $"{legend.Label(scheme.Key)} {EstimateText.Significant(difference.Mean!.Value, 2)} s",
+               select $"{legend.Label(scheme.Key)} {EstimateText.Significant(difference.Mean!.Value, digits: 2)} s",
         ];
 
         // The report prints this sentence after one that describes the malfunctions.

@@ -113,7 +113,7 @@ internal sealed class SiteMap : IReportMap
     {
         var graph = _world.Topology.Backbone;
         var width = Figure.PointsOf(Figure.TwoColumns);
-        var top = 3.5 * FigureText.Size;
+        var top = 3.5 * FigureText.Size; // Leaves room for the legend above the map.
 
         // The positions of the backbone nodes on the plane, for drawing their links. An unknown position is null.
         var nodes = ShowsLinks ? SiteLayout.Project(graph) : [];
@@ -161,7 +161,7 @@ internal sealed class SiteMap : IReportMap
             DrawSite(canvas, site, Place(site.Cell.BaseStation));
         }
 
-        canvas.BeginGroup(string.Empty);
+        canvas.BeginGroup(string.Empty); // An empty name ends the group of the sites.
         DrawLegend(canvas, scale);
         return canvas.ToString();
     }
@@ -216,6 +216,7 @@ internal sealed class SiteMap : IReportMap
         PlotStyle[] styles = _sites.Any(site => site.IsDown) ? [UpStyle, TakenOverStyle, CutOffStyle] : [UpStyle];
         foreach (var style in styles)
         {
+            // A label starts 6 points after its marker's centre, and the next marker follows 18 points after the label.
             canvas.Marker(x, FigureText.Size, style);
             canvas.CentredText(x + 6, FigureText.Size, style.Label, TextAnchor.Start);
             x += 24 + FigureText.Width(style.Label);
@@ -235,6 +236,8 @@ internal sealed class SiteMap : IReportMap
     private int FindShard(int cell)
     {
         var options = _world.Options;
+
+        // With 0 concurrent tasks, each shard has its own task and its own MEC nodes.
         var tasksShareNodes = options.Load.Tasks != 0;
         if (!tasksShareNodes)
         {

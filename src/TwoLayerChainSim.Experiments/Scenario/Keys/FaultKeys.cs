@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Scenario.Keys;
 internal static class FaultKeys
 {
     /// <summary>
-    /// The fields that are documented without a default. The default of <c>on</c> depends on the kind of fault.
+    /// The fields that are documented without a default. The field <c>kind</c> is required, the default of <c>on</c>
+    /// depends on the kind, and <c>nodes</c> is an optional list of the affected nodes.
     /// </summary>
     private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes"];
 
@@ -30,6 +31,9 @@ internal static class FaultKeys
     /// <summary>Returns the field with this name, given without <c>faults.</c>; null if there is none.</summary>
     public static ScenarioKey? Find(string leaf) => All.FirstOrDefault(key => key.Leaf == leaf);
 
-    /// <summary>Returns the name of a target in a scenario file, such as <c>mec-nodes</c>.</summary>
+    /// <summary>
+    /// Returns the word for a value of the field <c>on</c>, such as <c>mec-nodes</c>. This field names the group of
+    /// nodes from which a fault chooses its victims.
+    /// </summary>
     public static string Word(FaultTarget target) => KeyChoice.Word(target.ToString());
 }

@@ -6,7 +6,9 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>A request to measure some designs (schemes or variants) with an alternative value of one setting.</summary>
-/// <param name="Alternative">The change to the baseline; null for the baseline itself.</param>
+/// <param name="Alternative">
+/// The change to the baseline, which is the scenario with its own settings. Null measures the baseline itself.
+/// </param>
 /// <param name="Designs">The ids of at least two schemes or variants.</param>
 internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications);
 
@@ -27,7 +29,8 @@ internal sealed class ProbeRunner(
     CancellationToken cancellation)
 {
     /// <summary>
-    /// The only metrics that are stored, to keep the tables small: a review has about a thousand runs.
+    /// The only metrics that are stored, to keep the tables small. A review of a comparison's assumptions has about a
+    /// thousand runs.
     /// </summary>
     private static readonly Metric[] StoredMetrics = [Metrics.Delay, Metrics.Accuracy, Metrics.Aggregated];
 
@@ -145,7 +148,8 @@ internal sealed class ProbeRunner(
         var designs = results.GroupBy(run => run.Run.Scheme).Select(design => Summarise(design, question.Metric));
         var ranking = new Ranking(question.IsDelay, designs);
 
-        // A design must not count as the fastest because it learns nothing.
+        // The first design of a ranking is the winner. It must not count as the fastest merely because it aggregates no
+        // updates and so learns nothing.
         return question.IsDelay && ranking.Designs[0] is { Updates: 0 } idle
             ? new ProbeResult(Ranking: null, $"{idle.Id} aggregates no updates", IsInvalid: true)
             : new ProbeResult(ranking);

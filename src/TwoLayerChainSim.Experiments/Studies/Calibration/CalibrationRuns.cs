@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// <summary>The simulation of the rows of a measurements file, for the command <c>calibrate</c>.</summary>
 /// <remarks>
 /// Each row gives a measured value and its setup: the scenario values under which it was measured. Rows with the same
-/// setup share their runs. The fit tries sets of values for the constants; each set is a trial. All trials use the same
-/// random numbers.
+/// setup share their runs. The constants are the scenario keys that the command may change to fit the measurements.
+/// Each set of values that it tries for them is a trial. All trials use the same random numbers.
 /// </remarks>
 internal sealed class CalibrationRuns(
     ResolvedScenario scenario, MeasuredFile file, ExperimentSettings settings, LearningPrograms programs,
@@ -25,9 +25,11 @@ internal sealed class CalibrationRuns(
     /// <summary>
     /// Runs each setup once, before anything is written, to check that every row has a simulated value.
     /// </summary>
+    /// <returns>The planned runs of all replications, and the image data sets that they use.</returns>
     /// <exception cref="InputException">The simulation does not report the metric of a row.</exception>
     public (IReadOnlyList<PlannedRun> Runs, IReadOnlyList<DataSource> Data) Check()
     {
+        // These runs are not stored, so their keys need no hash of a result folder's configuration.
         var runs = Plan(file.Rows, constants: [], configurationHash: "");
         var results = new ConcurrentDictionary<RunKey, ReplicationResult>();
         PlannedRun[] all = [.. runs.Values.SelectMany(replications => replications)];
@@ -101,26 +103,26 @@ internal sealed class CalibrationRuns(
     /// <param name="configurationHash">The hash of the result folder's configuration, which each run key holds.</param>
     private Dictionary<string, PlannedRun[]> Plan(
         IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants, string configurationHash) =>
-            rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
-            {
-                var read = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
+        rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>
+        {
+            var withTrial = scenario.With([.. row.Keys, .. constants.Select(constant => constant.Override)]);
             var firstLineOfSetup = file.Rows.First(other => other.Setup == row.Setup).Line;
 
-                // Identify the runs by trial and line, in the way that other studies identify them by axis values.
-                SweptValue[] swept =
+            // Identify the runs by trial and line, in the way that other studies identify them by axis values.
+            SweptValue[] swept =
             [
                 new SweptValue(Columns[0], $"{GetTrialNumber(constants)}"),
                 new SweptValue(Columns[1], $"{firstLineOfSetup}"),
             ];
-                return Study.FromScenario(read.Scenario ?? throw new InputException(read.Diagnostics)).PlanRuns()
-                    .Select(run => run with
+            return Study.FromScenario(withTrial.Scenario ?? throw new InputException(withTrial.Diagnostics)).PlanRuns()
+                .Select(run => run with
+                {
+                    Key = new RunKey(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed)
                     {
-                        Key = new RunKey(scenario.Name, run.Key.Scheme, swept, run.Key.Replication, run.Key.Seed)
-                        {
-                            Configuration = configurationHash,
-                        },
-                    }).ToArray();
-            });
+                        Configuration = configurationHash,
+                    },
+                }).ToArray();
+        });
 
     private IReadOnlyList<DataSource> Execute(
         PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)

@@ -15,7 +15,7 @@ public sealed record CommitteeWiring(
     /// </summary>
     public IReadOnlyList<IMessageRule> Rules { get; init; } = [];
 
-    /// <summary>The observer of the run, which cannot affect it; null (the default) for none.</summary>
+    /// <summary>The observer of the consensus run, which cannot affect it; null (the default) for none.</summary>
     public ICommitteeObserver? Observer { get; init; }
 
     /// <summary>
@@ -45,8 +45,8 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     public bool IsCorrect { get; init; } = Fault is null;
 
     /// <summary>
-    /// True if the run waits for this replica to decide; requires <see cref="IsCorrect"/>. Default: true if it has no
-    /// fault.
+    /// True if the consensus run waits for this replica to decide; requires <see cref="IsCorrect"/>. Default: true if
+    /// it has no fault.
     /// </summary>
     public bool IsAwaited { get; init; } = Fault is null;
 

@@ -2,7 +2,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
 /// The misbehaviour "collude": validators follow the protocol, but propose and accept only their coalition's poisoned
-/// value. That is the honest aggregate multiplied by -strength, or a block of malicious updates.
+/// value. That value is a block of malicious updates, or the honest aggregate multiplied by -strength. The strength is
+/// a field of the fault in the scenario.
 /// </summary>
 internal static class Collusion
 {
@@ -24,7 +25,8 @@ internal static class Collusion
     };
 
     /// <summary>
-    /// Replaces the victims' application with the poisoned one, and stops waiting for their decisions.
+    /// Replaces the application of each colluding validator with the poisoned one. The consensus run then does not wait
+    /// for the decisions of these validators, from its start on.
     /// </summary>
     private static void ApplyFault(FaultScene scene)
     {

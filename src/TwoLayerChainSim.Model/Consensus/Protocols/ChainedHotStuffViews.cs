@@ -12,7 +12,8 @@ internal partial class ChainedHotStuff
     private int _view;
 
     /// <summary>
-    /// The latest view known to have decided a block. The timeout grows with the number of views after it.
+    /// The latest view known to have decided a block. The growth of the timeout starts at this view: each later view
+    /// gets a longer timeout.
     /// </summary>
     private int _startView;
 
@@ -39,7 +40,7 @@ internal partial class ChainedHotStuff
         _latestViews[_settings.Index] = view;
 
         // This is the paper's NEW-VIEW message. It reports the number of decided heights and the highest certified
-        // block known.
+        // block known. A block's Vote is its digest, for which replicas vote.
         var highestDigest = _highest?.Block.Vote ?? default;
         _context.Broadcast(
             new ConsensusMessage(MessageKind.ViewChange, _decisions.Height, view, highestDigest, Body: _highest));
@@ -59,7 +60,7 @@ internal partial class ChainedHotStuff
             return;
         }
 
-        // If the sender has decided fewer heights, send it the certified block that proves the latest decision.
+        // If the sender has decided fewer heights, send it _proof, the certified block that proves the latest decision.
         if (message.Height < _decisions.Height)
         {
             _context.Send(message.From, new ConsensusMessage(

@@ -18,6 +18,10 @@ internal sealed class TwoChainHotStuff(
     protected override ChainBlock? GetLockedBlock(CertifiedBlock certified) => certified.Block;
 
     /// <inheritdoc/>
+    /// <remarks>
+    /// A certificate decides the parent of the certified block if both blocks are in one view. Here a view spans many
+    /// blocks, so this replaces the paper's condition that the two blocks have consecutive views.
+    /// </remarks>
     protected override CertifiedBlock? GetDecidedBlock(CertifiedBlock certified) =>
         certified.Block.Parent is { } parent && parent.Block.View == certified.Block.View ? parent : null;
 }

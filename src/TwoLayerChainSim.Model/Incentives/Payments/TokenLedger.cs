@@ -29,7 +29,7 @@ public readonly record struct LedgerEntry(Account? From, Account To, Tokens Amou
 /// <summary>A read-only view of a token ledger.</summary>
 public interface ITokenBooks
 {
-    /// <summary>Accounts that were ever paid, in order, with their balances.</summary>
+    /// <summary>The balances of all accounts that were ever paid, sorted by kind of owner and then by number.</summary>
     IReadOnlyDictionary<Account, Tokens> Balances { get; }
 
     /// <summary>All booked operations, oldest first.</summary>
@@ -41,7 +41,7 @@ public interface ITokenBooks
 
 /// <summary>
 /// A ledger of balances in whole micro-tokens. Only minting creates money, a transfer changes exactly two balances, and
-/// an unknown account has balance 0. The journal suffices to verify all balances.
+/// an unknown account has balance 0. Its journal, the list of booked operations, suffices to verify all balances.
 /// </summary>
 public sealed class TokenLedger : ITokenBooks
 {

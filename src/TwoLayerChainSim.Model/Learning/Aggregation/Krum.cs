@@ -3,9 +3,11 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// The robust aggregation rules Krum and multi-Krum (Blanchard et al. 2017): the unweighted mean of the updates closest
-/// to their nearest neighbours. The guarantee needs n ≥ 2f + 3, for n updates of which f are malicious.
+/// The robust aggregation rules Krum and multi-Krum (Blanchard et al. 2017). An update's score is the sum of its
+/// squared distances to its nearest neighbours. The result is the unweighted mean of the updates with the lowest
+/// scores.
 /// </summary>
+/// <remarks>The paper's guarantee of robustness needs n ≥ 2f + 3, for n updates of which f are malicious.</remarks>
 /// <param name="malicious">Returns f, given n.</param>
 /// <param name="chosen">Returns the number of updates to average, given n and f.</param>
 public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) : IAggregationRule

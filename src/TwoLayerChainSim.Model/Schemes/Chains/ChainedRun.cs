@@ -15,6 +15,7 @@ internal sealed record BlockOutcome(CommitteeRun Run, int Height, ConsensusOutco
 /// proposes the next waiting block, or an empty one, until no block is undecided.
 /// </summary>
 /// <remarks>
+/// In this class, "run" means one execution of the consensus protocol, not a whole simulation.
 /// A height keeps its block, so after a view change the new leader proposes the same blocks in the same order.
 /// </remarks>
 /// <param name="options">The protocol and timeouts of the first block, which apply to the whole run.</param>
@@ -101,7 +102,8 @@ internal sealed class ChainedRun(
         var members = wiring.Members.Select((member, replica) => member with
         {
             Application = new Application(this, replica),
-            StartValidation = height => FindMember(height, replica)?.StartValidation?.Invoke(0) ?? simulator.Now,
+            StartValidation = height =>
+                FindMember(height, replica)?.StartValidation?.Invoke(0 /* height */) ?? simulator.Now,
         });
 
         // The time limit (patience) applies to each block, not to the whole run.
@@ -191,7 +193,8 @@ internal sealed class ChainedRun(
             Decisions = decision is null ? [] : [decision with { View = decision.View - _previousView }],
             Started = slot.SubmittedAt,
 
-            // The run times only its first proposal. A later block is submitted when its leader asks for it.
+            // The run records the time of its first proposal only. A later block is submitted at the moment when its
+            // leader asks for it, so its submission time is also its proposal time.
             Proposed = slot.Height == 0 ? totals.Proposed : slot.SubmittedAt,
             MessagesByKind = [.. newMessages],
             BitsByKind = [.. newBits],

@@ -18,7 +18,7 @@ internal static class Registration
     {
         var world = episode.World;
 
-        // An announcement and a registration are each one signed entry of the standard size.
+        // An announcement and a registration each consist of a signature and a payload of the size of a digest.
         var messageBits = Transaction.RecordBits + world.Options.Chain.SignatureSizeBits;
 
         // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration.
@@ -33,13 +33,13 @@ internal static class Registration
 
         // Send the registrations to each chain's leader and decide on the first block. The stage CrossChain covers
         // transfers between MEC nodes.
-        await world.ForEach(chains, async shard =>
+        await world.ForEach(chains, async chainAndCells =>
         {
-            await world.ForEach(shard.Cells, cell => episode.SendBetweenMecNodes(
-                cell, shard.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
+            await world.ForEach(chainAndCells.Cells, cell => episode.SendBetweenMecNodes(
+                cell, chainAndCells.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
             episode.Clock.Finish(Stage.CrossChain);
-            var content = CreateFirstBlock(episode, initialModel, shard.Cells, messageBits);
-            await shard.Chain.Decide(episode, before: initialModel, next: initialModel, content);
+            var content = CreateFirstBlock(episode, initialModel, chainAndCells.Cells, messageBits);
+            await chainAndCells.Chain.Decide(episode, before: initialModel, next: initialModel, content);
             episode.Clock.Finish(Stage.GlobalChain);
         });
 
@@ -59,8 +59,8 @@ internal static class Registration
         var publication =
             new Transaction(TransactionKind.TaskPublished, publisher, episode.ModelBits, initialModel.Digest);
 
-        // The audit checks that the decided block has the entries in Relayed. The block has no aggregate, so voters
-        // recompute nothing.
+        // Relayed lists the registrations as the devices submitted them; the audit checks that the decided block
+        // contains them. The block has no aggregate, so voters recompute nothing.
         return new ModelBlock(
             Entries: [publication, .. registrations],
             SizeBits: world.Options.Chain.BlockHeaderBits + episode.ModelBits + (registrations.Length * messageBits),

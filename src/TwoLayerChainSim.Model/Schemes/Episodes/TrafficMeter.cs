@@ -28,7 +28,10 @@ public sealed class TrafficMeter
     /// <summary>The part of <see cref="BackboneBits"/> that carried models from one shard to another.</summary>
     public long CrossingBits { get; set; }
 
-    /// <summary>Size of the updates that all members of the chain have received ahead of their block.</summary>
+    /// <summary>
+    /// Total size of the updates that were broadcast to all members of the chain before their block is proposed. A
+    /// proposal may then carry the digests of these updates instead of the updates.
+    /// </summary>
     internal long SpreadBits { get; set; }
 
     /// <summary>Consensus messages of local chains.</summary>

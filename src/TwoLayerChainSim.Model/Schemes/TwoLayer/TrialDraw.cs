@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The random draws of one stress trial, a single consensus decision with Byzantine members: the Byzantine MEC nodes,
-/// the malicious devices and the members of the shard.
+/// The random choice of the Byzantine MEC nodes, the malicious devices and the members of the shard for one trial of
+/// the command <c>stress</c>. A trial is a single consensus decision with Byzantine members.
 /// </summary>
 /// <remarks>
 /// Each node gets a random rank, and the lowest ranks are faulty. Raising the number of faulty nodes therefore keeps
@@ -23,7 +23,7 @@ public sealed class TrialDraw
         Shard = [.. DrawPermutation(options.MecNodes, streams.Stream("stress-shard")).Take(options.ShardSize).Order()];
     }
 
-    /// <summary>The MEC nodes of a shard.</summary>
+    /// <summary>The MEC nodes of the trial's shard, in ascending order.</summary>
     public ImmutableArray<int> Shard { get; }
 
     /// <summary>True when a MEC node is among the <paramref name="count"/> Byzantine ones.</summary>

@@ -16,6 +16,7 @@ internal static class SybilIdentities
     /// <param name="isMalicious">A flag for each physical device.</param>
     public static Topology Add(Topology topology, bool[] isMalicious, AttackOptions attacks)
     {
+        // The number of identities includes the device's own, so 1 means that there is no sybil attack.
         if (attacks.SybilIdentities == 1 || topology.HasSybils)
         {
             return topology;

@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// A parser for the numbers in the cells of a CSV table whose decimal separator may be a point or a comma.
+/// A parser for the numbers in a CSV table whose decimal separator may be a point or a comma. A "cell" here is a field
+/// of the table, not a radio cell.
 /// </summary>
 /// <remarks>
 /// The decimal separator is inferred from all table cells: 12,5 implies a decimal comma, 1,234.5 a decimal point. If no
@@ -20,6 +21,8 @@ internal sealed partial class CellNumbers
     {
         var showsComma = Array.Exists(cells, cell => DecimalComma().IsMatch(cell));
         var showsPoint = Array.Exists(cells, cell => DecimalPoint().IsMatch(cell));
+
+        // If no cell reveals the decimal separator, a cell like 1,234 between semicolons has a decimal comma.
         _hasDecimalComma = showsComma
             || (!showsPoint && separator == ';' && Array.Exists(cells, cell => AmbiguousComma().IsMatch(cell)));
         var showsExactlyOne = showsComma != showsPoint;

@@ -17,6 +17,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     private const int SampleSize = 5_000;
 
     /// <summary>Finds the columns by their headings, or else by their content.</summary>
+    /// <param name="cells">The rows of the file, split into fields (table cells).</param>
     /// <returns>Null if the file is no list of pairs.</returns>
     /// <exception cref="FormatException">No column, or more than one, could hold the delays.</exception>
     public static LatencyColumns? Find(LatencyCells cells)
@@ -45,7 +46,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         Column[] others = [.. columns.Where(column => column != from && column != to)];
         Column[] candidates = others.Length == 1 ? others : [.. others.Where(column => column.HasNumbers)];
 
-        // The first row is a header if it has no number above a candidate, or if it is pandas's default 0, 1, 2, ...
+        // The first row is a header if none of its fields in the candidate columns is a number. It is also a header if
+        // it holds the default column labels of the Python library pandas: 0, 1, 2, ...
         var hasDefaultLabels = from.IsText && LatencyCells.AreConsecutiveLabels(first.Cells[..first.Length]);
         var hasHeader = hasDefaultLabels || !candidates.Any(column => cells.IsNumber(column.FirstCell));
         var delay = ChooseDelay(candidates, hasHeader, first.Line);
@@ -110,6 +112,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return null;
         }
 
+        // Delays and other quantities may be whole numbers too, so skip columns whose heading names them. Also skip
+        // columns with an empty heading, which hold row numbers.
         var numbered = columns.Where(column => column.HasWholeNumbers && column.FirstCell.Length > 0
             && !column.Heading.IsDelay && !column.Heading.IsOtherQuantity);
         return numbered.ToArray() is [var from, var to, ..] ? (from, to) : null;

@@ -22,11 +22,13 @@ public sealed class LatencyMatrix
     public static LatencyMatrix ReadFile(string path) => Parse(InputFile.ReadText(path));
 
     /// <summary>
-    /// Reads a table with commas, semicolons, tabs or spaces between its cells: either a square matrix with a row and a
-    /// column for each place, or one pair per row (from, to, round trip). Values are round trips in ms unless a heading
-    /// names another unit or one-way delays. An empty or zero table cell takes the value of the opposite direction; on
-    /// the diagonal it counts as 0.
+    /// Reads a table whose fields are separated by commas, semicolons, tabs or spaces. It is either a square matrix
+    /// with a row and a column for each place, or a list with one pair per row (from, to, round trip).
     /// </summary>
+    /// <remarks>
+    /// Values are round trips in ms unless a heading names another unit or one-way delays. An empty or zero field takes
+    /// the value of the opposite direction. An empty field for the delay from a place to itself means 0.
+    /// </remarks>
     /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyMatrix Parse(string text) => Parse(text, usedPlaces: []);
 

@@ -102,6 +102,7 @@ public sealed class MovementTrace
     /// whole trace is centred in the area.
     /// </summary>
     /// <param name="node">Index of the node, from 0.</param>
+    /// <param name="area">The rectangle in which the simulated devices move.</param>
     /// <param name="offsetSeconds">The run begins this long after the trace's earliest waypoint.</param>
     internal IEnumerable<Waypoint> Walk(int node, Area area, double offsetSeconds = 0) =>
         _nodes[node].Select(waypoint => waypoint with

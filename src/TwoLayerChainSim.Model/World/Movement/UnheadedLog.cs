@@ -12,6 +12,7 @@ internal static partial class UnheadedLog
     /// Returns the headings that a row implies if it begins with an id and a date, in either order, and two
     /// coordinates. Returns null for any other row.
     /// </summary>
+    /// <param name="cells">The fields of the row.</param>
     /// <param name="fileAndLine">The row's location, with which an error message begins.</param>
     /// <exception cref="TraceException">Either coordinate could be the latitude.</exception>
     public static string[]? InferHeadings(string[] cells, string fileAndLine)
@@ -44,7 +45,10 @@ internal static partial class UnheadedLog
 
     private static bool IsDate(string cell) => TraceNode.ParseDate(cell) is not null;
 
-    /// <summary>Parses a decimal fraction from -180 to 180; returns null for any other text.</summary>
+    /// <summary>
+    /// Parses a number from -180 to 180 that has decimal places; returns null for any other text. A whole number does
+    /// not count, because GPS coordinates have decimal places.
+    /// </summary>
     private static double? ParseDegrees(string cell)
     {
         var degrees = DecimalFraction().IsMatch(cell) ? PositionTable.ParseNumber(cell) : null;

@@ -89,7 +89,7 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// </summary>
     public string TextOf(double position)
     {
-        var name = Cell(position).Text;
+        var name = Cell(position).Text; // The category name; null on a numeric axis.
 
         // A category name can itself be a number, such as a swept rate.
         var number = name is null ? position : CsvNumbers.TryParse(name);

@@ -6,10 +6,16 @@ namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
 /// <summary>An observer that checks the safety properties of a committee run after every event.</summary>
 /// <remarks>
-/// It uses only the messages and decisions that it observes, never the internal state of a replica. It checks
-/// agreement, validity, integrity, that certificates consist of votes that were actually cast, that correct replicas
-/// never contradict themselves, and that time, heights and views never go back. A height is the index of a decision; a
-/// view is one leader's attempt to reach it.
+/// It uses only the messages and decisions that it observes, never the internal state of a replica. A height is the
+/// index of a decision; a view is one leader's attempt to reach it. The checked properties are:
+/// <list type="bullet">
+/// <item>Agreement: all correct replicas decide the same value at a height.</item>
+/// <item>Validity: a decided value was proposed and is acceptable.</item>
+/// <item>Integrity: a correct replica decides each height once, in order.</item>
+/// <item>Certificates consist of votes that were actually cast.</item>
+/// <item>Correct replicas never contradict themselves.</item>
+/// <item>Time, heights and views never go back.</item>
+/// </list>
 /// </remarks>
 /// <param name="replicas">Number of replicas. A single replica sends nothing, so its votes cannot be observed.</param>
 /// <param name="quorum">Number of votes that a decision needs.</param>
@@ -32,7 +38,10 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     private readonly HashSet<ulong> _votes = [];
 
     private readonly PrepareVotes _prepares = new(quorum);
+
+    /// <summary>The earlier statements of correct replicas, which later messages must not contradict.</summary>
     private readonly Promises _promises = new();
+
     private readonly List<Violation> _violations = [];
     private ConsensusMessage _lastSent;
     private SimTime _now;
@@ -61,7 +70,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         SentCount++;
         CheckTime(now);
 
-        // The client's index equals the replica count. Of parallel protocol instances, only instance 0 decides.
+        // A sender whose index equals the replica count is the committee's client, which is no replica. Some protocols
+        // run several instances in parallel; only instance 0 decides.
         var isFromReplica = message.From < replicas;
         var isFromDecidingInstance = message.Instance == 0;
         if (isFromReplica && isFromDecidingInstance && !RepeatsLastMessage(message))
