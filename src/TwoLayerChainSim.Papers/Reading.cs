@@ -36,7 +36,7 @@ internal static class Readings
     /// <summary>Checks under each reading that a quantity's curve has the shape that the paper claims.</summary>
     /// <param name="source">The place of the claim in the paper.</param>
     /// <param name="says">The claim, in one sentence.</param>
-    /// <param name="claimed">The claimed shape, such as "rises, then falls".</param>
+    /// <param name="claimed">The claimed course (shape) of the curve, such as <c>Course.RisesThenFalls</c>.</param>
     public static Claim Claim<T>(
         this IEnumerable<Reading<T>> readings, string source, string says, Course claimed, Func<T, double?> quantity) =>
         new Claim(

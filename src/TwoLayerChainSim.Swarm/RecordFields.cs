@@ -7,8 +7,8 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// The YAML reader and writer for one of the record types that describe a campaign scenario. Its fields are the type's
-/// writable scalar properties, found by reflection.
+/// The YAML reader and writer for one of the C# record types that together describe a campaign scenario. In this file,
+/// a record is an instance of such a type. Its fields are the type's writable scalar properties, found by reflection.
 /// </summary>
 /// <param name="defaults">The default values. Fields that equal them are not written.</param>
 internal sealed class RecordFields<T>(T defaults)
@@ -159,7 +159,7 @@ internal sealed class BetweenAttribute(long low, long high) : Attribute
 internal sealed class RecordField(PropertyInfo property)
 {
     /// <summary>
-    /// Maximum time in µs that a file may give as a number, unless the property sets its own maximum.
+    /// The maximum of a numeric field that declares no range. It is chosen for times in µs, and equals 1000 s.
     /// </summary>
     private const long DefaultMaxUs = 1_000_000_000;
 
@@ -191,7 +191,8 @@ internal sealed class RecordField(PropertyInfo property)
     public bool IsCurrentWord(string word) => _choices is null || _choices.ContainsKey(word);
 
     /// <summary>
-    /// True for the side of a partition: a bit set of replicas, which is written as a list of indices.
+    /// True for the field that holds the replicas on one side of a network partition. It is a bit set, which is written
+    /// as a list of indices.
     /// </summary>
     private bool IsReplicaSet => property.Name == nameof(PartitionEpisode.Side);
 
@@ -281,7 +282,7 @@ internal sealed class RecordField(PropertyInfo property)
             return long.MaxValue;
         }
 
-        // The upper bound of such a time only marks that "never" is allowed; numbers keep the default limit.
+        // If the field allows "never", High is only the marker for that word. Numbers then keep the default limit.
         var maximum = AllowsNever ? DefaultMaxUs : High;
         var isValid = long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             && number >= Low

@@ -48,6 +48,10 @@ internal sealed record CampaignOptions
 /// A fault-injection campaign, which generates random consensus scenarios, runs them in parallel and checks them. Its
 /// report does not depend on the number of threads.
 /// </summary>
+/// <remarks>
+/// Each scenario enables a random subset of the features, which is called swarm testing. A <c>SwarmRecord</c>, or
+/// record, is the description of one scenario.
+/// </remarks>
 internal sealed class SwarmCampaign(CampaignOptions options)
 {
     private readonly SwarmGenerator _generator = new(options.Protocols);

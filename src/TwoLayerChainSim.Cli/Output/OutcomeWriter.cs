@@ -17,22 +17,25 @@ internal static class OutcomeWriter
     /// </summary>
     public static void Print(ExperimentOutcome outcome, ParseResult parsed)
     {
+        // TypedFindings holds the texts of Findings together with their ids and importance.
         StudyFinding[] warnings = [.. outcome.TypedFindings.Where(finding => finding.Importance == Importance.Warning)];
         StudyFinding[] answer = [.. outcome.TypedFindings.Where(finding => finding.Importance != Importance.Warning)];
         var document = new JsonObject
         {
             ["folder"] = outcome.Folder,
+            // False if a verdict differs from the one that the scenario expects.
             ["as_expected"] = outcome.IsAsExpected,
             ["findings"] = new JsonArray([.. outcome.Findings.Select(finding => JsonValue.Create(finding))]),
             ["tables"] = TableWriter.ToJson(outcome.Tables),
         };
         var format = parsed.GetValue(SharedOptions.Format)!;
 
-        // An outcome without results, such as that of an interrupted study, names the command to run next. It is never
-        // shortened, so that this command can be copied. Digest holds the rounded tables for the terminal.
+        // outcome.Digest is not a hash: it holds the rounded tables for the terminal.
         var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
         TableWriter.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
+            // An outcome without results, such as that of an interrupted study, names the command to run next. It is
+            // printed in full, so that this command can be copied.
             if (hasResults && !parsed.GetValue(SharedOptions.Verbose))
             {
                 var shortAnswer = outcome.Summarise();

@@ -5,10 +5,13 @@ namespace TwoLayerChainSim.Engine;
 /// arrival, so the departure is computed at once and no queue of objects is kept.
 /// </summary>
 /// <param name="servers">Number of servers, at least 1.</param>
-/// <param name="name">The label of the service in explanations of delays.</param>
+/// <param name="name">The label of the service in explanations of delays; by default it has none.</param>
 public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name = default)
 {
-    /// <summary>For each server, the causal step of its latest job; only set when causes are recorded.</summary>
+    /// <summary>
+    /// For each server, the end of its latest job as a step in the chain of causes, which links each event to the one
+    /// that determined its time. The simulator records this chain only in order to explain a delay.
+    /// </summary>
     private readonly CausalStep?[] _lastJob = new CausalStep?[servers];
     private readonly SimTime[] _freeAt = new SimTime[servers];
 
@@ -47,7 +50,7 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
         var start = SimTime.Max(_freeAt[server], simulator.Now);
         if (simulator.Causes is { } causes)
         {
-            // A what-if change may make this station slower or faster.
+            // To test a suspected cause of a delay, a run may be repeated with this station's service times scaled.
             service = causes.Changed(name, service);
 
             // Record why the job ends when it does. If it must wait, its start is caused by the preceding job.

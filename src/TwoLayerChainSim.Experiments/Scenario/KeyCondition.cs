@@ -4,8 +4,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The condition under which a key has an effect, such as <c>learning.partition=dirichlet</c>.</summary>
 /// <remarks>
-/// Clauses are joined by " and ", and the terms of a clause by " or ". A term is <c>key=a|b</c> or <c>key!=a|b</c>. The
-/// text comes from <see cref="SettingAttribute.When"/>.
+/// Clauses are joined by " and ", and the terms of a clause by " or ". Unlike in C#, "or" therefore binds more tightly:
+/// "A or B and C" means "(A or B) and C". The term <c>key=a|b</c> holds if the key has the value a or b, and
+/// <c>key!=a|b</c> if it has neither. The text comes from <see cref="SettingAttribute.When"/>.
 /// </remarks>
 internal sealed class KeyCondition(string text)
 {
@@ -53,7 +54,8 @@ internal sealed class KeyClause(string text)
 /// <summary>A test that a key has one of the listed values or, with <paramref name="IsNot"/>, none of them.</summary>
 /// <param name="Values">
 /// The values in the syntax of a scenario file. Both <c>0</c> and <c>none</c> match the number 0, the word
-/// <c>none</c>, an empty text and an empty list. The word <c>site-list</c> matches a file that is a list of sites.
+/// <c>none</c>, an empty text and an empty list. The word <c>site-list</c> matches a value of <c>backbone.file</c>
+/// whose file lists the positions of base stations (sites).
 /// </param>
 internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Values)
 {

@@ -118,7 +118,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             Minimum = setting.Minimum,
             Maximum = setting.Maximum,
             Choices = choices,
-            Objection = setting.Objection,
+            Objection = setting.Objection, // A function that gives the key's own reason for rejecting a text.
             Unset = setting.Unset,
         };
     }
@@ -136,6 +136,8 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         type switch
         {
             _ when type == typeof(ProgramCommand) => KeyKind.Command,
+
+            // This attribute only suggests its choices. The key accepts any other name too.
             _ when setting is Model.Schemes.WordOrNameAttribute => KeyKind.Name,
             _ when hasChoices => KeyKind.Choice,
             _ when hasUnit => KeyKind.Quantity,
@@ -157,7 +159,8 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     /// <summary>Formats the initial value of a property in the syntax of a scenario file.</summary>
     private static string FormatDefault(object? value, Dimension? dimension, SettingAttribute setting) => value switch
     {
-        // Null means no file or folder. For a number, which keeps the default Form, it means a word such as "all".
+        // A null number is written as the setting's Unset word, such as "all". A null file or folder is written as
+        // "none". Form tells them apart, because a number keeps the default, TextForm.Name.
         null => setting.Form == TextForm.Name ? setting.Unset : "none",
         bool flag => flag ? "true" : "false",
         Enum member => KeyChoice.Word(member.ToString()),

@@ -56,6 +56,7 @@ internal sealed record ShippedScenario(string FileName)
     /// <c>topologies/feng2022.yaml</c> if the working directory has no folder <c>topologies</c>. A plain
     /// <c>feng2022.yaml</c> always means the user's own copy, so it is an error if that copy is missing.
     /// </remarks>
+    /// <param name="word">The command-line argument.</param>
     /// <param name="isGame">Whether to look for a game, whose name may then omit <c>games/</c>.</param>
     public static ShippedScenario? Find(string word, bool isGame)
     {
@@ -72,6 +73,9 @@ internal sealed record ShippedScenario(string FileName)
         All.Where(shipped => shipped.IsGame == isGame).Select(shipped => Path.GetFileName(shipped.Name)));
 
     /// <summary>Returns the text for a copy in the current folder, with its name and usage comments adapted.</summary>
+    /// <remarks>
+    /// The copy has no README.md beside it, so a comment that refers to that file names a command instead.
+    /// </remarks>
     public string CopyNamed(string name) => Text
         .Replace($"\nname: {Name}\n", $"\nname: {name}\n", StringComparison.Ordinal)
         .Replace(FileName, $"{name}.yaml", StringComparison.Ordinal)

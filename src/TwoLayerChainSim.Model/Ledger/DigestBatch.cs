@@ -9,9 +9,9 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// per SIMD lane.
 /// </summary>
 /// <remarks>
-/// .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead, and a block of a million entries needs two
-/// million hashes. With .NET's SHA-256, a run of topologies/million.yaml with FLchain takes 1.9 times as much processor
-/// time as with this class.
+/// .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead, and the Merkle tree of a million ledger
+/// entries needs two million hashes. With .NET's SHA-256, a run of topologies/million.yaml with FLchain takes 1.9 times
+/// as much processor time as with this class. In this class, a block is a 64-byte piece of a padded message.
 /// </remarks>
 internal static class DigestBatch
 {

@@ -28,7 +28,8 @@ internal sealed record MeasuredTime(
     {
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
         // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading. The axis shows
-        // the names instead of numbers. Colours are palette indices; the readings use 0 to 2.
+        // the names instead of numbers; its unit "1" means dimensionless. A colour is an index into the palette: the
+        // measured bars are black (4), and the readings count from 0.
         var figure = CurveChart.WithBars(CurveChart.Create(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
@@ -48,7 +49,7 @@ internal sealed record MeasuredTime(
             [figure],
             // Each claim states a measured time. It holds under a reading if the simulated time is within 5 % of it.
             [.. times.Select(time => new Claim(
-                source, $"{time.Description}: {Judge.Text(time.Milliseconds, 5)} ms",
+                source, $"{time.Description}: {Judge.Text(time.Milliseconds, digits: 5)} ms",
                 "simulated time, within 5 % of it",
                 [.. time.Simulated.Select(
                     simulated => Judge.Measured(simulated.Reading, simulated.Milliseconds, time.Milliseconds))]))],

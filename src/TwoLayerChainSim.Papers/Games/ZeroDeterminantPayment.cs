@@ -45,16 +45,16 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        // Each player's payoffs must be in the order of a prisoner's dilemma. An objection names the section of keys
-        // that is not, and the required order.
+        // Each player's payoffs must be ordered as in a prisoner's dilemma. Objections lists each section of the game
+        // file that breaks this rule, together with the required order.
         foreach (var (section, order) in Payoffs.Objections)
         {
             file.Reject(
                 order, [.. Setting.DiscoverKeys(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
-        // The line's slope chi and the scale phi must give the leader probabilities within [0, 1]. They constrain each
-        // other, so either may be at fault.
+        // The key chi is the slope of the line, and the key phi scales the leader's probabilities. Together they must
+        // keep these probabilities within [0, 1], so the error names both keys.
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
             && ZeroDeterminant.Objection(Payoffs) is var (key, allowed))
         {
@@ -71,8 +71,9 @@ internal sealed class ZeroDeterminantPayment() : Game(
         // A "mix" is the requestor's pair of probabilities of paying.
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Simulate(
-            streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step), start.AfterCooperation,
-            Rounds, Seed, Replications);
+            streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step),
+            start: start.AfterCooperation, // Q1; it serves only as a label here.
+            rounds: Rounds, seed: Seed, replications: Replications);
         // The expected payoffs if the requestor kept its initial ("first") mix for ever; null if they are not unique.
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
         return new GameResult
@@ -138,6 +139,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
             ]);
     }
 
+    // In both figures, the unit "1" marks a dimensionless axis.
     private static Figure PlotCooperation(Adaptation plays) => CurveChart.Create(
         "cooperation", "Cooperation of the requestor",
         "Probability that the requestor pays after the leader published, against the round. The band is a 95 % "

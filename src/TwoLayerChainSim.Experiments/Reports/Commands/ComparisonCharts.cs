@@ -9,13 +9,17 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The selection and order of the figures in a <see cref="ComparisonReport"/>.</summary>
 /// <remarks>A design is a scheme or a variant. The paper is Feng et al. 2022.</remarks>
 /// <param name="settings">The <c>compare</c> section of the scenario.</param>
-/// <param name="edge">The environment that is compared in addition to the paper's; null if there is none.</param>
+/// <param name="edge">
+/// The name of the measured edge environment that is compared in addition to the paper's; null if there is none.
+/// </param>
 /// <param name="runs">The planned runs of the command <c>compare</c>; empty for other commands.</param>
 internal sealed class ComparisonCharts(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs)
 {
     private readonly Legend _legend = new(settings.Variants);
 
-    /// <summary>The settings of a run of the accuracy study; null if there is none.</summary>
+    /// <summary>
+    /// The settings of one of the runs that train a model to measure accuracy; null if there is none.
+    /// </summary>
     private readonly ScenarioSettings? _training = runs
         .Where(run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
         .Select(run => run.Scenario.Settings)
@@ -45,8 +49,9 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         var paper =
             optional.TryBuild("accuracy under the paper's conditions", () => DrawPaperAccuracy(fullSummary), []);
 
-        // One group of delay figures may count only the delays that the paper states. The last group counts every
-        // delay. Figures of one group share their phrases for the report (Words).
+        // There may be two groups of delay figures: the first counts only the delays that the paper states, and the
+        // last counts every delay. Select the last group. Its figures are recognised by having the same Words (the
+        // phrases that the report uses for a figure) as the last figure.
         Figure[] completeDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
         var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(completeDelays, table), []);
 
@@ -70,7 +75,7 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     /// Returns all figures in page order. With two environments, the curves of delay precede those of accuracy;
     /// otherwise the curves keep their order.
     /// </summary>
-    /// <param name="scores">The figures of the time to reach an accuracy.</param>
+    /// <param name="scores">The bar charts that score each design by its time to reach an accuracy.</param>
     public IReadOnlyList<Figure> Arrange(Drawn drawn, IEnumerable<Figure> scores)
     {
         IEnumerable<Figure> curves = edge is null ? drawn.Curves : drawn.Curves.OrderByDescending(IsDelayFigure);
@@ -142,12 +147,13 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     /// </summary>
     private Figure NoteStandIn(Figure figure)
     {
+        // Parameters and Operations override the model's size for delays. At 0, the trained model's size is used.
         if (_training?.World.Learning is not { Parameters: > 0 } learning)
         {
             return figure;
         }
 
-        // Parameters and Operations override the model's size for delays. At 0, the trained model's size is used.
+        // Remove both overrides to get the size of the model that is really trained.
         var trainedCount = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
         var kind = trainedCount < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
         var size = learning.Parameters.ToString("N0", CultureInfo.InvariantCulture);

@@ -13,8 +13,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// and the reason for the lead.
 /// </summary>
 /// <remarks>
-/// The competitors, called rivals, are the values of a third key (<see cref="MapStudy.Between"/>), usually the schemes.
-/// A cell has a winner only if one rival is significantly better than every other.
+/// A cell is one pair of values of the two keys, not a radio cell. Each axis lists its values, as texts, in
+/// <c>Places</c>. The competitors, called rivals, are the values of a third key (<see cref="MapStudy.Between"/>),
+/// usually the schemes. A cell has a winner only if one rival is significantly better than every other.
 /// </remarks>
 internal sealed class MapReport
 {
@@ -23,7 +24,9 @@ internal sealed class MapReport
     private readonly MapAxis _y;
     private readonly string[] _rivals;
 
-    /// <summary>The metric that decides, its direction, and a phrase for the winner, such as "is fastest".</summary>
+    /// <summary>
+    /// The metric that decides, whether a larger value is better, and a phrase for the winner, such as "is fastest".
+    /// </summary>
     private readonly (Metric Metric, bool IsMoreBetter, string WinnerPhrase) _goal;
 
     /// <summary>One entry for each cell that has a winner.</summary>
@@ -84,7 +87,7 @@ internal sealed class MapReport
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
 
         // A curve holds the cells that one rival wins in one row of the grid. Its Place is the row, and the x value of
-        // each of its points is the column. Both count from 1.
+        // each of its points is the column. Both count from 1. Censored counts the replications without a value.
         Curves =
         [
             .. _victories.GroupBy(victory => (victory.Best.Name, victory.Cell.Row)).Select(row => new Curve(
@@ -168,7 +171,7 @@ internal sealed class MapReport
     private string DescribeWins(Victory[] won)
     {
         double[] leads = [.. won.Select(victory => victory.Lead.Mean!.Value)];
-        var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}";
+        var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}"; // The unit "1" means dimensionless.
         var minimum = EstimateText.Significant(leads.Min(), 2);
         var maximum = EstimateText.Significant(leads.Max(), 2);
         var range = minimum == maximum ? minimum : $"{minimum} to {maximum}";

@@ -4,7 +4,12 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The chart of the attack suite: designs by attacks, with the breaking point in each cell.</summary>
+/// <summary>
+/// The chart of the attack suite: a matrix with one row per design (a scheme or variant) and one column per attack.
+/// </summary>
+/// <remarks>
+/// Each matrix cell shows a breaking point: the smallest share of attackers at which the attack breaks the design.
+/// </remarks>
 internal static class SuiteChart
 {
     public const string Id = "breaking-points";
@@ -43,6 +48,8 @@ internal static class SuiteChart
             Description = "The smallest share of attackers that broke the design in any replication, and how. "
                 + SuiteWords.DescribeThresholds(suite.Settings),
             WidthMillimetres = Figure.TwoColumns,
+
+            // The matrix is drawn in place of curves. The unit "1" means dimensionless.
             X = new FigureAxis("attack", "Attack", "1"),
             Y = new FigureAxis("breaks_at", "Smallest share of attackers that breaks the design", "%"),
             Curves = [],
@@ -53,6 +60,7 @@ internal static class SuiteChart
 
     private static MatrixCell BuildCell(BreakingPoint point)
     {
+        // Worst is the replication that broke at the smallest share. IsDisputed means that the replications disagree.
         var (symbol, color) = Styles[point.Worst.Outcome];
         var text = point.Worst.IsBroken ? $"{point.Worst.Percent} {symbol}" : symbol;
         return new MatrixCell(point.IsDisputed ? text + DisputedMark : text, color);

@@ -37,7 +37,8 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>True if the scenario asks for attackers in a timing-only run.</summary>
     /// <remarks>
-    /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random.
+    /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random, with the
+    /// scenario's detection rates. If these rates are all 0, nobody attacks in such a run.
     /// </remarks>
     public bool HasTimedAttack
     {
@@ -93,6 +94,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         return
         [
             .. from point in points
+               // If any point trains, this keeps only the points that train. Otherwise it keeps all finished points.
                where point.Trains == anyTrains && finished.Contains(Identify(point.Key))
                let counts = finished[Identify(point.Key)].Select(result => result.Activity).OfType<RunActivity>()
                select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts]),

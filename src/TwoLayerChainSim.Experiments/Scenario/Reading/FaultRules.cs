@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <summary>
 /// The rules between the list <c>faults</c> and the rest of a scenario: the nodes and episodes must exist.
 /// </summary>
+/// <param name="failed">The keys whose values are invalid. Checks that depend on them are skipped.</param>
 internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
@@ -16,6 +17,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         foreach (var fault in Settings.Faults)
         {
             // The node counts are known only if none of these keys has an invalid value.
+            // The shards matter because they determine how many cells, and so how many devices, take part.
             if (!HaveFailed("network.mec-nodes", "network.devices-per-mec", "gmuc.shards", "gmuc.shard-mec-nodes"))
             {
                 CheckCandidates(fault);
@@ -65,7 +67,7 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
             FaultTarget.MecNodes => (world.MecNodes, "MEC nodes"),
             FaultTarget.Devices => (devices, "devices"),
             FaultTarget.Validators => (largestCommittee, "members of the largest committee"),
-            _ => (int.MaxValue, "links"),
+            _ => (int.MaxValue, "links"), // Links are not counted here, so any number passes.
         };
     }
 

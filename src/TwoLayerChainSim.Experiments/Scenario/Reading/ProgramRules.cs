@@ -27,7 +27,8 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             return [];
         }
 
-        // A result's config.yaml lists every key, so a key in it is no sign that the user set it.
+        // A result's config.yaml lists every key, so a key in it is no sign that the user set it. Such a file is
+        // recognised by having more keys than anyone writes by hand.
         var listsEveryKey = scenario.Values.Count(value => IsInFile(value.Origin)) > KeyBinder.MaxHandwrittenKeys;
         return
             from key in WithoutEffect
@@ -43,7 +44,9 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
     {
         var learning = Settings.World.Learning;
 
-        // If the data is to come from a program, the scenario must name a program.
+        // If the data is to come from a program, the scenario must name a program. Otherwise Demand reports an error
+        // for the key. "problem" is the reason, "allowed" describes a valid value, and "others" is the rule's second
+        // key.
         Demand(
             holds: learning.Data != ImageOrigin.Program || !learning.Program.IsNone, key: Program,
             problem: "learning.data is program", allowed: "the program that has the data", others: "learning.data");

@@ -7,9 +7,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class IncentiveAxis
 {
     /// <summary>
-    /// Creates the axis from <c>compare.incentives</c>, and adds the plain deadline as the unpaid baseline. A deadline
-    /// that every device meets is not added, because it changes nothing.
+    /// Creates the axis from <c>compare.incentives</c>, and adds the incentive <c>PlainDeadline</c> as a baseline.
     /// </summary>
+    /// <remarks>
+    /// The baseline pays nobody and only drops the devices that miss a deadline. Its <c>Share</c> is the fraction of
+    /// devices that meet the deadline. With a share of 1 it would drop nobody, so it is not added.
+    /// </remarks>
     public static Axis Create(ResolvedScenario scenario)
     {
         var axis = Axis.FromList("incentive", scenario, "compare.incentives");

@@ -22,13 +22,15 @@ internal static class ProgramLocator
         var command = scenario.Settings.World.Learning.Program;
         var expectedHash = ProgramRecord.FindExpectedHash(scenario);
 
-        var hasCertainFolder = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
-        if (hasCertainFolder)
+        // The hash is null if the scenario accepts any version of the program.
+        var isOwnFolderRight = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
+        if (isOwnFolderRight)
         {
             return command;
         }
 
-        // Another folder is a candidate only if it holds more of the program's files than the scenario's folder.
+        // A program's files are the files that its command names and the user's Python modules that it imports. Another
+        // folder is a candidate only if it holds more of them than the scenario's folder.
         var ownCount = CountFiles(command);
         var nearby = ListCandidates(SourceFolders.ListAncestors(command.Folder).Append(Environment.CurrentDirectory));
         if (expectedHash is null)

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
 /// <remarks>
 /// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
-/// cannot pass between runs. Nor does it depend on the number of threads: only the quality checks of the task's cells
-/// call concurrently, and their requests (a reference update, a validation loss) change no state.
+/// cannot pass between runs. The state is also independent of the number of threads. Only the quality checks of the
+/// task's cells call concurrently, and their requests (a reference update, a validation loss) change no state.
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="devices">Number of devices in the run.</param>
@@ -38,6 +38,8 @@ internal sealed class ProgramSession(
             if (_process is null)
             {
                 _process = program.StartExclusive(_modelSeed, devices);
+
+                // The handshake: the program introduces itself. Its answer is not needed here.
                 ProgramHello.Request(_process, facts.Command);
             }
 
@@ -68,6 +70,7 @@ internal sealed class ProgramSession(
     {
         lock (_gate)
         {
+            // An empty list of indices selects the whole test set.
             var result =
                 _requests.Score(Process, parameters, indices: []) with { HasDiverged = HasDiverged(parameters) };
             if (result.Accuracy is < 0 or > 1)
@@ -85,8 +88,8 @@ internal sealed class ProgramSession(
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Passes on a copy of the parameters. The caller reuses its array for other models, and an array that the process
-    /// has just received would not be sent again.
+    /// Passes on a copy of the parameters. <c>ProgramRequests</c> compares arrays by reference and does not send the
+    /// same array twice in a row. The caller refills its array with other models, which would then never be sent.
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices)
     {

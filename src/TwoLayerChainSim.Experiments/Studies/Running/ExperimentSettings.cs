@@ -10,7 +10,10 @@ public sealed record ExperimentSettings
     /// <summary>The maximum number of parallel runs, at least 1. Default: the number of processors.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>The factory of each run's event calendar. Default: the built-in calendar.</summary>
+    /// <summary>
+    /// The factory of each run's event calendar. Default: the simulator's own <c>LadderCalendar</c>, not the Sim#
+    /// calendar that the command line uses by default.
+    /// </summary>
     public Func<IEventCalendar> Calendar { get; init; } = () => new LadderCalendar();
 
     /// <summary>

@@ -53,6 +53,8 @@ internal sealed record Preparation(
 
         RunFactory CreateFactory(ResolvedScenario point) =>
             new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, cache, programs);
+
+        // Creating a factory loads the backbone file, so an input error is reported under that key.
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
@@ -83,6 +85,7 @@ internal sealed record Preparation(
     /// </remarks>
     private static void CheckPlacement(PlannedRun[] runs, Dictionary<ResolvedScenario, RunFactory> factories)
     {
+        // Factories have an equal PlacementKey if they place devices in the same way. It is not a scenario key.
         foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].PlacementKey)))
         {
             var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
@@ -97,6 +100,7 @@ internal sealed record Preparation(
     private static void CheckFirstRun(ResolvedScenario point, RunFactory factory)
     {
         // Without training, one device per cell reveals the same errors as many, and is faster to build.
+        // With 0 episodes, the run consists only of the setup before the first episode.
         var change = point.Trains ? null : new RunChange(Episodes: 0, world => world with { DevicesPerMec = 1 });
         var run = AttributeErrors(
             point,

@@ -60,7 +60,7 @@ public sealed record ViewChange(int Sender, int Height, int View, PreparedValue?
 public sealed record NewView(int Height, int View, ImmutableArray<ViewChange> ViewChanges, Proposal Proposal)
     : IProposalBody
 {
-    /// <inheritdoc/>
+    /// <summary>The digest that replicas vote for, which is that of the proposed value.</summary>
     public Digest Vote => Proposal.Value;
 
     /// <inheritdoc/>
@@ -147,8 +147,8 @@ internal sealed class ViewChangeLog(int replicas)
 
     /// <summary>
     /// Returns the lowest announced view above <paramref name="view"/> if more than <paramref name="faults"/> replicas
-    /// have announced such views; otherwise null. At least one of them is then correct (Castro and Liskov, OSDI 1999,
-    /// section 4.5.2).
+    /// have announced such views; otherwise null. At least one of these replicas is then correct, so faulty replicas
+    /// alone cannot force a view change (Castro and Liskov, OSDI 1999, section 4.5.2).
     /// </summary>
     public int? FindViewToJoin(int view, int faults)
     {

@@ -23,12 +23,14 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         "Kang 2019",
         context => new ContractIncentive(context.Task, context.Options.Contract, context.Streams))
     {
-        Style = new PlotStyle("Contract", PlotStyle.Blue, "7 2 2 2", Marker.Diamond, IsOpen: false),
+        Style = new PlotStyle("Contract", PlotStyle.Blue, Dash: "7 2 2 2", Marker.Diamond, IsOpen: false),
     };
 
     private const double BitsPerMegabyte = 8e6;
 
     private readonly Payroll _payroll = new(task);
+
+    /// <summary>The behaviour of each device in its last <c>Clustering.Rounds</c> episodes.</summary>
     private readonly DeviceRecords _records = new(options.Clustering.Rounds);
 
     /// <summary>The reward and the expected training time agreed with each device for the current episode.</summary>
@@ -110,14 +112,15 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     {
         if (ToHertz(contract.Items[type]) <= job.FrequencyMaxHz)
         {
-            // Incentive compatibility: no other item is better.
-            return Agree(job, contract.Items[type], "");
+            // The contract is incentive compatible: each type prefers its own item, so no search is needed.
+            return Agree(job, contract.Items[type], reason: "");
         }
 
         var possible = contract.Items.Where(item => ToHertz(item) <= job.FrequencyMaxHz).ToArray();
         var maxGhz = job.FrequencyMaxHz / 1e9;
         if (possible.Length == 0)
         {
+            // Frequencies do not decrease with the type, so the first item is the slowest.
             var slowestGhz = ToHertz(contract.Items[0]) / 1e9;
             return Exclude(job, FormattableString.Invariant(
                 $"no item is as slow as {maxGhz:g3} GHz, the least is {slowestGhz:g3} GHz"));

@@ -5,11 +5,13 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// of its work from a target.
 /// </summary>
 /// <remarks>
-/// A client's Shapley value is its expected marginal contribution to a random set of other clients, averaged over the N
-/// possible sizes of that set. The game's <c>Reading</c> says how the distance is measured. A formula exists for:
+/// A client's work is the computing that it spends on training. A set's value is a constant minus its distance from the
+/// target, and the empty set has the work 0. A client's Shapley value is its expected marginal contribution to a random
+/// set of other clients, averaged over the N possible sizes of that set. N is the number of clients.
+/// The game's <c>Reading</c> says which distance counts. A formula exists for:
 /// <list type="bullet">
 /// <item>Squared, the squared distance of the set's mean work: always.</item>
-/// <item>Sum, the distance of the set's total work divided by N: if no set exceeds the target.</item>
+/// <item>Sum, the distance of (the set's total work) / N: if this quotient exceeds the target for no set.</item>
 /// <item>Mean, the distance of the set's mean work: if all clients are on one side of the target.</item>
 /// </list>
 /// </remarks>
@@ -24,6 +26,7 @@ public static class ShapleyClosedForm
             ContributionReading.Squared =>
                 AverageOverSizes(game, work => SumForSquared(game, work, MeanOfOthers(game, work, total))),
             ContributionReading.Sum when total <= game.Works.Count * game.Target =>
+                // Joining any set gains work / N, so the sum over the N sizes is the client's work.
                 AverageOverSizes(game, work => work),
             ContributionReading.Mean when game.Works.Max() <= game.Target =>
                 AverageOverSizes(game, work => SumBelowTarget(game, work, MeanOfOthers(game, work, total))),

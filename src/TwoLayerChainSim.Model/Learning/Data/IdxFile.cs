@@ -8,9 +8,10 @@ namespace TwoLayerChainSim.Model.Learning;
 /// real length of the content before anything of the declared size is allocated.
 /// </summary>
 /// <remarks>
-/// Two checks guard against gzip bombs. Deflate can expand data 1032 times (zlib technical notes), but images expand
-/// only 2 to 20 times, so a header that declares far more is rejected at once. Every other file is first read without
-/// storing it, to count its bytes; that pass stops one byte beyond the declared size.
+/// Two checks guard against gzip bombs, which are small files that expand to a huge size. First, a large content may be
+/// at most 100 times the size of its gzip file. Images expand only 2 to 20 times, while Deflate allows 1032 times (zlib
+/// technical notes). Second, the content is read once without storing it, to count its bytes. That pass stops one byte
+/// beyond the declared size.
 /// </remarks>
 internal sealed class IdxFile
 {

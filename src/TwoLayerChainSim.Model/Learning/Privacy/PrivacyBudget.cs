@@ -81,7 +81,7 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     /// <param name="samples">Samples on which the device trained.</param>
     public float[] Protect(ReadOnlySpan<float> update, int samples, RandomStream stream)
     {
-        if (EpisodeCost == 0)
+        if (EpisodeCost == 0) // The budget is spent.
         {
             return new float[update.Length];
         }
@@ -130,8 +130,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
             return epsilon;
         }
 
-        // Find the noise of a single update that costs as much as all episodes together. T updates with noise s cost as
-        // much as one with noise s / sqrt(T).
+        // Find the noise of a single update that costs as much as all episodes together. Costs of 1 / noise² add up, so
+        // this noise is the noise of one episode divided by the square root of the number of episodes.
         var noise = options.Formula switch
         {
             // The formula in the released code of Ma et al. 2022.

@@ -21,7 +21,7 @@ public enum TaskState
     /// <summary>The committee runs its consensus on the block, including any view changes.</summary>
     BlockProposed,
 
-    /// <summary>The block is stored and the round settled.</summary>
+    /// <summary>The block is stored and the round is settled: the requestor's payment for it is booked.</summary>
     Committed,
 
     /// <summary>The committee reached no decision, so the round has no block and no settlement.</summary>

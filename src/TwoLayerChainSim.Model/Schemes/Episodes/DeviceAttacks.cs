@@ -42,7 +42,9 @@ internal sealed class DeviceAttacks(
     /// </summary>
     public SimDuration? GetCopyWait(int device) => _copyWaits.TryGetValue(device, out var wait) ? wait : null;
 
-    /// <summary>Applies the scenario's attack on updates to those of the striking devices. It may drop some.</summary>
+    /// <summary>
+    /// Returns the updates after the striking devices have falsified theirs. An attacker may also send no update.
+    /// </summary>
     /// <param name="updates">The honestly computed updates.</param>
     /// <param name="trainingTime">Returns the duration of a device's training.</param>
     /// <param name="model">The global model from which the updates start.</param>
@@ -58,7 +60,7 @@ internal sealed class DeviceAttacks(
         }
 
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
-        var intelligence = new AttackerIntelligence(world, learning, model, episode, updates, Strikes);
+        var attackerKnowledge = new AttackerIntelligence(world, learning, model, episode, updates, Strikes);
         return [.. updates.Select(update => Strikes(update.Device) ? Falsify(update) : update).OfType<LocalUpdate>()];
 
         // Returns the update that an attacker sends instead of its own, or null if it sends none.
@@ -75,9 +77,10 @@ internal sealed class DeviceAttacks(
             else
             {
                 // An informed attack uses knowledge of the model and of other updates, which a timing-only run lacks.
+                // The empty array lets such a run send the update unchanged; null would drop it.
                 falsified = update.Delta is null
                     ? []
-                    : informedAttack(intelligence.Inform(update, validatingCell, stream));
+                    : informedAttack(attackerKnowledge.Inform(update, validatingCell, stream));
             }
 
             if (falsified is null)

@@ -19,8 +19,9 @@ internal sealed class LocalRadio
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
     /// <summary>
-    /// The handlers of the devices' messages that base stations forward on the downlink, kept in order to abort them.
-    /// Null if the scenario waits for all updates, and so never aborts.
+    /// The receivers of the device messages that base stations forward on the downlink. They identify the transfers
+    /// that <c>AbortDeviceMessages</c> stops. Null if the scenario always waits for all updates, because nothing is
+    /// aborted then.
     /// </summary>
     private readonly HashSet<IReceiver>? _forwardedMessages;
 
@@ -103,7 +104,8 @@ internal sealed class LocalRadio
         var isForMec = to.Contains(Mec);
         int[] devices = [.. to.Where(member => member != Mec)];
 
-        // Without a link choice, every message goes over D2D as far as that reaches.
+        // If there is no LinkChoice to estimate the faster link, D2D is always tried. The devices that D2D does not
+        // reach get the message through the base station.
         var usesD2d = _linkChoice is null || (devices.Length > 0 && _linkChoice.ChooseD2d(from, sizeBits, isForMec));
         var reached = usesD2d ? SendD2d(from, devices, sizeBits, onDelivered) : [];
         int[] unreached = reached.Count == devices.Length ? [] : [.. devices.Where(other => !reached.Contains(other))];
@@ -149,6 +151,8 @@ internal sealed class LocalRadio
         var senderCell = _world.CellOf(from);
         var abortCountAtStart = _abortCount;
         var onUploaded = new CallbackHandler(() => SendOverBackbone(senderCell, _cell, sizeBits, OnArrivedAtMecNode));
+
+        // A token is a number that the network hands back to the callback. No callback in this class needs one.
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
         void OnArrivedAtMecNode()
@@ -258,9 +262,9 @@ internal sealed class LocalRadio
     /// <summary>
     /// Sends between two cells' MEC nodes. This is needed for members that have moved to another cell.
     /// </summary>
-    private void SendOverBackbone(int from, int to, long sizeBits, Action arrived)
+    private void SendOverBackbone(int fromCell, int toCell, long sizeBits, Action arrived)
     {
-        if (from == to)
+        if (fromCell == toCell)
         {
             arrived();
             return;
@@ -268,7 +272,8 @@ internal sealed class LocalRadio
 
         _traffic.BackboneBits += sizeBits;
         _world.Backbone.Send(
-            _world.BackboneNode(from), _world.BackboneNode(to), sizeBits, new CallbackHandler(arrived), token: 0);
+            _world.BackboneNode(fromCell), _world.BackboneNode(toCell), sizeBits, new CallbackHandler(arrived),
+            token: 0);
     }
 
     /// <summary>

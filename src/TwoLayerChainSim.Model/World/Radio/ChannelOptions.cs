@@ -28,7 +28,9 @@ public sealed record ChannelOptions
     /// <summary>How senders divide the bandwidth. Default equal share.</summary>
     public Contention Contention { get; init; } = Contention.EqualShare;
 
-    /// <summary>How the small-scale gain varies. Default block fading.</summary>
+    /// <summary>
+    /// How the gain of a link varies through fading. Default block fading: a new gain in each coherence block.
+    /// </summary>
     public FadingMode Fading { get; init; } = FadingMode.Block;
 
     /// <summary>Time during which a gain is constant, positive. Default 10 ms.</summary>
@@ -51,11 +53,11 @@ public sealed record ChannelOptions
     /// <param name="block">The coherence block whose gain counts.</param>
     public double BitsPerSecond(RadioPath path, double shareHz, long block) => Fading switch
     {
-        // The mean signal-to-noise ratio (SNR) of the receiver that is worst on average.
+        // WorstMeanSnr averages each receiver's signal-to-noise ratio (SNR) over time and then takes the lowest.
         FadingMode.None => ShannonRate.BitsPerSecond(shareHz, path.WorstMeanSnr(shareHz)),
 
-        // The rate averaged over the fading. At each instant the worst receiver counts, and MeanWorstSnr is the mean of
-        // that SNR.
+        // The rate averaged over the fading. MeanWorstSnr takes the lowest SNR among the receivers at each instant and
+        // then averages it over time.
         FadingMode.Ergodic => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
 
         // The SNR of the receiver that is worst during this block.

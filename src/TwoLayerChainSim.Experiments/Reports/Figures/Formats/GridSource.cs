@@ -27,7 +27,7 @@ internal static class GridSource
         from point in series.Curve.Points
         select (Series: series, Subplot: figure.Subplots[series.Panel], Point: point)) with
     {
-        KeyColumns = 3,
+        KeyColumns = 3, // The first three columns (panel, scheme and x) identify a row.
     };
 
     public static string WriteTex(Figure figure)
@@ -46,7 +46,8 @@ internal static class GridSource
         ];
         var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
 
-        // The first panel carries the legend of the whole figure.
+        // The first panel carries the legend of the whole figure. WriteRuns draws a dot for each run of a point that
+        // has too few runs for an interval. WriteTargets draws a horizontal line at each target value.
         var panels = figure.Subplots.Select((subplot, index) =>
             $"\\nextgroupplot[{string.Join(',', GetPanelOptions(subplot))}]\n"
             + (index == 0 ? string.Concat(figure.Curves.Select(WriteLegendEntry)) : string.Empty)
@@ -95,6 +96,7 @@ internal static class GridSource
             + $" fill between[of=low{number} and high{number}];\n"
             + line;
 
+        // "restrict expr to domain" keeps only the CSV rows of this series. "forget plot" omits it from the legend.
         string WritePlot(string style, string column) =>
             $"\\addplot[{style},forget plot,restrict expr to domain={{\\thisrow{{series}}}}{{{number}:{number}}}]"
             + $" table[x=x,y={column}]{{{figure.Id}.csv}};\n";

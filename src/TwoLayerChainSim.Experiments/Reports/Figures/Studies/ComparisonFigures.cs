@@ -16,7 +16,8 @@ internal sealed record DelayModel(string Value, string IdSuffix, string Name, st
 /// <summary>The accuracy and delay figures of the command <c>compare</c> (Feng et al. 2022, Fig. 5a and 5b).</summary>
 /// <remarks>
 /// The figures are built from the rows of summary.csv. A panel is one combination of the task and the swept keys that
-/// are not on the x axis; each panel gets its own figure.
+/// are not on the x axis; each panel gets its own figure. The unit "1" marks a dimensionless axis. <c>FigureWords</c>
+/// holds the phrases with which the report compares the curves of a figure.
 /// </remarks>
 internal static class ComparisonFigures
 {
@@ -25,6 +26,7 @@ internal static class ComparisonFigures
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =
     [
+        // "A band without limit" means that the radio bandwidth is unlimited.
         new(Value: "stated", IdSuffix: "", Name: "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
         new(Value: "all", IdSuffix: "-edge", Name: "with all delays", "Radio, links and processors take time."),
@@ -36,7 +38,7 @@ internal static class ComparisonFigures
 
     /// <summary>Builds the figures of accuracy by episode; none if no run trained a model.</summary>
     public static IReadOnlyList<Figure> BuildAccuracy(IReadOnlyList<SummaryRow> summary) => BuildPerPanel(
-        FigureRows.GroupIntoPanels(summary, Metrics.Accuracy, xKey: null),
+        FigureRows.GroupIntoPanels(summary, Metrics.Accuracy, xKey: null), // Null puts the episode on the x axis.
         id: "fig5a",
         title: "Accuracy by episode",
         description: "Share of the test set that the global model classifies correctly, against the episode, "
@@ -49,8 +51,8 @@ internal static class ComparisonFigures
 
     /// <summary>Builds the figures of episode delay by devices per MEC node; none if that key is not swept.</summary>
     /// <param name="edge">
-    /// The name of the environment (a preset of measured values) that the study compares with the paper's conditions;
-    /// null if there is none.
+    /// The name of the measured edge environment (a preset of values for links, devices and model) that the study
+    /// compares with the paper's conditions; null if there is none.
     /// </param>
     public static IReadOnlyList<Figure> BuildDelays(IReadOnlyList<SummaryRow> summary, string? edge = null)
     {
@@ -77,6 +79,8 @@ internal static class ComparisonFigures
         DelayModels[0] with
         {
             Name = "under the paper's conditions",
+
+            // "Again": after deciding a block, FLchain also sends the resulting model to every MEC node.
             Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
                 + "and FLchain sends the decided model again.",
         },

@@ -13,9 +13,10 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
         "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window))
     {
-        // Only wrap the victims in this behaviour. Unlike Byzantine replicas, they still count as correct.
+        // The scene is the committee to which the fault is applied. Behave makes the affected replicas delay their
+        // proposals. Unlike Byzantine replicas, they still count as correct.
         Apply = scene => scene.Behave(),
-        Needs = ["delay"],
+        Needs = ["delay"], // The parameters that this fault requires in a scenario.
         // A fault of strength 0 is skipped.
         Strength = fault => fault.Delay.TotalSeconds,
     };

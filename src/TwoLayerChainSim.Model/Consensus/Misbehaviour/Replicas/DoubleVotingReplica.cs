@@ -16,6 +16,7 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
         "double-voting", "Votes for two different values", MisbehaviourEntry.Byzantine,
         scene => new DoubleVotingReplica(scene.Coalition, scene.Fault.Window))
     {
+        // The replica sends false messages. A scenario gets a warning if its protocol tolerates only crashes.
         Lies = true,
     };
 

@@ -5,6 +5,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choosesPerMessage)
     : TamperingReplica(window)
 {
+    // "variant" is an optional parameter of this fault (see Takes), not a variant of a study. It is a number: an even
+    // one keeps the same half, and an odd one chooses a new half for each message.
     public static MisbehaviourEntry Entry { get; } = new(
         "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",
         MisbehaviourEntry.Byzantine,
