@@ -16,12 +16,16 @@ internal sealed class ExperimentRunner(TimeProvider clock) : IExperimentRunner
         var pipeline = new StudyPipeline(settings, clock, progress, cancellationToken);
         ExperimentOutcome Execute()
         {
-            progress.Report(new ExperimentProgress(0, 0, "preparing the data"));
+            // A total of 0 means that the amount of work is not known yet.
+            progress.Report(new ExperimentProgress(Done: 0, Total: 0, "preparing the data"));
+
+            // The pipeline supplies "programs", its access to the user's training programs.
             return pipeline.Execute(programs => experiment switch
             {
+                // The command stress with its standard suite of attacks.
                 { Suite: not null } => new PreparedSuite(experiment, settings, programs, progress, cancellationToken),
 
-                // Only compare --assumptions has questions.
+                // The command compare --assumptions. Each question is a ranking to test with alternative settings.
                 { Questions.IsEmpty: false } =>
                     new PreparedReview(experiment, settings, programs, progress, cancellationToken),
                 _ => new PreparedExperiment(experiment, settings, programs, progress, cancellationToken),

@@ -24,7 +24,8 @@ public sealed record Look(string Label, string Color, string Dash, Marker Marker
     public static implicit operator PlotStyle?(Look? value) =>
         value is null ? null : new(value.Label, value.Color, value.Dash, value.Marker, value.IsOpen);
 
-    // Without these, comparing the two types would be ambiguous.
+    // Each type converts to the other, so comparing the two would be ambiguous. The priority (above the default of 0)
+    // makes the compiler choose these operators.
     [OverloadResolutionPriority(1)]
     public static bool operator ==(Look? left, PlotStyle? right) => (PlotStyle?)left == right;
 

@@ -12,9 +12,11 @@ internal sealed class CompareCommand(Interruption interruption, IExperimentRunne
     };
 
     public override Command Create() => Create(
-        "compare", "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
-        "compare topologies/feng2022.yaml --quick",
-        [SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
+        name: "compare",
+        description: "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
+        example: "compare topologies/feng2022.yaml --quick",
+        extraOptions: [SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
+        // A review repeats the comparison with alternative settings, to see whether the winner changes.
         (scenario, parsed) =>
             parsed.GetValue(Assumptions) ? Experiment.CreateReview(scenario) : Experiment.CreateComparison(scenario));
 }

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Engine;
 /// <summary>A segment of a critical path: one activity, or several consecutive ones with the same label.</summary>
 /// <param name="Cause">The label of the activity; its text is null for unlabelled time.</param>
 /// <param name="Times">Number of consecutive activities merged into the segment.</param>
-/// <param name="Shared">The part of the time caused by sharing the resource with others.</param>
+/// <param name="Shared">The part of the time that is due to sharing a resource, such as a link, with others.</param>
 /// <param name="Note">A remark on the last of the merged activities.</param>
 /// <param name="Next">
 /// The runner-up, if the segment was the last of several awaited activities: the activity that ended second to last,
@@ -35,9 +35,10 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
                 return null;
             }
 
-            // A step without duration gets no segment. Its note and runner-up are kept for the segment before it.
+            // A step without duration gets no segment. Its note and runner-up pass to the next earlier step that has a
+            // duration.
             runnerUp ??= step.RunnerUp;
-            var hasNote = note.What is not null;
+            var hasNote = note.What is not null; // The property What holds the text of a cause.
             note = hasNote ? note : step.Note;
             var time = step.At - SimTime.Max(start, step.Before.At);
             if (time == SimDuration.Zero)

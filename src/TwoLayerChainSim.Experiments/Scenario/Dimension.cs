@@ -22,6 +22,7 @@ internal sealed record Unit(string Symbol, int PowerOfTen = 0, int Factor = 1)
 }
 
 /// <summary>A physical dimension, such as time, with the units that a scenario may use for it.</summary>
+/// <remarks>"SI unit" here means the unit in which values are stored, even if that is dBm or bit.</remarks>
 internal sealed class Dimension
 {
     private Dimension(string name, string siUnit, params ReadOnlySpan<Unit> units)
@@ -80,7 +81,9 @@ internal sealed class Dimension
     /// Formats the default of a setting in the setting's unit, or else in the unit that gives the shortest text.
     /// </summary>
     /// <param name="value">The value in the SI unit.</param>
-    /// <param name="setting">The setting. If its minimum is written in <c>t</c>, the result is in <c>t</c> too.</param>
+    /// <param name="setting">
+    /// The setting. Unless it names a unit, a minimum written in <c>t</c> selects <c>t</c> as its unit.
+    /// </param>
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);

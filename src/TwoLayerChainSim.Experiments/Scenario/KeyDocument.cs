@@ -104,7 +104,7 @@ internal static class KeyDocument
         text.Append("\n## Environments\n\n| environment | key | value | source |\n|---|---|---|---|\n");
         foreach (var environment in EnvironmentCatalog.Entries)
         {
-            // Metro-5g lists all its values. The other environments list only those in which they differ from it.
+            // The environment metro-5g lists all its values. The others list only the values that differ from it.
             var metro = EnvironmentCatalog.Metro;
             var listed = environment.Values.Where(value => environment == metro || metro.Find(value.Key) != value);
             foreach (var value in listed)

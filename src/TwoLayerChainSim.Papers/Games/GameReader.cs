@@ -39,7 +39,8 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             return null;
         }
 
-        // The client list is parsed separately from the other keys. A valid file has at most one.
+        // NewClient returns null for a kind of game that has no client list. The list is parsed separately from the
+        // other keys. A valid file has at most one.
         var hasClients = game.NewClient() is not null;
         var lists = section.Entries.Where(entry => hasClients && entry.Key.Value == ClientList).ToArray();
         var withoutLists = section with { Entries = section.Entries.RemoveRange(lists) };
@@ -67,6 +68,9 @@ internal sealed class GameReader(DiagnosticList diagnostics)
     }
 
     /// <summary>Sets each setting of a game or client group to its value in the section, or to its default.</summary>
+    /// <remarks>
+    /// A client group is one item of the client list. The result is a <c>GameFile</c> for a client group too.
+    /// </remarks>
     /// <param name="file">The file that gives the game its default name; null for a client group.</param>
     private GameFile BindSettings(object record, SectionNode section, string? file)
     {
@@ -82,7 +86,8 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             binder.BindName(file);
         }
 
-        // The values are in the order of the settings. Keys that are missing or invalid get their defaults.
+        // Written holds the values as the file states them, in the order of the settings. Keys that are missing or
+        // invalid get their defaults. The set "failed" receives the invalid keys, which are not needed here.
         var values = ScenarioResolver.ParseValues(table.Keys, binder.Written, diagnostics, failed: []);
         foreach (var (setting, value) in settings.Zip(values))
         {

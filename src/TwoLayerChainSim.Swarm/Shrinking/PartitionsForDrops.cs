@@ -4,8 +4,8 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
 /// <summary>
-/// A shrinking step for failing scenarios that replaces several individually dropped messages with one network
-/// partition.
+/// A shrinking step that replaces several individually dropped messages with one network partition. Shrinking
+/// simplifies a failing scenario while keeping its failure.
 /// </summary>
 /// <remarks>The partition may drop more messages, but it is a single fault and thus easier to understand.</remarks>
 internal static class PartitionsForDrops
@@ -34,6 +34,7 @@ internal static class PartitionsForDrops
     /// Returns every partition that covers at least two of the record's dropped messages, together with these messages.
     /// Each period from one such message's send time to another's is tried.
     /// </summary>
+    /// <remarks>A <c>PartitionEpisode</c> is a period with a network partition, not a round of learning.</remarks>
     private static IEnumerable<(PartitionEpisode Partition, List<MessageDecision> ReplacedDrops)> FindPartitions(
         SwarmRecord record, SendTimes times)
     {

@@ -32,7 +32,8 @@ internal static class MetricCsv
     }
 
     /// <summary>
-    /// Reads only the rows that reports need (see <see cref="LastRows{TRow}"/>), so the file may be larger than memory.
+    /// Reads only the rows that reports need, so the file may be larger than memory. These are the rows of whole runs,
+    /// the last episode's row of each metric (see <see cref="LastRows{TRow}"/>), and all delays.
     /// </summary>
     /// <exception cref="FormatException">The text is not a metrics table.</exception>
     public static MetricTable ReadLast(Stream text)
@@ -73,42 +74,43 @@ internal static class MetricCsv
         RunKey? run = null;
         while (lines.MoveNext())
         {
-            var cells = lines.Current;
+            var fields = lines.Current;
 
-            // The rows of a run are consecutive, so they share one RunKey. The first table cell is the run id.
-            run = run?.RunId == cells[0] ? run : ReadRun(cells, sweptKeys);
-            take(new MetricRow(run, ReadMeasurement(cells.AsSpan(ColumnsBeforeSwept + sweptKeys.Length))));
+            // The rows of a run are consecutive, so they share one RunKey. The first field is the run id.
+            run = run?.RunId == fields[0] ? run : ReadRun(fields, sweptKeys);
+            take(new MetricRow(run, ReadMeasurement(fields.AsSpan(ColumnsBeforeSwept + sweptKeys.Length))));
         }
 
         return sweptKeys;
     }
 
-    private static RunKey ReadRun(string[] cells, string[] sweptKeys)
+    private static RunKey ReadRun(string[] fields, string[] sweptKeys)
     {
         // The columns after the swept keys begin with task, replication and seed.
         var afterSwept = ColumnsBeforeSwept + sweptKeys.Length;
         var run = new RunKey(
-            scenario: cells[1],
-            scheme: cells[2],
-            swept: RunColumns.Read(sweptKeys, cells.Skip(ColumnsBeforeSwept)),
-            replication: int.Parse(cells[afterSwept + 1], CultureInfo.InvariantCulture),
-            seed: ulong.Parse(cells[afterSwept + 2], CultureInfo.InvariantCulture))
+            scenario: fields[1],
+            scheme: fields[2],
+            swept: RunColumns.Read(sweptKeys, fields.Skip(ColumnsBeforeSwept)),
+            replication: int.Parse(fields[afterSwept + 1], CultureInfo.InvariantCulture),
+            seed: ulong.Parse(fields[afterSwept + 2], CultureInfo.InvariantCulture))
         {
-            Configuration = RunKey.GetConfiguration(cells[0]),
+            // The run id begins with a hash of the scenario's settings, which has no column of its own.
+            Configuration = RunKey.GetConfiguration(fields[0]),
         };
 
         // The id is a hash of the other columns, so a mismatch reveals a damaged row.
-        return run.RunId == cells[0]
+        return run.RunId == fields[0]
             ? run
-            : throw new FormatException($"run_id {cells[0]} does not belong to its row (expected {run.RunId})");
+            : throw new FormatException($"run_id {fields[0]} does not belong to its row (expected {run.RunId})");
     }
 
-    /// <param name="cells">
-    /// The cells after the swept keys: task, replication, seed, episode, metric, unit, value.
+    /// <param name="fields">
+    /// The fields after the swept keys: task, replication, seed, episode, metric, unit, value.
     /// </param>
-    private static Measurement ReadMeasurement(ReadOnlySpan<string> cells) => new(
-        Metric: MetricCatalog.Find(cells[4]),
-        Value: CsvNumbers.Read(cells[6]),
-        Episode: CsvNumbers.ReadWhole(cells[3]),
-        Task: cells[0]);
+    private static Measurement ReadMeasurement(ReadOnlySpan<string> fields) => new(
+        Metric: MetricCatalog.Find(fields[4]),
+        Value: CsvNumbers.Read(fields[6]),
+        Episode: CsvNumbers.ReadWhole(fields[3]),
+        Task: fields[0]);
 }

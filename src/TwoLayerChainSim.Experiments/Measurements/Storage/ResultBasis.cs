@@ -29,7 +29,7 @@ internal static class ResultBasis
     public static string GetConfigYaml(string basis) => basis.Split('\n', 3)[^1];
 
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
-    /// <remarks>The version number is ignored, because the caller compares the builds.</remarks>
+    /// <remarks>The version number is ignored. A separate check compares the builds of the simulator.</remarks>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
         var earlier = ReadEntries(earlierBasis);
@@ -40,8 +40,9 @@ internal static class ResultBasis
             var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
 
-            // A key that the earlier version lacked is no difference at its default; HasChangedDefaults tests whether
-            // that default changes the results. The list of input files is filled in automatically.
+            // A new key, which the earlier basis lacks, is not reported if it has its default. HasChangedDefaults tests
+            // whether that default changes the results. A new list of input files is not reported either, because the
+            // study fills it in.
             var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
             if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
             {
@@ -95,7 +96,7 @@ internal static class ResultBasis
     }
 
     /// <summary>
-    /// Reads the dotted keys and their values, with renamed keys and words under their current names.
+    /// Reads the dotted keys and their values. Keys and choices that have been renamed get their current names.
     /// </summary>
     /// <remarks>
     /// It needs only three forms of line: "section:", a list item "- ...", and "key: value", which is indented inside

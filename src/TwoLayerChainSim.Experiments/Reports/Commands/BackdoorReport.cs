@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// the extra metrics of a user's training program, with which users measure attacks of their own.
 /// </summary>
 /// <remarks>A point is one scheme with one combination of swept values.</remarks>
-/// <param name="summary">The rows of summary.csv, with every episode of the backdoor's success.</param>
+/// <param name="summary">The rows of summary.csv. For the backdoor's success, they must cover all episodes.</param>
 /// <param name="legend">The display names of schemes and variants.</param>
 internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
 {
@@ -55,7 +55,11 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
 
     private static string FormatNumber(double value) => EstimateText.Significant(value, digits: 3);
 
-    /// <summary>Returns a row's panel: its swept values and its task, joined by ", ".</summary>
+    /// <summary>
+    /// Returns the name of a row's panel: its swept values and its task, joined by ", ". A panel is a group of rows
+    /// that one chart can show.
+    /// </summary>
+    /// <remarks><c>xKey</c> is null because the x axis shows episodes, not a swept key.</remarks>
     private static string GetPanel(SummaryRow row) => FigureRows.GetPanel(xKey: null, row.Swept, row.Task);
 
     /// <summary>Returns the last row with a value for each point and task, the highest value first.</summary>
@@ -100,10 +104,13 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             Description = "Share of the test images with the trigger that the global model assigns to the attackers' "
                 + $"label. Bands are 95 % confidence intervals of the mean over replications.{panelNote}",
             Rows = rows,
-            X = new FigureAxis("episode", "Episode", Unit: "1"),
+            X = new FigureAxis("episode", "Episode", Unit: "1"), // The unit "1" means dimensionless.
             Y = FigureAxis.Of(Metrics.BackdoorSuccess, "Backdoor success (fraction)"),
+
+            // The phrases for generated sentences that compare the curves.
             Words = new FigureWords(
-                "after episode {0}", "more backdoored", "less backdoored", "least backdoored", IsLessBetter: true),
+                At: "after episode {0}", More: "more backdoored", Less: "less backdoored", Best: "least backdoored",
+                IsLessBetter: true),
             Curves = curves,
         };
     }

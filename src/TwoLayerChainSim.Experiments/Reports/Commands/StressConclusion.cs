@@ -8,8 +8,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The verdict of the command <c>stress</c>: the largest share of attackers that each design withstands.
 /// </summary>
 /// <remarks>
-/// A design holds while its mean accuracy stays within <see cref="MaxAccuracyLoss"/> of its accuracy under the weakest
-/// attack. A shard is a committee drawn from all MEC nodes, so it can fail although the whole set tolerates the attack.
+/// A design is a scheme or a variant. It holds while its mean accuracy stays within <see cref="MaxAccuracyLoss"/> of
+/// its accuracy under the weakest attack. The verdict also reports how often a shard fails in trials, each of which
+/// simulates one decision. A shard is a random subset of the MEC nodes. It can therefore get too many Byzantine members
+/// even if one committee of all MEC nodes would tolerate them.
 /// </remarks>
 internal static class StressConclusion
 {
@@ -23,6 +25,8 @@ internal static class StressConclusion
     public static Conclusion? Build(StressResults results, AttackOptions attacks)
     {
         var shards = FindShardsAtLimit(results);
+
+        // Positions are the x values, here the percentages of malicious devices. A limit needs at least two.
         var figure = StressFigures.BuildAccuracyCurves(results).FirstOrDefault(curves => curves.Positions.Length > 1);
         var sentences = new List<string>();
         if (figure is not null)
@@ -51,7 +55,7 @@ internal static class StressConclusion
     private static FailurePoint[] FindShardsAtLimit(StressResults results) =>
     [
         .. from point in results.Failures
-           where point.Size is not null
+           where point.Size is not null // Trials with several committees have no single committee size.
            group point by point.Misbehaviour into points
            let limit = points.Where(point => point.Committee == "gmuc" && point.ByzantineMecNodes <= point.Tolerated)
                .Max(point => (int?)point.ByzantineMecNodes)

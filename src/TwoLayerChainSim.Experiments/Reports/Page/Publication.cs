@@ -13,18 +13,18 @@ internal delegate IEnumerable<StudyFinding> ReasonFinder(MetricTable table, IRea
 
 /// <summary>The writer of a result folder's tables, figures and report, for finished and interrupted studies.</summary>
 /// <remarks>
-/// The process may stop at any point without loss: the journal keeps all runs until the manifest is written, which
-/// happens last. Equal results give equal bytes, except in timing.json.
+/// The process may stop at any point without loss, because the journal keeps all runs until the manifest is written.
+/// The manifest lists the folder's files and is written last. Equal results give equal bytes, except in timing.json.
 /// </remarks>
 internal static class Publication
 {
     /// <summary>
     /// Writes all files. A figure or sentence that cannot be computed is omitted, and the report says so.
     /// </summary>
-    /// <param name="findReasons">Adds findings to the answer; it runs in parallel with the writing. Optional.</param>
+    /// <param name="findReasons">Finds the causes behind the numbers while the files are written. Optional.</param>
     /// <param name="means">Accumulates the means of the runs' measurements for the caller's tables. Optional.</param>
     /// <param name="warnings">Findings such as failed runs, shown even if the content cannot be built.</param>
-    /// <param name="summarise">Selects the answer that opens the page; null for a page without one.</param>
+    /// <param name="summarise">Selects the short answer that opens the page; null for a page without one.</param>
     /// <returns>The content as it was published.</returns>
     /// <exception cref="ResultFolderException">A file cannot be written.</exception>
     public static ReportContent Write(
@@ -36,6 +36,7 @@ internal static class Publication
         IReadOnlyList<StudyFinding>? warnings = null,
         Func<ReportContent, ShortAnswer>? summarise = null)
     {
+        // If a step fails, TryBuild returns its last argument and records the step's description in LeftOut.
         var optional = new OptionalSections();
         var reasons = Task.Run(
             () => optional.TryBuild("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
@@ -47,6 +48,8 @@ internal static class Publication
             folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.NotableSampleSizes));
         var content = optional.TryBuild(
             "the figures and the answer", () => buildContent(metrics, summary), ReportContent.Empty);
+
+        // Exact holds the command's tables with unrounded values.
         tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(folder, $"{table.Name}.csv")));
 
         var figures = new List<Figure>();
@@ -103,6 +106,7 @@ internal static class Publication
             null);
         if (page is null)
         {
+            // Retry without the figures, the map of the nodes and the interactive replay of episodes (Player).
             string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
             content = content with { Figures = [], Map = null, Player = null, LeftOut = leftOut };
             page = ReportPage.Write(folder.Plan, facts, metrics, summary: [], content);
@@ -132,11 +136,11 @@ internal static class Publication
                 "mean and interval over the replications",
                 SummaryCsv.Columns(sweptKeys),
                 Summary.Compute(writtenRows),
-                ["scheme", .. sweptKeys, "task", "metric", "episode"]);
+                primaryKey: ["scheme", .. sweptKeys, "task", "metric", "episode"]);
             return rowCount;
         });
         var metrics = new TableDescription(
-            metricsFile, "one measured number a row", columns, ["run_id", "task", "episode", "metric"]);
+            metricsFile, "one measured number a row", columns, PrimaryKey: ["run_id", "task", "episode", "metric"]);
         return [metrics, summary!, LedgerCsv.WriteTo(folder, facts.Ledgers)];
     }
 }

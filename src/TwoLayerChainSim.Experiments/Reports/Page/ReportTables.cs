@@ -26,7 +26,9 @@ internal static class ReportTables
         }
 
         html.Add($"<section><h2>Tables</h2>");
-        foreach (var table in content.Tables.Digest) // The rounded, labelled versions of the command's tables.
+
+        // Digest is no hash here: it holds the command's tables with labels and rounded values.
+        foreach (var table in content.Tables.Digest)
         {
             AddTable(html, table.Title, table);
         }
@@ -42,6 +44,11 @@ internal static class ReportTables
         html.Add($"</details></section>");
     }
 
+    /// <summary>Builds the table of a figure's values.</summary>
+    /// <remarks>
+    /// <c>Winners</c> is a grid of the best designs, <c>Cells</c> is a heat map, and <c>Panels</c> is a set of scatter
+    /// plots. <c>hasCounts</c> adds a column with the number of replications.
+    /// </remarks>
     private static ResultTable BuildFigureTable(Figure figure) => figure.Form switch
     {
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
@@ -59,6 +66,8 @@ internal static class ReportTables
     private static void AddFigureTable(Html html, Figure figure)
     {
         AddTable(html, figure.Title, BuildFigureTable(figure));
+
+        // Censored counts the replications that gave no value. The table marks the affected means with a dagger (†).
         var missing = figure.Curves.SelectMany(curve => curve.Points).Sum(point => point.Censored);
         if (missing > 0)
         {

@@ -12,12 +12,12 @@ internal sealed record DesignResult(string Id, ImmutableArray<double> Values, do
 
 /// <summary>At least two designs, measured in the same replications of one scenario.</summary>
 /// <remarks>
-/// The lead of one design over another is in points. For delay it is the time saved as a percentage of the longer
-/// time; for accuracy it is the difference in percentage points. It is negative for the worse design.
+/// The lead of one design over another is a number on a percent scale. For delay it is the time saved as a percentage
+/// of the longer time. For accuracy it is the difference in percentage points. It is negative for the worse design.
 /// </remarks>
 internal sealed class Ranking
 {
-    /// <summary>The lead up to which two designs count as equal.</summary>
+    /// <summary>The lead, in percent or percentage points, up to which two designs count as equal.</summary>
     public const double TiePoints = 1;
 
     private readonly bool _isDelay;

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
 /// The run plan of the command <c>map</c>, which shows the design that wins at each combination of the values of two
-/// keys. Every competing design runs at every combination.
+/// keys. A design is one competitor, such as a scheme or a variant. Every design runs at every combination.
 /// </summary>
 internal sealed class MapStudy
 {
@@ -29,6 +29,8 @@ internal sealed class MapStudy
         {
             // The command-line option for the key map.x is --x, and likewise for the other keys.
             var (_, value, origin) = scenario[key];
+
+            // RequireVariable rejects the keys that a study cannot vary: the seed and the number of replications.
             return value.Text.Length > 0
                 ? Axis.Parse(value.Text, origin, key).RequireVariable()
                 : throw new InputException($"{key}: nothing varies; write --{key.Split('.')[1]} key=a,b,c");

@@ -47,6 +47,7 @@ internal sealed class DataDownload(NamedDataSet dataSet, string folder, Action<l
             }
             catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
             {
+                // The caller did not cancel, so a timeout has expired.
                 throw CreateError(name, "the server does not answer");
             }
             catch (Exception failure) when (

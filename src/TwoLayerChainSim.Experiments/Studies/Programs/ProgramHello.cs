@@ -37,12 +37,13 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int TestCountOffset = 24;
     private const int HeaderBytes = 28;
 
-    private const int AggregatesFlag = 1;
-    private const int HasDataFlag = 2;
-    private const int InspectsFlag = 4;
+    // The bits of the header's flags.
+    private const int AggregatesFlag = 1; // The program combines the updates itself.
+    private const int HasDataFlag = 2; // It has its own data set.
+    private const int InspectsFlag = 4; // It answers the requests I and F.
     private const int ReadsMaliciousFlag = 8; // Training requests must tell the program whether a device is malicious.
-    private const int HasOwnersFlag = 16;
-    private const int KeepsStateFlag = 256;
+    private const int HasOwnersFlag = 16; // The answer names the owner of each training sample.
+    private const int KeepsStateFlag = 256; // It keeps state between requests, so each run needs its own process.
 
     /// <summary>Sends the request and parses the answer.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
@@ -102,19 +103,22 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         return new ProgramHello(facts, model, isDeclared, Inspects: (flags & InspectsFlag) != 0);
     }
 
-    /// <summary>Returns the checksum of a process's frozen parameters, which are not transmitted.</summary>
+    /// <summary>
+    /// Returns the checksum of a process's frozen parameters. These are neither trained nor transmitted.
+    /// </summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
     public static uint RequestFrozenChecksum(ProgramProcess process)
     {
         var answer = new byte[sizeof(uint)];
         process.Send('F', Activity, []);
-        process.ReceiveAnswer('F', Activity, answer, vector: default);
+        process.ReceiveAnswer('F', Activity, answer, vector: default); // No vector of floats follows the checksum.
         return BinaryPrimitives.ReadUInt32LittleEndian(answer);
     }
 
     /// <summary>
     /// Creates a training set and a test set that hold only labels. The features stay in the program.
     /// </summary>
+    /// <remarks>Despite their names, <c>DigitData</c> and <c>LabelledImages</c> serve for any kind of sample.</remarks>
     private static DigitData SplitLabels(ProgramProcess process, byte[] labels, int trainCount)
     {
         var testCount = labels.Length - trainCount;

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </param>
 internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
 {
-    /// <summary>The maximum number of failed ledgers that the supporting sentence lists.</summary>
+    /// <summary>The maximum number of failed ledgers that <c>DescribeEvidence</c> lists.</summary>
     private const int MaximumListedProblems = 5;
 
     /// <summary>The number of consensus decisions in which a malicious coalition's proposal won.</summary>
@@ -47,8 +47,8 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     public ResultTable Table => CreateTable(Rows.Select(entry => entry.Verdict));
 
     /// <summary>
-    /// The table, for text output, of the ledgers that failed, lost entries submitted to them, or had a stall: a period
-    /// without progress.
+    /// The table for text output. It lists each ledger that failed, lost submitted entries or had a stall. A stall is a
+    /// period without progress.
     /// </summary>
     public ResultTable Failed => CreateTable(Rows.Select(entry => entry.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
@@ -112,7 +112,10 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>Returns whether malicious devices kept a ledger's committee from deciding on its last block.</summary>
     private static bool IsOutvoted(LedgerRow problem) => problem.Verdict.Kind == VerdictKind.Outvoted;
 
-    /// <summary>Names only the affected schemes, because outvoted ledgers are common under attack.</summary>
+    /// <summary>
+    /// Describes outvoted ledgers, whose last decision malicious devices blocked. Such ledgers are common under attack,
+    /// so the text names only their schemes.
+    /// </summary>
     private static string DescribeOutvoted(LedgerRow[] problems)
     {
         var schemes = problems.Select(problem => problem.Run.Scheme).Distinct().Order(StringComparer.Ordinal);

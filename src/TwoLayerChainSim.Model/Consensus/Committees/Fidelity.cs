@@ -36,6 +36,7 @@ public sealed record RoundSample(
     IReadOnlyList<(MessageKind Kind, int Count, long Bits)> Messages);
 
 /// <summary>A compatibility wrapper that simulates one PBFT decision with <see cref="CommitteeRun"/>.</summary>
+/// <remarks>It is obsolete because <c>CommitteeRun</c> reports more details of a decision.</remarks>
 [Obsolete("CommitteeRun tells more.")]
 public static class PbftRound
 {
@@ -49,7 +50,8 @@ public static class PbftRound
         var application = new Application(proposal);
         var members =
             Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application));
-        var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), new KeyRing(0))
+        var keys = new KeyRing(seed: 0); // The replicas' signing keys. Any seed will do.
+        var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), keys)
         {
             Protocol = new CommitteeProtocol(
                 Create: (settings, context, replicaApplication) => leaderPrepares
@@ -58,6 +60,7 @@ public static class PbftRound
                 // The client waits for f+1 replies, so this f makes it wait for RepliesNeeded.
                 Faults: _ => Math.Max(0, request.RepliesNeeded - 1),
                 Quorum: _ => request.Quorum,
+                // PBFT's count: n-1 pre-prepares, (n-1)² prepares and n(n-1) commits.
                 Messages: n => 2L * n * (n - 1)),
         };
         var options = new CommitteeOptions

@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
 /// The decision about a client in a round of the Stackelberg pricing game, in which a model owner quotes prices for CPU
-/// time. The values are in the order in which the model owner tries them.
+/// time. The model owner is the game's <em>leader</em>. It tries the decisions in the order in which they are listed.
 /// </summary>
 public enum ClientDecision
 {

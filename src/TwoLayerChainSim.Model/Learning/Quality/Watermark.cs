@@ -82,10 +82,13 @@ public static class Watermark
     /// <param name="length">Number of parameters.</param>
     public static (double Detection, double FalseAlarm) Theory(int length, double snrDb)
     {
-        // In units of a parameter's standard deviation, a copy has the mean correlation length · sqrt(power) and the
-        // deviation sqrt(length). The threshold is half of that mean, given here in deviations. An honest update has
-        // the mean 0, and its own watermark widens the deviation by sqrt(1 + power).
-        var power = Math.Pow(10, -snrDb / 10); // of the watermark, relative to the update
+        // The power of the watermark, relative to the power of the update.
+        var power = Math.Pow(10, -snrDb / 10);
+
+        // Take the standard deviation of a parameter as 1.
+        // - A copy's correlation has the mean length · sqrt(power) and the standard deviation sqrt(length).
+        // - The threshold is half of that mean. Below, it is divided by that standard deviation.
+        // - An honest update's correlation has the mean 0. Its own watermark widens the deviation by sqrt(1 + power).
         var threshold = Math.Sqrt(length * power) / 2;
         return (GaussianMechanism.NormalCdf(threshold), GaussianMechanism.NormalCdf(-threshold / Math.Sqrt(1 + power)));
     }

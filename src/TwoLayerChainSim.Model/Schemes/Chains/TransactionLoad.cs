@@ -59,13 +59,15 @@ public sealed class TransactionLoad(
         // Send the copies in the base class's order. Each must wait for the batches that the leader has and its
         // receiver lacks.
         var count = transmission.Receivers.Length;
-        var first = FirstPlace(transmission);
+        var first = FirstPlace(transmission); // The position in Receivers of the receiver that is served first.
         for (var sent = 0; sent < count; sent++)
         {
             var i = (first + sent) % count;
             var receiver = transmission.Receivers[i];
             long[] missing = [.. _pendingBatches[receiver].Except(_pendingBatches[transmission.From])];
             var proposal = new ProposalInTransit(this, receiver, missing, transmission.ArrivalAt(i));
+
+            // The network calls proposal.Handle on arrival. That handler ignores its token.
             Send(transmission.From, receiver, transmission.SizeBits, proposal, token: 0);
         }
     }

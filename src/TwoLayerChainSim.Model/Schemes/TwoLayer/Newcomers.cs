@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// vote and its updates are not aggregated until enough of them have passed in a row.
 /// </summary>
 /// <remarks>
-/// The devices that register with the task are not newcomers. Otherwise no update would be aggregated at first, and the
-/// quality check cannot tell poisoned updates from honest ones while the model is untrained.
+/// The devices that are present from the task's start have no probation, for two reasons. No update would be aggregated
+/// in the first episodes. And the quality check cannot tell poisoned updates from honest ones while the model is
+/// untrained.
 /// </remarks>
 /// <param name="requiredPasses">The number of updates that must pass in a row; 0 for no probation.</param>
 internal sealed class Newcomers(int requiredPasses)

@@ -12,6 +12,8 @@ public enum ReferenceTrainer
     [Choice("Every full device, after it has trained its own update", "[P] nobody has to be trusted")]
     Devices,
 
+    // The MEC node trains the reference while the devices train their updates. Each full device then tests it. If the
+    // reference fails that test, the device uses the reference of a neighbouring MEC node.
     [Choice(
         "The MEC node, while the devices train. Each full device tests that reference on a tenth of the samples "
             + "and fetches a neighbouring node's if it fails",

@@ -31,10 +31,10 @@ internal sealed class LatencyTable
     /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyTable Read(string text)
     {
-        var cells = new LatencyCells(text);
+        var cells = new LatencyCells(text); // The text, split into rows and table cells.
 
-        // The scale converts values to round trips in ms. Titles above the table may tell it the unit; a title's text
-        // is the last cell of its row.
+        // The scale converts values to round trips in ms. Numbers is the parser for the table's number format. Titles
+        // are the rows above the table, and they may name the unit. A title's text is the last cell of its row.
         var scale = new LatencyScale(cells.Numbers);
         foreach (var title in cells.Titles)
         {

@@ -15,6 +15,7 @@ public enum SiteRule
     [Choice("The nodes with the most links; ties go to the first", "[P]")]
     ByDegree,
 
+    // The setting backbone.site-names lists the nodes by id or label.
     [Choice("Those in backbone.site-names", "[P]")]
     ByName,
 
@@ -48,7 +49,7 @@ public sealed record MecSites(
     public bool CellsAtSites { get; init; } = true;
 
     // The range within which a device can use the base station of another site. It applies only if the base stations
-    // stand at their sites. From anywhere in a cell, 3 radii reach the station of an adjacent cell.
+    // stand at their sites. From anywhere in a cell, the station of an adjacent cell is within 3 cell radii.
     [Setting("How far a device reaches the base station of another site, in cell radii, where cells lie at their sites",
         "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none", Before = "3")]
     public double ReachRadii { get; init; } = 3;
@@ -73,6 +74,7 @@ public sealed record MecSites(
                         name => graph.Find(name) ?? throw new InvariantException($"there is no node {name}")),
                 ];
                 break;
+            // Without geographic positions, Spread keeps the original order of the candidates.
             case SiteRule.Spread when SiteLayout.HasPositions(graph):
                 nodes = SiteLayout.OrderByRegion(graph);
                 break;

@@ -10,6 +10,7 @@ public enum MovementModel
         "Johnson & Maltz 1996; Le Boudec & Vojnovic 2005")]
     RandomWaypoint,
 
+    // The "walls" are the edges of the area. A device that reaches one bounces back.
     [Choice("The velocity changes gradually; walls reflect", "Liang & Haas 1999")]
     GaussMarkov,
 
@@ -40,8 +41,9 @@ public sealed record MovementOptions
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
-    // Each straight leg draws its speed uniformly from mean · (1 ± spread). The spread must stay below 1: with speeds
-    // near 0, the walk has no stationary distribution and its mean speed decays forever (Yoon et al. 2003).
+    // Each straight leg draws its speed uniformly from mean · (1 ± spread). No speed may be near 0, so the spread must
+    // stay below 1. Otherwise the walk has no stationary distribution, and its mean speed decays forever (Yoon et al.
+    // 2003).
     [Setting(
         "Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg",
         "Yoon 2003: none may be near 0", 0, 0.95,

@@ -14,7 +14,9 @@ internal static class RandomWaypoint
     /// Generates the endless path of a device. The first waypoint has a time of at most 0, because the run begins in
     /// the middle of the first leg.
     /// </summary>
-    /// <param name="origin">A position from which the first leg starts at time 0 instead; null to draw it.</param>
+    /// <param name="origin">
+    /// If given, the first leg starts at this position at time 0. If null, the start is drawn at random.
+    /// </param>
     public static IEnumerable<Waypoint> Walk(
         Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {

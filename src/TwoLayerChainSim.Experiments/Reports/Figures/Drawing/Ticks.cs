@@ -99,7 +99,9 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
 /// <summary>The choice of ticks for a figure's axes, shared by the picture and LaTeX writers.</summary>
 internal static class FigureTicks
 {
-    /// <summary>On a logarithmic axis, intervals are clipped at the smallest mean divided by this factor.</summary>
+    /// <summary>
+    /// On a logarithmic axis, confidence intervals are clipped at the smallest mean divided by this factor.
+    /// </summary>
     private const double LowerClipFactor = 10;
 
     // The desired number of intervals between ticks, on an axis with little room and on one with much room.
@@ -115,6 +117,7 @@ internal static class FigureTicks
         var categories = figure.X.Names.Length;
         if (hasBars && categories > 0)
         {
+            // The categories stand at 1, 2, 3 and so on. The axis extends half a step beyond the outer ones.
             return new Ticks(0.5, categories + 0.5, Major: [.. Enumerable.Range(1, categories)], Minor: []);
         }
 
@@ -135,12 +138,15 @@ internal static class FigureTicks
     }
 
     /// <summary>
-    /// Returns the ticks of the y axis, which covers the means, their intervals, the targets and the whole bars.
+    /// Returns the ticks of the y axis. It covers the means, their confidence intervals, the whole bars and the
+    /// targets, which are values marked by horizontal lines.
     /// </summary>
     public static Ticks ChooseY(Figure figure)
     {
         var axis = figure.Y;
         var points = figure.Curves.SelectMany(curve => curve.Points).ToArray();
+
+        // Lowest and Highest are the limits of the quantity itself, such as 0 and 1 for a share.
         var lowest = axis.IsLogarithmic ? points.Min(point => point.Y) / LowerClipFactor : axis.Lowest;
         var intervalEnds = points.SelectMany(point => point.GetDrawnValues())
             .Select(end => Math.Clamp(end, lowest, axis.Highest));
@@ -151,6 +157,8 @@ internal static class FigureTicks
             _ => [],
         };
         double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
+
+        // Only a symmetric-logarithmic axis has a LinearLimit.
         return axis.LinearLimit is { } linearLimit
             ? Ticks.SymmetricLogarithmic(covered.Min(), covered.Max(), linearLimit)
             : Enclose(covered, axis.IsLogarithmic, FewIntervals);

@@ -8,7 +8,10 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </summary>
 /// <remarks>Together the twins equivocate as leader and as voter. Only the first twin announces decisions.</remarks>
 /// <param name="links">Determines which replicas each twin communicates with.</param>
-/// <param name="variant">Derives the second twin's proposal from the first twin's.</param>
+/// <param name="variant">
+/// Derives the second twin's proposal from the first twin's. It is unrelated to the fault's parameter <c>variant</c>, a
+/// number that selects the links.
+/// </param>
 /// <param name="post">The routing table shared by all twin replicas of a run.</param>
 public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post) : IReplicaFault
 {
@@ -23,14 +26,18 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             variant: scene.Committee.Variant,
             post: scene.Coalition.Twins))
     {
-        Takes = ["variant"],
-        Lies = true,
+        Takes = ["variant"], // The fault's optional parameters.
+        Lies = true, // It sends false messages, which a protocol for crash faults does not tolerate.
     };
 
     /// <inheritdoc/>
     public IConsensusProtocol Build(ReplicaParts parts) => new Pair(parts, links, variant, post);
 
-    /// <summary>The two twins as one state machine. The second twin uses the upper half of the timer numbers.</summary>
+    /// <summary>The two twins as one state machine.</summary>
+    /// <remarks>
+    /// Each twin has <c>IReplicaContext.Timers</c> timers. The second twin's timer numbers are shifted up by that
+    /// count.
+    /// </remarks>
     private sealed class Pair : IConsensusProtocol
     {
         private readonly ReplicaParts _parts;
@@ -115,6 +122,8 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             public void Send(int receiver, in ConsensusMessage message)
             {
                 var parts = pair._parts;
+
+                // A receiver beyond the committee's indices is not a replica, so it has no twins.
                 var isToTwinReplica = receiver < parts.Settings.Replicas && pair._routing.Has(receiver);
                 if (isToTwinReplica)
                 {
