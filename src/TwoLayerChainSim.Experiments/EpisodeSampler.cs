@@ -27,6 +27,8 @@ internal static class EpisodeSampler
             {
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
                 var label = legend.Label(run.Key.Scheme);
+
+                // Record episode number 1. A null task selects the task in which that episode takes longest.
                 recordings.Add(explainer.Record(label, number: 1, task: null, MaxEvents, CancellationToken.None));
             }
         }
@@ -42,8 +44,8 @@ internal static class EpisodeSampler
         var scenarioDevices = EpisodePlayer.CountDevices(scenario);
 
         // Prefer the point with the most runs that train, then with the most schemes, then with the device count
-        // closest to the scenario's. In a tie, avoid a point with delays = stated, which counts only the delays that
-        // Feng et al. state in their paper.
+        // closest to the scenario's. In a tie, avoid a point with delays = stated. Such a point is incomplete: it
+        // counts only the delays that Feng et al. state in their paper.
         return runs
             .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())

@@ -50,7 +50,10 @@ public static class ReproductionPage
     /// <summary>Returns the heading of a figure.</summary>
     internal static string Heading(ReproductionRun run) => $"### {run.Reproduction.Id}";
 
-    /// <summary>Returns the cells of a claim's row that precede its verdicts.</summary>
+    /// <summary>
+    /// Returns the table cells that precede a claim's verdicts: its place in the paper, its statement, and the
+    /// statistic by which it is judged.
+    /// </summary>
     internal static string StartOfRow(Claim claim) => "|" + FormatCells(claim.Source, claim.Says, claim.Statistic);
 
     /// <summary>
@@ -59,6 +62,7 @@ public static class ReproductionPage
     internal static string Verdict(Finding finding) =>
         $"{finding.Reading}: **{VerdictTables.GetName(finding.Verdict)}**";
 
+    /// <summary>Returns the numbers that support a verdict, in parentheses; empty if there are none.</summary>
     private static string FormatNumbers(Finding finding) => finding.Found.Length == 0 ? "" : $" ({finding.Found})";
 
     private static string FormatCells(params IEnumerable<string> cells) =>

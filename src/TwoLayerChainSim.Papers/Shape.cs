@@ -60,7 +60,10 @@ public sealed class Shape
         }
     }
 
-    /// <summary>Checks a claimed shape against the curve.</summary>
+    /// <summary>
+    /// Checks a claimed shape against the curve. The verdict is "reproduced" for an exact match, "trend only" for a
+    /// rough match, and otherwise "contradicted".
+    /// </summary>
     /// <param name="reading">The interpretation of the paper under which the curve was computed.</param>
     /// <param name="claimed">The shape that the paper claims.</param>
     public Finding Judge(string reading, Course claimed)
@@ -128,6 +131,7 @@ public sealed class Shape
         ? $"is constant{start} to {FormatX(piece.End)}"
         : $"{(piece.Sign > 0 ? "rises" : "falls")}{start} to {FormatY(piece.End)} at {FormatX(piece.End)}";
 
+    // Papers.Judge.Text formats a number. Its second argument is the number of significant digits.
     private string FormatX(int point) => Papers.Judge.Text(_points[point].X);
 
     private string FormatY(int point) => Papers.Judge.Text(_points[point].Y, ChooseDigits());

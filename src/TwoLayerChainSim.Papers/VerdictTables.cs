@@ -18,6 +18,8 @@ internal static class VerdictTables
             "verdicts",
             "verdicts about the claims",
             [
+                // Each column has a name, a type, a description and a function that reads its value. "Exact play"
+                // means that each player of a game uses its true optimum instead of the paper's formula.
                 new("id", "string", "paper and figure", row => row.Id),
                 new("source", "string", "where the paper makes the claim, and the erratum that concerns it", row =>
                     row.Claim.Source),

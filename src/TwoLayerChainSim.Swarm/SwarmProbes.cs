@@ -42,16 +42,18 @@ internal enum SwarmProbe
     /// <summary>The network delivers a vote twice to a replica.</summary>
     DuplicateVote,
 
-    /// <summary>A correct replica abandons its view immediately on receiving a proposal.</summary>
+    /// <summary>A correct replica refuses a proposal: it asks for a view change at once, without a timeout.</summary>
     ProposalRefused,
 
-    /// <summary>A replica crashes within a broadcast.</summary>
+    /// <summary>A replica crashes after it has sent a broadcast to some receivers, but not to all.</summary>
     CrashBetweenOutputs,
 
     /// <summary>A timer expires while its replica is down, and the replica recovers later.</summary>
     RestartWithPendingTimer,
 
-    /// <summary>A quorum is missing from the beginning, and nothing is decided.</summary>
+    /// <summary>
+    /// Too few replicas for a quorum are available from the start of the run, and nothing is decided.
+    /// </summary>
     StallWithoutQuorum,
 
     /// <summary>More replicas are Byzantine than tolerated, and a checker finds a violation.</summary>

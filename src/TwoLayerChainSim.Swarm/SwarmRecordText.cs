@@ -19,6 +19,10 @@ internal static class SwarmRecordText
 
     private static readonly RecordFields<SwarmRecord> ScenarioFields = new(defaults: new SwarmRecord());
 
+    /// <summary>
+    /// The fields of a network partition. In <c>PartitionEpisode</c>, "episode" means the period for which the
+    /// partition lasts, not a round of learning.
+    /// </summary>
     private static readonly RecordFields<PartitionEpisode> PartitionFields =
         new(defaults: new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
 
@@ -115,6 +119,10 @@ internal static class SwarmRecordText
     /// <summary>
     /// Converts the older format, which stored the delay of a permanently late replica in <c>stop-us</c>.
     /// </summary>
+    /// <remarks>
+    /// <c>Kind.Needs</c> lists the parameters that a kind of fault requires. <c>Never</c> is the end time of a
+    /// permanent fault.
+    /// </remarks>
     private static ReplicaFaultRecord UpgradeLegacyDelay(ReplicaFaultRecord fault) =>
         fault.Kind.Needs.Contains("delay") && fault.DelayUs == 0 && fault.StopUs != PartitionEpisode.Never
             ? fault with { DelayUs = fault.StopUs, StopUs = PartitionEpisode.Never }

@@ -20,7 +20,10 @@ internal static class InputFiles
     /// <summary>The number of folders to search, from the result folder upwards.</summary>
     private const int MaxLevels = 8;
 
-    /// <summary>The maximum length of a name in an item. Of a longer name, only the end is kept.</summary>
+    /// <summary>
+    /// The maximum length of a name in an item. Of a longer path, only the end is kept, because the end holds the file
+    /// name.
+    /// </summary>
     private const int MaxNameLength = 130;
 
     /// <summary>Hashes the file at a path and returns its list item.</summary>
@@ -48,6 +51,8 @@ internal static class InputFiles
     private static IEnumerable<string> ListCopies(string folder, string name)
     {
         var copies = Path.GetFullPath(Path.Combine(folder, CopyFolder));
+
+        // The default EnumerationOptions skip inaccessible folders instead of throwing an exception.
         var keyFolders =
             Directory.Exists(copies) ? Directory.GetDirectories(copies, "*", new EnumerationOptions()) : [];
         return keyFolders.Order(StringComparer.Ordinal)

@@ -24,8 +24,8 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     public string Folder { get; init; } = "";
 
     /// <summary>
-    /// The name of a file in a form that does not depend on the machine: its path if that was written relative to the
-    /// scenario, and otherwise its bare name. Empty for values that are not files.
+    /// The machine-independent name of the file to which the value refers; empty for other values. A path relative to
+    /// the scenario is kept whole. Of any other path, only the file name is kept.
     /// </summary>
     public string FileName { get; init; } = "";
 

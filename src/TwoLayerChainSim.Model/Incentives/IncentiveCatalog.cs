@@ -10,11 +10,13 @@ public sealed record IncentiveOptions
     [Section("stackelberg", When = "incentive=stackelberg|combined")]
     public StackelbergIncentiveOptions Stackelberg { get; init; } = new();
 
-    /// <summary>Settings of the contract incentive, which rewards devices by their type.</summary>
+    /// <summary>Settings of the contract incentive, which rewards devices by the quality of their data.</summary>
     [Section("contract", When = "incentive=contract|combined")]
     public ContractIncentiveOptions Contract { get; init; } = new();
 
-    /// <summary>Settings of the plain deadline, the unpaid baseline.</summary>
+    /// <summary>
+    /// Settings of the baseline in which nobody is paid and the slowest devices give up at a deadline.
+    /// </summary>
     [Section("plain-deadline", When = "incentive=deadline")]
     public PlainDeadlineOptions PlainDeadline { get; init; } = new();
 }
@@ -32,7 +34,8 @@ public sealed record IncentiveEntry(
     string Name, string Description, string Source, Func<IncentiveContext, IIncentive> Create)
 {
     /// <summary>The incentive's label, colour, dash pattern and marker in figures.</summary>
-    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true);
+    /// <remarks>The default is a dashed purple line with outlined diamonds.</remarks>
+    public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>
     [Obsolete("Use Style.")]

@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// server that buys it, by the device's privacy loss ηξ per unit of value.
 /// </summary>
 /// <remarks>
-/// The server offers a profit s, and the device answers by asking for a value v*(s); the server pays both. Claims are
-/// checked under two readings (interpretations): the paper's formulas, which ignore the bounds on s and v, and the
-/// exact optimum.
+/// The server pays the device s + v. The server offers the part s, which the paper calls the profit. The device then
+/// asks for the part v, called the value, by its optimal rule v*(s). Claims are checked under two readings
+/// (interpretations): the paper's formulas, which ignore the bounds on s and v, and the exact optimum.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "hu2021/fig3", "Maximized utilities by the cost parameters η and ξ", $"{HuSetting.Paper}, Fig. 3")
@@ -53,6 +53,7 @@ internal sealed class Fig3() : Reproduction(
     private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Create(
         "hu2021-fig3",
         "Maximized utilities by the cost parameters",
+        // "The published pair" means the profit s and the value v that the paper's formulas give.
         "Utilities per period of server and device against the product of the cost parameters: the published pair "
             + "without bounds, and the optimum within the bounds of the model. At a product of at most 1 the server "
             + "refuses.",
@@ -62,7 +63,8 @@ internal sealed class Fig3() : Reproduction(
 
     private static Claim[] CheckShapes(Reading<Utilities> published, Reading<Utilities> exact)
     {
-        // The paper's text seems to swap the two curves, so a third reading swaps them too.
+        // The paper's text seems to swap the curves of the device and the server, so a third reading swaps them too.
+        // point.At holds both utilities at the loss point.X.
         Reading<Utilities>[] readings =
         [
             published, exact,

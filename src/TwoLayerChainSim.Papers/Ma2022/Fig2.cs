@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 /// and with decaying noise.
 /// </summary>
 /// <remarks>
-/// Each of the two variants is a <see cref="Reading{T}"/> that holds, per ε, the final accuracy of every replication.
+/// The results for each kind of noise are one <see cref="Reading{T}"/>, a list of points. In a point, <c>X</c> is ε and
+/// <c>At</c> holds the final accuracy of every replication.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "ma2022/fig2", "Accuracy by the privacy level ε, with constant and with decaying noise",
@@ -50,8 +51,9 @@ internal sealed class Fig2() : Reproduction(
                     "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. "
                         + "Bands are 95 % intervals of the mean over replications.",
                     new FigureAxis("epsilon", "Privacy level ε", Unit: "1"), TrainingRuns.Accuracy,
+                    // The index selects the colour and the line: solid for constant noise, dashed for decaying noise.
                     readings.Select((reading, i) => CurveChart.Curve(
-                        reading.Name, i, (CurveLine)i,
+                        reading.Name, color: i, (CurveLine)i,
                         reading.Points.Select(point => (point.X, Estimate.OfMean(point.At)))))),
             ],
             [
@@ -69,6 +71,7 @@ internal sealed class Fig2() : Reproduction(
             // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
             // T is the number of rounds, and updates are clipped to a norm of 10. The paper itself prints no formula.
+            // The note's last sentence warns that the formula gives too little noise for an ε as large as these.
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
                 + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
     }

@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem 3.2 for the owner), a random one, or its
-/// exact optimum.
+/// exact optimum. A claim gets one finding per reading (interpretation) of the paper: <c>AsPublished</c> uses the
+/// paper's formulas, and <c>Exact</c> uses the exact optima.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
@@ -24,13 +25,14 @@ internal sealed class Fig2() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        int[] numbers = [.. Enumerable.Range(1, Setting.Clients / ClientCountStep).Select(i => i * ClientCountStep)];
-        var pairs = numbers.Select(number => StrategyPairs.Compute(Setting, number, settings)).ToArray();
+        int[] clientCounts =
+            [.. Enumerable.Range(1, Setting.Clients / ClientCountStep).Select(i => i * ClientCountStep)];
+        var pairs = clientCounts.Select(clients => StrategyPairs.Compute(Setting, clients, settings)).ToArray();
         return new ReproductionResult(
-            [PlotUtilities(numbers, pairs, isOwner: false), PlotUtilities(numbers, pairs, isOwner: true)],
+            [PlotUtilities(clientCounts, pairs, isOwner: false), PlotUtilities(clientCounts, pairs, isOwner: true)],
             [
                 .. CheckRankings(pairs[^1]),
-                .. CheckAxisRanges(numbers, pairs),
+                .. CheckAxisRanges(clientCounts, pairs),
                 CheckTheorem32(pairs[^1]),
                 CheckMiningBound(),
                 CheckIdenticalClients(),
@@ -42,13 +44,14 @@ internal sealed class Fig2() : Reproduction(
                 + "unless a row says otherwise: the paper defines neither.");
     }
 
-    private static Figure PlotUtilities(int[] numbers, StrategyPairs[] pairs, bool isOwner)
+    private static Figure PlotUtilities(int[] clientCounts, StrategyPairs[] pairs, bool isOwner)
     {
         var who = isOwner ? "the model owner" : "all clients";
         Curve Plot(string label, int color, CurveLine line, Func<StrategyPairs, PairUtility> select) =>
             CurveChart.Curve(
                 label, color, line,
-                numbers.Select((n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
+                clientCounts.Select(
+                    (n, i) => ((double)n, isOwner ? select(pairs[i]).Owner : select(pairs[i]).Clients)));
         return CurveChart.Create(
             isOwner ? "wang2022-fig2-owner" : "wang2022-fig2-clients",
             $"Utility of {who}, client strategy against owner strategy",
@@ -107,13 +110,13 @@ internal sealed class Fig2() : Reproduction(
     /// <summary>
     /// Checks that the utilities reach the values that can be read off the axes of the paper's figure.
     /// </summary>
-    private static IEnumerable<Claim> CheckAxisRanges(int[] numbers, StrategyPairs[] pairs)
+    private static IEnumerable<Claim> CheckAxisRanges(int[] clientCounts, StrategyPairs[] pairs)
     {
         var last = pairs[^1];
         yield return new Claim(
             "Fig. 2, left",
             "The clients' total utility comes near the top of the axis, 1200",
-            $"greatest total utility with both optimal at {numbers[^1]} clients, within 1000 to 1200",
+            $"greatest total utility with both optimal at {clientCounts[^1]} clients, within 1000 to 1200",
             Judge.Level(Finding.AsPublished, last.Published.Clients.Mean!.Value, low: 1000, high: 1200),
             Judge.Level(
                 "exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, low: 1000,
@@ -123,7 +126,7 @@ internal sealed class Fig2() : Reproduction(
         yield return new Claim(
             "Fig. 2, right",
             "The utility of the model owner rises with the number of clients, from about −100 to at most 400",
-            $"utility of the model owner with both optimal at {numbers[^1]} clients, within 200 to 400",
+            $"utility of the model owner with both optimal at {clientCounts[^1]} clients, within 200 to 400",
             Judge.Level(Finding.AsPublished, last.Published.Owner.Mean!.Value, low: 200, high: 400, unstated),
             Judge.Level(Finding.Exact, last.Exact.Owner.Mean!.Value, low: 200, high: 400, unstated));
     }
@@ -131,7 +134,10 @@ internal sealed class Fig2() : Reproduction(
     /// <summary>Checks whether other prices give the owner more than those of Theorem 3.2.</summary>
     private Claim CheckTheorem32(StrategyPairs last)
     {
+        // The bounds limit one client's payments when all clients share the budget equally. Quote returns the owner's
+        // prices, and Reply returns a client's response to them.
         var bounds = Setting.EqualBounds(Setting.Clients);
+
         // Theorem 4.1 gives the prices of an owner who does not know the clients' work (incomplete information). Its
         // utility is not random, so the estimate has no interval.
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
@@ -184,7 +190,9 @@ internal sealed class Fig2() : Reproduction(
     /// </remarks>
     private Claim CheckIdenticalClients()
     {
-        var works = Enumerable.Repeat(Setting.Training, 10).ToArray();
+        // Setting.Training is one client's training work in GHz min.
+        const int identicalClients = 10;
+        var works = Enumerable.Repeat(Setting.Training, identicalClients).ToArray();
         var game = new ContributionGame(works, new ContributionOptions { TargetGhzMin = Setting.Training });
         // These values have a closed form, so the two arguments for random sampling are not used.
         var shapley = ShapleyValues.Of(game, orders: 2, new RandomStream(0));

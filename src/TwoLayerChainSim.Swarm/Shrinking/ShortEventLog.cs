@@ -74,6 +74,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
     public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
         Add(now, $"{receiver} never gets {Describe(message)} of {message.From}");
 
+    /// <summary>Logs that a replica's timer has expired. The log words this as "waits no longer".</summary>
     public void TimerExpired(SimTime now, int replica) => Add(now, $"{replica} waits no longer");
 
     public void Committed(SimTime now, int replica, Decision decision) => Add(
@@ -81,6 +82,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
         $"{replica} {DecidesWord} {Abbreviate(decision.Proposal.Value.ToString())} at height {decision.Height} "
         + $"in view {decision.View} with the votes of {string.Join(',', decision.Certificate.Signers)}");
 
+    /// <summary>Describes a message. A message without a value has the default digest, which appears as "-".</summary>
     private static string Describe(in ConsensusMessage message) =>
         $"{message.Kind} {(message.Value == default ? "-" : Abbreviate(message.Value.ToString()))} "
         + $"(height {message.Height}, view {message.View})";

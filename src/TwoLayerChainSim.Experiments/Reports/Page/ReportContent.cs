@@ -11,15 +11,19 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>A report without figures and findings.</summary>
     public static ReportContent Empty { get; } = new([], []);
 
-    /// <summary>The texts of <see cref="Findings"/>.</summary>
+    /// <summary>The full answer to the user's question: the texts of <see cref="Findings"/>.</summary>
     public IReadOnlyList<string> Answer => [.. Findings.Select(finding => finding.Text)];
 
     /// <summary>
-    /// The verdict and summary table that the study supplies; null to derive them from <see cref="Findings"/>.
+    /// The verdict and summary table with which the short answer begins; null to derive them from
+    /// <see cref="Findings"/>.
     /// </summary>
     public Conclusion? Conclusion { get; init; }
 
-    /// <summary>The answer that opens the page; null if the page has only the detailed findings.</summary>
+    /// <summary>
+    /// The one-screen summary that opens the page: verdict, table, caveats and setup. It is null if the page has only
+    /// the detailed findings.
+    /// </summary>
     public ShortAnswer? ShortAnswer { get; init; }
 
     /// <summary>Findings about a study that did not run as configured, such as failed runs.</summary>
@@ -48,6 +52,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     /// <summary>Returns the small print below the answer: the setup, the remarks and a glossary.</summary>
     public IEnumerable<StudyFinding> ListFootnotes(ExperimentFacts facts) =>
     [
+        // facts.Setting is a sentence that describes the attackers and the data partition.
         .. StudyFinding.From(SetupSentence.FindingId, Importance.Setup, texts: facts.Setting),
         .. Remarks,
         .. StudyFinding.From("glossary", Importance.Detail, Glossary.Define(Answer)),

@@ -14,8 +14,8 @@ internal static class Swept
     public const string Scheme = "scheme";
 
     /// <summary>
-    /// Returns a run's value on an axis. On an axis of several keys, the values other than "none" are joined by "+"; if
-    /// there are no such values, the result is "none".
+    /// Returns a run's value on an axis. On an axis of several keys, the keys' values are joined by "+". The value
+    /// "none", which switches a feature off, is left out unless all keys have it. The result is then "none".
     /// </summary>
     public static string GetValue(RunKey run, string axis)
     {
@@ -48,6 +48,7 @@ internal static class Swept
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
     public static string GetUnit(string axis)
     {
+        // The index is negative if the axis is not a single scenario key.
         var keyIndex = ScenarioKeys.IndexOf(axis);
         return keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
     }

@@ -10,11 +10,12 @@ internal sealed class ScenarioDefaults
 {
     private const string EnvironmentKey = "environment";
 
-    /// <summary>
-    /// The maximum number of keys expected in a handwritten file. A file with more keys and without the key
-    /// <c>environment</c> is taken to be a config.yaml that the first release wrote. The keys that it lacks were added
-    /// later, and get the values that reproduce that release's results.
-    /// </summary>
+    /// <summary>The maximum number of keys expected in a handwritten file.</summary>
+    /// <remarks>
+    /// A result folder stores its complete scenario as config.yaml. A file with more keys than this and without the key
+    /// <c>environment</c> is taken to be such a file from the first release. The keys that it lacks were added later.
+    /// They get the values that reproduce that release's results.
+    /// </remarks>
     private const int MaxHandwrittenKeys = 200;
 
     private readonly KeyTable _table;
@@ -37,10 +38,11 @@ internal sealed class ScenarioDefaults
             ?? EnvironmentCatalog.Feng2022;
     }
 
-    /// <summary>
-    /// Returns the environment's value for a key. It is null if the environment has none, or if the scenario sets one
-    /// of the keys that describe the same property in another way (<c>Unless</c>).
-    /// </summary>
+    /// <summary>Returns the environment's value for a key; null if it has none or the value does not apply.</summary>
+    /// <remarks>
+    /// A value does not apply if the scenario sets a key from the value's <c>Unless</c> list. For example, the value of
+    /// <c>devices.cpu-shares</c> does not apply if the scenario sets <c>devices.cpu-min</c>.
+    /// </remarks>
     public EnvironmentValue? FindEnvironmentValue(ScenarioKey key)
     {
         var value = _isOfFirstRelease ? null : _environment.Find(key.Path);

@@ -14,7 +14,8 @@ internal static class ScenarioText
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>
-    /// Returns the text of a file, or of the built-in scenario or game of this name; null after an error was reported.
+    /// Returns the text of a file, or of the built-in (shipped) scenario or game of this name. On failure, it adds an
+    /// error to the diagnostics and returns null.
     /// </summary>
     /// <param name="isGame">Whether the file describes an incentive game, for the command <c>game</c>.</param>
     public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
@@ -39,14 +40,17 @@ internal static class ScenarioText
         return shipped.Text;
     }
 
-    /// <summary>Returns whether a file has the built-in text, either verbatim or adapted to the given name.</summary>
+    /// <summary>
+    /// Returns whether a file is an unedited copy of a built-in scenario. The copy may differ by the changes that
+    /// <c>CopyNamed</c> makes to the scenario's name and usage comments.
+    /// </summary>
     private static bool IsUnchangedCopy(string path, ShippedScenario shipped, string name)
     {
         var text = Load(path, new DiagnosticList());
         return text == shipped.Text || text == shipped.CopyNamed(name);
     }
 
-    /// <summary>Returns the text of a file; null after an error was reported.</summary>
+    /// <summary>Returns the text of a file. On failure, it adds an error to the diagnostics and returns null.</summary>
     /// <param name="suggestion">The name to suggest if the file does not exist.</param>
     public static string? Load(string file, DiagnosticList diagnostics, string? suggestion = null)
     {
@@ -72,7 +76,7 @@ internal static class ScenarioText
         return null;
     }
 
-    /// <summary>Decodes UTF-8 and drops a byte order mark; returns null after an error was reported.</summary>
+    /// <summary>Decodes UTF-8 and drops a byte order mark. On failure, it reports an error and returns null.</summary>
     public static string? Decode(ReadOnlySpan<byte> bytes, ValueOrigin origin, DiagnosticList diagnostics)
     {
         var problem = bytes switch

@@ -56,7 +56,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 
         string Rename(string word, string key, Func<string, bool> isKnown)
         {
-            // Adds is a field that the old name implied. An axis value cannot carry it, so such a name stays.
+            // Some former names imply an extra field (Adds): the fault "pause" is now "crash" with "pause: true". An
+            // axis value cannot hold that field, so such a name is not replaced.
             var renamed = RenamedWords.Find(word, isKnown);
             if (renamed is null || renamed.Adds.Length > 0)
             {
@@ -71,7 +72,10 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>Warnings about former names that the user wrote.</summary>
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
-    /// <summary>Returns this axis if a study can vary its key.</summary>
+    /// <summary>
+    /// Returns this axis if a study can vary its key. Otherwise the error advises the option <c>--seed</c> or
+    /// <c>--replications</c>, which sets one number for all points.
+    /// </summary>
     /// <exception cref="InputException">The key is the seed or the replications, which all points share.</exception>
     public Axis RequireVariable() => Key is "seed" or "replications"
         ? throw new InputException(
@@ -114,7 +118,10 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// </summary>
     public ImmutableArray<Variant> Variants { get; private init; } = [];
 
-    /// <summary>Creates an axis of the scenario's variants; null if it has none.</summary>
+    /// <summary>
+    /// Creates an axis of the scenario's variants; null if it has none. Its key is <c>scheme</c>, because results show
+    /// each variant as if it were a scheme.
+    /// </summary>
     public static Axis? FromVariants(ResolvedScenario scenario) =>
         scenario.Settings.Compare.Variants is { IsEmpty: false } variants
             ? new("scheme", [.. variants.Select(variant => variant.Id)])

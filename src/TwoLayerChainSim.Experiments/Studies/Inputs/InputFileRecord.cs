@@ -7,12 +7,15 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// file whose content has changed.
 /// </summary>
 /// <remarks>
-/// Each item of that list is a hash followed by a name. A user's learning program is listed too if a variant or an
-/// axis sets it. Data sets and the base scenario's program are not listed: their hashes have keys of their own.
+/// Each item of that list is a hash followed by a name. Data sets and the base scenario's learning program are not
+/// listed, because their hashes have keys of their own. A program that a variant or an axis sets is listed.
 /// </remarks>
 internal static class InputFileRecord
 {
-    /// <summary>Returns the scenario with <c>input-files</c> set to the files and programs that a study uses.</summary>
+    /// <summary>
+    /// Records a study's input files and programs in a scenario. Returns a copy with <c>input-files</c> set, or the
+    /// scenario itself if there is nothing to record.
+    /// </summary>
     /// <param name="points">The scenarios of the study's runs.</param>
     /// <param name="findProgramItem">
     /// Returns the list item for a scenario's learning program, or null if that program needs no item.

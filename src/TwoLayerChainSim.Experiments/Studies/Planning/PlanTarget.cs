@@ -17,7 +17,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Unit">The unit of the measured quantity; empty if it has none.</param>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
 /// <param name="EpisodesPerSecond">
-/// Maps a number of tasks to the throughput that they need to meet the target; 0 if it requires none.
+/// Returns the total throughput that a given number of tasks must reach to meet the target. It returns 0 for an
+/// accuracy target.
 /// </param>
 /// <param name="Score">Scores a run: at most 1, and negative only for a mean delay above twice the limit.</param>
 /// <param name="Measure">Computes the measured quantity over all runs of a candidate.</param>
@@ -43,6 +44,7 @@ internal sealed partial record PlanTarget(
 
     public bool IsQuantile => Shown is not null;
 
+    /// <summary>True if the target limits the mean delay.</summary>
     public bool IsMean => !IsQuantile && double.IsFinite(LimitSeconds);
 
     /// <summary>
@@ -82,12 +84,14 @@ internal sealed partial record PlanTarget(
             ("delay mean", "<=", _) when unit is not null => new PlanTarget(
                 text, Reason: "too-slow", Unit: "s", Least: 0.5,
                 EpisodesPerSecond: tasks => tasks / limit,
+                // The score falls linearly with the mean delay: 1 at no delay, 0.5 at the limit, 0 at twice the limit.
                 Score: run => run.Delays.IsEmpty ? 0 : 1 - (run.Delays.Average() / (2 * limit)),
                 Measure: runs => runs.SelectMany(run => run.Delays).DefaultIfEmpty(double.NaN).Average())
             { LimitSeconds = limit },
             ("throughput", ">=", "") => new PlanTarget(
                 text, Reason: "too-little-throughput", Unit: "/s", Least: 0.5,
                 EpisodesPerSecond: _ => limit,
+                // The score rises linearly with the throughput: 0.5 at the limit, and 1 from twice the limit on.
                 Score: run => Math.Min(1, run.EpisodesPerSecond / (2 * limit)),
                 Measure: runs => runs.Average(run => run.EpisodesPerSecond)),
             ("accuracy", ">=", "") when limit < 1 => new PlanTarget(

@@ -23,6 +23,8 @@ internal static class ProgramIntroduction
     {
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
+
+        // Without a better number, training on one sample is assumed to take 6 operations per model parameter.
         var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
         if (facts.KeepsState)
         {
@@ -72,6 +74,7 @@ internal static class ProgramIntroduction
             return facts.Data;
         }
 
+        // IDX is the file format of the MNIST images.
         if (learning.Data == ImageOrigin.Idx)
         {
             try
@@ -98,7 +101,8 @@ internal static class ProgramIntroduction
     /// </summary>
     private static string DescribeSize(ProgramFacts facts, LearningOptions learning, string operationsSource)
     {
-        // The keys learning.parameters and learning.operations, if above 0, override the program's own numbers.
+        // Counted returns the model size that the simulation uses. The keys learning.parameters and
+        // learning.operations, if above 0, override the program's own numbers.
         var size = learning.Counted(facts);
         var forwardMultiplyAdds = size.OperationCount;
         var operations = ProgramFacts.OperationsPerMultiplyAdd * forwardMultiplyAdds;

@@ -47,6 +47,8 @@ internal sealed class ProgramProcess : IDisposable
     private readonly ProgramCommand _command;
     private readonly TimeSpan _timeout;
     private readonly CancellationToken _cancellation;
+
+    /// <summary>The program's own process (<c>Leader</c>) and all processes that it starts.</summary>
     private readonly ProcessFamily _family;
     private readonly AbortablePipes _pipes;
     private readonly ErrorOutputTail _errorOutput = new();
@@ -57,7 +59,8 @@ internal sealed class ProgramProcess : IDisposable
     private readonly Task _cleanup;
 
     /// <summary>
-    /// The error text if the simulator ended the program for a timeout or a missing main guard; otherwise null.
+    /// The error text if the simulator ended the program after a timeout or after the program printed
+    /// <c>MissingGuardSymptom</c>; otherwise null.
     /// </summary>
     private volatile string? _abortReason;
     private bool _hasAnswered;
@@ -84,7 +87,8 @@ internal sealed class ProgramProcess : IDisposable
     public DigitData? Data { get; set; }
 
     /// <summary>
-    /// The parameter array that was last sent to the process, compared by reference; null if unknown.
+    /// The array of model parameters that was last sent to the process; null if unknown. Callers compare it by
+    /// reference to avoid sending a model twice.
     /// </summary>
     public float[]? HeldParameters { get; set; }
 
@@ -218,6 +222,8 @@ internal sealed class ProgramProcess : IDisposable
     public void Dispose()
     {
         _timeoutTimer.Dispose();
+
+        // Record the program's child processes now. They cannot be found after the program has exited.
         _family.TrackDescendants();
         _pipes.CloseInput();
         if (!_family.Leader.WaitForExit(ExitTimeout))
@@ -290,6 +296,8 @@ internal sealed class ProgramProcess : IDisposable
         if (!_hasAnswered)
         {
             _hasAnswered = true;
+
+            // The program has finished starting. Record its child processes, so that they can be killed if it crashes.
             _family.TrackDescendants();
         }
     }

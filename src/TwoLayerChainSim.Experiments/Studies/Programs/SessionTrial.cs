@@ -6,16 +6,17 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// The trial training that replaces the usual self-check before a study if the user's program keeps state between
-/// requests, as a Flower app does.
+/// A trial training that tests a user's program before a study. It replaces <c>ProgramSelfCheck</c> if the program
+/// keeps state between requests, as an app of the federated learning framework Flower does.
 /// </summary>
 /// <remarks>On the request with the letter <c>Q</c>, the program trains on its own and answers in JSON.</remarks>
 internal static class SessionTrial
 {
     private const string Activity = "trial training";
 
-    /// <summary>Runs the trial and returns the program's facts with its outcome.</summary>
+    /// <summary>Runs the trial and returns a copy of the facts that includes the trial's results.</summary>
     /// <param name="process">A process that no run will use.</param>
+    /// <param name="facts">The program's description of itself.</param>
     /// <exception cref="ProgramException">The trial fails, or the answer is malformed.</exception>
     public static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
     {

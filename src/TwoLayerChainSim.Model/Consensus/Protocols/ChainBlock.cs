@@ -50,6 +50,7 @@ internal sealed class ChainBlock : IProposalBody
 
     public VoteCertificate? Certificate => Parent?.Certificate;
 
+    /// <summary>Returns a block with the same view and parent that proposes another value.</summary>
     public IProposalBody Replace(Proposal proposal) => new ChainBlock(View, Parent, proposal);
 
     /// <summary>
@@ -65,6 +66,7 @@ internal sealed record CertifiedBlock(ChainBlock Block, VoteCertificate Certific
     public long SizeBits => Block.SizeBits + Certificate.SizeBits;
 
     /// <summary>Returns true if the certificate is valid and belongs to this block.</summary>
+    /// <remarks>Chained HotStuff has only one kind of vote, which is signed as a prepare vote.</remarks>
     public bool IsValid(ReplicaSettings settings) =>
         Certificate.Phase == VotePhase.Prepare && Certificate.Height == Block.Height && Certificate.View == Block.View
         && Certificate.Value == Block.Vote && Certificate.IsValid(settings.Quorum, settings.Signer);

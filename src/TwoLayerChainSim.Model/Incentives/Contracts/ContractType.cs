@@ -2,7 +2,10 @@
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>A type of worker in the contract of Kang et al. 2019: all workers with the same data quality.</summary>
+/// <summary>
+/// A type of worker (training device) in the contract of Kang et al. 2019. All workers of a type have the same data
+/// quality.
+/// </summary>
 /// <param name="Accuracy">
 /// Local accuracy ε, (0, 1). A worker needs log(1/ε) local iterations per round, so a higher ε stands for better data.
 /// </param>
@@ -16,8 +19,9 @@ public readonly record struct ContractItem(double Frequency, double Reward);
 
 /// <summary>The base of the logarithm in log(1/ε), which the paper leaves open.</summary>
 /// <remarks>
-/// With some bases, adjacent types must be pooled at one frequency to keep the frequencies in increasing order. The
-/// source "[P]" marks a choice made by this project.
+/// A contract must give types with better data at least as high a CPU frequency. With some bases, the types' optimal
+/// frequencies break this order. Adjacent types are then <em>pooled</em>: they get one common frequency. The source
+/// "[P]" marks a choice made by this project.
 /// </remarks>
 public enum IterationLogarithm
 {

@@ -19,7 +19,8 @@ public enum RequestorPolicy
     [Choice("Cooperates more while it is ahead of the leader", "[P]")]
     FairnessAdaptive,
 
-    // There is one round per block, so this rule looks only at the payoff of a single round.
+    // There is one round per block, so this rule looks only at the payoff of a single round. It is a negative control:
+    // a rule that is expected not to lead to cooperation.
     [Choice("Climbs the payoff of the block alone", "[P] negative control")]
     Myopic,
 
@@ -58,7 +59,9 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
             RequestorPolicy.LongRunGradient => Climb(game, leader, rate, isShared),
             RequestorPolicy.FairnessAdaptive => StepByLead(round, rate),
 
-            // Within a single round, not paying is always better, so this rule ends in defection.
+            // In Cc, Cd, Dc and Dd, the first letter is the leader's move and the second is the requestor's: C for
+            // cooperate, D for defect. Within a single round, not paying is always better, so this rule ends in
+            // defection.
             RequestorPolicy.Myopic =>
                 Step(rate * (game.Requestor.Cc - game.Requestor.Cd), rate * (game.Requestor.Dc - game.Requestor.Dd)),
             _ => this,
@@ -67,7 +70,8 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
     /// <summary>Raises both probabilities by the requestor's lead in payoff; a negative lead lowers them.</summary>
     /// <remarks>
     /// This rule reproduces Fig. 7 of Hu et al. 2021: the mix goes to 1 against a zero-determinant leader, stays near
-    /// its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift.
+    /// its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift. A zero-determinant strategy
+    /// enforces a linear relation between the two players' long-run payoffs.
     /// </remarks>
     private RequestorMix StepByLead(PaymentRound round, double rate)
     {

@@ -19,7 +19,10 @@ internal sealed class DenseWorkspace : IModelWorkspace
     /// <summary>The delta of each hidden layer's values before the ReLU.</summary>
     private readonly float[][] _deltas;
 
-    /// <summary>The transposed weights (outputs × inputs) of each layer but the first.</summary>
+    /// <summary>
+    /// The transposed weights (outputs × inputs) of each layer but the first. They pass a delta back to the preceding
+    /// layer, which the first layer does not have.
+    /// </summary>
     private readonly float[][] _transposed;
 
     public DenseWorkspace(DenseNetwork network, int capacity)
@@ -59,8 +62,11 @@ internal sealed class DenseWorkspace : IModelWorkspace
         {
             var layer = layers[i];
             var layerInputs = i == 0 ? inputs : _outputs[i - 1].AsSpan(0, labels.Length * layer.Inputs);
+
+            // The gradient of the weights is transpose(inputs) · delta. The product sums over the batch.
             MatrixProduct.MultiplyTransposed(
-                layerInputs, delta, gradient[layer.Weights], layer.Inputs, labels.Length, layer.Outputs);
+                layerInputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length,
+                columns: layer.Outputs);
             SumRows(delta, gradient[layer.Biases]);
             if (i > 0)
             {

@@ -54,8 +54,8 @@ public sealed record DataPartition(
         var validation = Enumerable.Range(0, options.ValidationSets)
             .Select(set =>
                 indices.AsSpan(poolSize + set * options.ValidationSize, options.ValidationSize).ToImmutableArray());
-        var total = options.SamplesPerDevice is null ? poolSize : (int)wanted;
-        var devices = law.Assign(indices.AsSpan(0, poolSize), total, options.Devices, data, stream);
+        var samplesToAssign = options.SamplesPerDevice is null ? poolSize : (int)wanted;
+        var devices = law.Assign(indices.AsSpan(0, poolSize), samplesToAssign, options.Devices, data, stream);
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }

@@ -42,11 +42,16 @@ internal sealed class NaturalPartition(ImmutableArray<int> owners) : IDataPartit
     }
 
     /// <summary>Gives each device all samples of one drawn owner, in ascending order of the owners.</summary>
-    /// <remarks>The pool must be ordered by <see cref="DrawOwnersAndReorder"/>. The total is ignored.</remarks>
+    /// <remarks>
+    /// The pool holds the indices of the samples outside the validation sets, in the order that
+    /// <see cref="DrawOwnersAndReorder"/> gave them. The requested number of samples, <c>total</c>, is ignored.
+    /// </remarks>
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
     {
         var samplesByOwner = pool.ToArray().ToLookup(sample => owners[sample]);
+
+        // The pool begins with one sample of each drawn owner.
         var drawnOwners = pool[..devices].ToArray().Select(sample => owners[sample]).Order();
         return [.. drawnOwners.Select(owner => samplesByOwner[owner].ToImmutableArray())];
     }

@@ -14,16 +14,23 @@ internal static class EpisodeCauses
 
     public static Cause Stored { get; } = new("a block was stored", With: "the storing of blocks");
 
+    /// <summary>The wait of a committee that cannot decide because the network is down.</summary>
     public static Cause NobodyConnected { get; } = new("nobody reached anybody");
 
     public static Cause Trained(int device) => new("device {0} trained", device, With: Processor);
 
+    /// <summary>The time for which a malicious device waits for other devices' updates, instead of training.</summary>
     public static Cause Waited(int device) =>
         new("device {0} waited to copy the updates of others", device, With: "the waiting of device {0}");
 
+    /// <summary>
+    /// The timeout that passes when a malicious device does not upload a decided block. The next device then takes its
+    /// turn.
+    /// </summary>
     public static Cause BlockWithheld(int device) =>
         new("device {0} kept the certified block to itself", device, With: "device {0}, whose timer ran");
 
+    /// <summary>The time that a device spends on the quality check of updates.</summary>
     public static Cause Judged(int device) => new("device {0} judged updates", device, With: Processor);
 
     public static Cause Aggregated(int device) =>
@@ -48,8 +55,10 @@ internal static class EpisodeCauses
     /// <summary>Awaits work that has just started and labels its duration with the reason why it was needed.</summary>
     public static async Task Because(this Simulator simulator, Cause reason, Task work)
     {
-        var since = simulator.Causes?.Current;
+        // Causes is null unless the run records the causes of its delays. Note attaches the reason to the steps that
+        // led from the start of the work to its end.
+        var startStep = simulator.Causes?.Current;
         await work;
-        simulator.Causes?.Note(reason, since!);
+        simulator.Causes?.Note(reason, startStep!);
     }
 }

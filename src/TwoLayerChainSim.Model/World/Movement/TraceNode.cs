@@ -14,7 +14,7 @@ internal sealed class TraceNode
     /// <summary>The smallest time that is taken as a date: a Unix time in 1973.</summary>
     private const double MinimumDateSeconds = 1e8;
 
-    /// <summary>The distance within which two GPS fixes with the same time count as one.</summary>
+    /// <summary>The distance within which two GPS fixes (measured positions) with the same time count as one.</summary>
     private const double SameFixMetres = 100;
 
     /// <summary>The time of the most recent waypoint, as the file writes it.</summary>
@@ -47,7 +47,7 @@ internal sealed class TraceNode
             ?? ParseNumber(fileAndLine, "time", time, Units.Seconds, "s", MaximumSeconds);
         var position = new Position(
             ParseNumber(fileAndLine, "x", x, Units.XMetres, "m"), ParseNumber(fileAndLine, "y", y, Units.YMetres, "m"));
-        if (IsGps && position == default)
+        if (IsGps && position == default) // The default position is 0,0.
         {
             return;
         }
@@ -98,8 +98,8 @@ internal sealed class TraceNode
             return null;
         }
 
-        // The parts are the digits of a mixed-radix number: a day has 24 hours, an hour 60 minutes, a minute 60
-        // seconds.
+        // Each radix converts the total so far to the unit of the next part: 24 hours per day, 60 minutes per hour and
+        // 60 seconds per minute. The leading 1 has no effect, because the total starts at 0.
         int[] radices = parts.Length == 4 ? [1, 24, 60, 60] : [1, 60, 60];
         var seconds = 0.0;
         foreach (var (part, radix) in parts.Zip(radices))

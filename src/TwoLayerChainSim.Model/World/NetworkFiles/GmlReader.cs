@@ -59,6 +59,7 @@ internal static partial class GmlReader
             }
             else
             {
+                // LatencyError.Echo shortens any text from a file for quoting in an error message.
                 var shortenedToken = LatencyError.Echo(token);
                 var expected = pending is null ? "a key" : $"the value of {LatencyError.Echo(pending.Key)}";
                 throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");
@@ -72,6 +73,7 @@ internal static partial class GmlReader
 
         if (pending is not null || openEntries.Count > 1)
         {
+            // A key lacks its value, or a bracket is still open. The message suggests that the file was cut off.
             var unfinished = pending ?? openEntries.Peek();
             throw errors.ToException(
                 unfinished.Line,

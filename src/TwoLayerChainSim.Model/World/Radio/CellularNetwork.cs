@@ -22,15 +22,18 @@ public sealed class CellularNetwork
     private readonly ImmutableArray<RadioChannel> _downlinks;
     private readonly ImmutableArray<Occupancy> _uplinkUse;
     private readonly int[] _cellOfDevice;
+
+    // The cached paths between each device and its base station. They are used only if the devices do not move.
     private readonly RadioPath?[] _uplinkPaths;
     private readonly RadioPath?[] _downlinkPaths;
+
     private readonly SimDuration[] _airtimes;
     private readonly ImmutableArray<int>[] _attached;
     private readonly int[] _handovers;
     private readonly Func<int, RandomStream> _createAccessStream;
     private readonly RandomStream?[] _accessStreams;
 
-    /// <summary>Creates idle cells, with each device attached to its home cell.</summary>
+    /// <summary>Creates idle cells. Each device is attached to the cell that the topology gives it.</summary>
     /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
     public CellularNetwork(
         Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams,
@@ -41,14 +44,15 @@ public sealed class CellularNetwork
         _topology = topology;
         _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);
         _arePositionsFixed = whereabouts?.AreFixed ?? true;
-        var downlink = options.Channel(options.DownlinkBandwidthHz, Contention.Fifo);
+        var downlinkOptions = options.Channel(options.DownlinkBandwidthHz, Contention.Fifo);
         _uplinkUse = [.. topology.Cells.Select(_ => new Occupancy(simulator))];
         _uplinks =
         [
             .. topology.Cells.Select(
                 cell => new RadioChannel(simulator, CreateUplinkOptions(cell.Id), _uplinkUse[cell.Id], AddAirtime)),
         ];
-        _downlinks = [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlink) { Received = AddReception })];
+        _downlinks =
+            [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlinkOptions) { Received = AddReception })];
         _airtimes = new SimDuration[topology.Devices.Length];
         _cellOfDevice = [.. topology.Devices.Select(device => device.Cell)];
         _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
@@ -279,6 +283,7 @@ public sealed class CellularNetwork
 
     private ChannelOptions CreateUplinkOptions(int cell)
     {
+        // With dedicated channels (FDMA), each of the cell's initial devices owns an equal part of the bandwidth.
         var dedicatedShares =
             _options.Contention == Contention.Dedicated ? Math.Max(1, _topology.DevicesOf(cell).Length) : 1;
         return _options.Channel(_options.UplinkBandwidthHz / dedicatedShares, _options.Contention);
@@ -318,9 +323,11 @@ public sealed class CellularNetwork
             {
                 var delay = network.DrawAccessDelay(device);
 
-                // Causes is set in runs that trace delays. A what-if run may scale this delay. The trace also needs
-                // each device's own arrival time, although only the latest is scheduled.
+                // Causes is null unless the run records the causes of its delays. Changed scales the delay if a
+                // what-if makes this activity faster or slower.
                 delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
+
+                // Expect records each device's arrival. The latest becomes the cause of the event scheduled below.
                 causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
                 latest = SimDuration.Max(latest, delay);
             }

@@ -23,11 +23,12 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
     private const double Gap = 6;
     private const double Top = 2 * FigureText.Size;
 
-    /// <summary>Creates the figure, whose table has the ends of the bars.</summary>
+    /// <summary>Creates the figure. Its data table lists the low end and the high end of each bar.</summary>
     /// <param name="result">The axis of the result.</param>
     public Figure ToFigure(string id, string title, string description, FigureAxis result)
     {
-        // The chart is stored as two curves over the row numbers, from 1.
+        // The chart is stored as two curves over the row numbers, from 1. Their colours are indices into the palette.
+        // WithBars marks the figure as a bar chart.
         var settings = new FigureAxis("setting", "Setting", Unit: "1") { Names = [.. Bars.Select(bar => bar.Setting)] };
         var lowEnds = Bars.Select((bar, row) => (row + 1.0, bar.Low));
         var highEnds = Bars.Select((bar, row) => (row + 1.0, bar.High));

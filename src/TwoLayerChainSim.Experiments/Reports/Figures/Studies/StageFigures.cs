@@ -16,7 +16,8 @@ internal static class StageFigures
     private const double MinimumShare = 0.001;
 
     /// <summary>
-    /// The stage metrics in the order of an episode. A stage's index determines its colour in every figure.
+    /// The metrics that measure a stage, in the order of an episode. Other metrics have an empty <c>Stage</c> name. A
+    /// stage's index determines its colour in every figure.
     /// </summary>
     private static readonly Metric<EpisodeReport>[] AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
@@ -69,6 +70,10 @@ internal static class StageFigures
         }
     }
 
+    /// <summary>
+    /// Builds the stacked chart. <c>LastPlace</c> describes the delay figure's last x value in words. The unit "1"
+    /// means that an axis has no unit.
+    /// </summary>
     private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
     {
         Id = $"{delay.Id}-stages",
@@ -87,6 +92,8 @@ internal static class StageFigures
     /// </summary>
     private static IEnumerable<Curve> BuildStages(Figure delay, Curve[] designs, IReadOnlyList<SummaryRow> summary)
     {
+        // Rows says which results the delay figure shows: XKey is the swept key on its x axis, and Panel names the
+        // values of the other swept keys. The stages are taken from the same panel.
         var rows = delay.Rows!;
         var x = delay.Positions[^1];
         foreach (var (index, metric) in AllStages.Index())
@@ -149,7 +156,7 @@ internal static class StageFigures
         Points = [.. stage.Points.Zip(totals, (point, total) => CreateExactPoint(point.X, point.Y / total))],
     };
 
-    /// <summary>Creates a point without a confidence interval.</summary>
+    /// <summary>Creates a point without a confidence interval and without missing (censored) replications.</summary>
     private static CurvePoint CreateExactPoint(double x, double y) =>
         new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);
 

@@ -2,7 +2,10 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
-/// <summary>A record of the statements of correct replicas, used to detect contradictions.</summary>
+/// <summary>
+/// A record of the promises of correct replicas, used to detect contradictions. A promise is a statement that must not
+/// be contradicted later: a vote, a claim to be the leader, or a checkpoint.
+/// </summary>
 /// <remarks>
 /// A correct replica votes for one value per height, view and message kind. All correct replicas together have one
 /// leader per Raft term and one state digest per checkpoint.
@@ -19,13 +22,14 @@ internal sealed class Promises
     private readonly Dictionary<int, Digest> _states = [];
 
     /// <summary>
-    /// Records a message of a correct replica. Returns the checker name and the rule that it violates, or null if it
-    /// contradicts nothing.
+    /// Records a message of a correct replica. Returns null if it contradicts nothing. Otherwise returns the name of
+    /// the failed check (<c>Checker</c>) and a description of the violation (<c>Clause</c>).
     /// </summary>
     public (string Checker, string Clause)? RecordAndCheck(in ConsensusMessage message) => message.Kind switch
     {
         MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
             ("election", "two correct replicas lead one term"),
+        // Two correct replicas announce different state digests for one checkpoint.
         MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
         _ when IsVote(message) && !TryRecord(_votesSeen, VoteKey(message), message.Value) =>
@@ -39,6 +43,7 @@ internal sealed class Promises
         where TValue : IEquatable<TValue> =>
         statements.TryAdd(key, value) || statements[key].Equals(value);
 
+    // Kind.Vote() returns the voting phase of a message kind, or null if that kind is not a vote.
     private static bool IsVote(in ConsensusMessage message) => message.Kind.Vote() is not null;
 
     /// <summary>Returns a hash of the voter, message kind, height and view.</summary>
