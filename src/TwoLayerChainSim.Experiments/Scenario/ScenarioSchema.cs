@@ -34,6 +34,7 @@ internal static class ScenarioSchema
         return root.ToJsonString(IndentedJson) + "\n";
     }
 
+    /// <summary>Describes a section as an object. A key's <c>Leaf</c> is its name without the section.</summary>
     private static JsonObject DescribeSection(IEnumerable<ScenarioKey> keys) => new()
     {
         ["type"] = "object",
@@ -54,6 +55,7 @@ internal static class ScenarioSchema
 
     private static JsonObject DescribeValue(ScenarioKey key) => key.Kind switch
     {
+        // A quantity is a number with a unit, such as "10 ms".
         KeyKind.Quantity => new()
         {
             ["type"] = "string",

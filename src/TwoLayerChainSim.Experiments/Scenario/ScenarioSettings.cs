@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <remarks>
 /// The order of the properties is the order of the keys in lists, documents and config.yaml. A top-level property is a
 /// key without a section. A <c>[Setting]</c> gives the meaning, the source ([P] marks a decision of this project), the
-/// minimum and the maximum.
+/// minimum and the maximum. A <c>[Section]</c> without a name includes a record whose members name their own sections.
 /// </remarks>
 internal sealed record ScenarioSettings
 {
@@ -35,6 +35,7 @@ internal sealed record ScenarioSettings
         "Feng 2022, Simulation setting (t); [P] 0.1 s", "1 us", "1 h")]
     public SimDuration TimeUnit { get; init; } = DelayDistribution.UsualUnit;
 
+    // A run counts either all simulated delays or only those that Feng et al. 2022 state.
     [Setting("Which delays count", "[P]")]
     public CountedDelays Delays { get; init; } = CountedDelays.All;
 
@@ -51,6 +52,7 @@ internal sealed record ScenarioSettings
     [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
 
+    // "Below" refers to the generated list of keys, in which the fields of a fault follow.
     [Setting("Faults to inject on top of the attacks section; their fields are listed below", "[P]")]
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
@@ -82,6 +84,7 @@ internal sealed record ScenarioSettings
     [Section("stress")]
     public StressSettings Stress { get; init; } = new();
 
+    // The key expect.verdicts. Outvoted means that the last block stayed undecided while malicious devices had a vote.
     [Section("expect")]
     [Setting("Acceptable ledger verdicts; any other ends the run with exit code 3", "[P]")]
     public ImmutableArray<VerdictKind> Verdicts { get; init; } = [VerdictKind.SafeAndLive, VerdictKind.Outvoted];
@@ -94,7 +97,9 @@ internal sealed record ScenarioSettings
 
     /// <summary>Builds the settings from the resolved values of a scenario.</summary>
     /// <param name="values">A value for each of <see cref="All"/>.</param>
-    /// <param name="program">The facts that the user's training program reported; null if there are none yet.</param>
+    /// <param name="program">
+    /// The properties that the user's training program reported, such as its model size; null if there are none yet.
+    /// </param>
     internal static ScenarioSettings FromValues(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
     {
         // Set assigns the init-only properties by reflection. TimeUnit is assigned before the keys that depend on it.

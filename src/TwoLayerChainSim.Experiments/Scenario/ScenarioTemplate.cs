@@ -49,6 +49,7 @@ internal static class ScenarioTemplate
                 }
             }
 
+            // Each key gets a comment with its meaning and valid values, then its name without the section (Leaf).
             var indent = section.Length == 0 ? "" : "  ";
             text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
             var value = key.Path switch

@@ -78,7 +78,7 @@ public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnly
     /// <summary>Training time in seconds for each entry of <see cref="Updates"/>.</summary>
     public IReadOnlyList<double> TrainingSeconds { get; init; } = [];
 
-    /// <summary>The proposer of each local block that reached the global chain.</summary>
+    /// <summary>In the two-layer scheme, the proposer of each cell's block that reached the global chain.</summary>
     public IReadOnlyList<Account> Proposers { get; init; } = [];
 
     /// <summary>
@@ -97,7 +97,7 @@ public sealed class NoIncentive : IIncentive
     public static IncentiveEntry Entry { get; } = new(
         "none", "Every device works at its own frequency and nobody is paid", "[P]", _ => Instance!)
     {
-        Style = new PlotStyle("No incentive", PlotStyle.Black, "2 2", Marker.Circle, IsOpen: true),
+        Style = new PlotStyle(Label: "No incentive", PlotStyle.Black, Dash: "2 2", Marker.Circle, IsOpen: true),
     };
 
     /// <summary>The shared, stateless instance.</summary>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <remarks>
 /// An interaction is one update of a device: positive if accepted, negative if rejected. The interactions of a time
 /// slot give an opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet loss.
-/// The source "[P]" marks a choice made by this project.
+/// A reputation is the belief plus a share of the uncertainty. The source "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record SubjectiveLogicOptions
 {
@@ -16,7 +16,8 @@ public sealed record SubjectiveLogicOptions
     /// <summary>Weight η of a negative interaction.</summary>
     public double NegativeWeight => 1 - PositiveWeight;
 
-    // With one update per slot, a slot is all positive or all negative, so the weight kappa cancels.
+    // Kappa is the key of PositiveWeight. It weighs positive against negative interactions within a slot. A slot with
+    // one update has only one kind, so kappa then has no effect.
     [Setting("Checked updates per device and time slot; kappa matters only from 2 up",
         "[P] Kang 2019 measures slots in time", 1, 10_000)]
     public int SlotInteractions { get; init; } = 1;

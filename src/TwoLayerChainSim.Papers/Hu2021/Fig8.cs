@@ -10,9 +10,10 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// repeated payment game, when the leader plays a zero-determinant (ZD) strategy.
 /// </summary>
 /// <remarks>
-/// The strategy has a slope χ and a scale φ; E_b and E_r are the long-run utilities of leader and requestor. The
-/// requestor's mix (q1, q2) holds its probabilities of paying (cooperating). Simulated claims are checked under each
-/// rule by which the requestor may adapt, from several initial probabilities ("starts").
+/// A ZD strategy forces a linear relation between the long-run utilities E_b of the leader and E_r of the requestor.
+/// Its parameters are a slope χ and a scale φ. The requestor cooperates by paying in full. It does so with probability
+/// q1 if the leader cooperated, and q2 if the leader defected; this pair is its mix. Simulated claims are checked under
+/// each rule by which the requestor may adapt, from several initial probabilities ("starts").
 /// </remarks>
 internal sealed class Fig8() : PaymentFigure(
     "hu2021/fig8", "Utilities of leader and requestor when the leader plays ZD", $"{HuSetting.Paper}, Fig. 8")
@@ -25,8 +26,10 @@ internal sealed class Fig8() : PaymentFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var leader = ZeroDeterminant.Strategy(Game);
-        var plays = Play(leader, settings);
+        var leaderStrategy = ZeroDeterminant.Strategy(Game);
+
+        // There is one entry for each adaptation rule. It holds the simulated games from every start.
+        var plays = Play(leaderStrategy, settings);
         return new ReproductionResult(
             [.. plays.Select(PlotUtilities)],
             [
@@ -47,7 +50,7 @@ internal sealed class Fig8() : PaymentFigure(
                     statistic: "rounds until the cooperation probability is 0.95, mean over replications, against the "
                         + "start",
                     plays, CheckSpeed),
-                CheckEnforcedLine(leader),
+                CheckEnforcedLine(leaderStrategy),
             ],
             // Notes shown with the results. The requestor adapts its probability with step size 0.02, and the curves
             // show means over 40 windows of rounds.
@@ -58,13 +61,14 @@ internal sealed class Fig8() : PaymentFigure(
                     + $"{Rounds} rounds, drawn in 40 windows."));
     }
 
+    /// <summary>Plots one rule's utilities from the lowest start (solid) and from the highest (dotted).</summary>
     private static Figure PlotUtilities(Reading<Adaptation> rule) => CurveChart.Create(
         $"hu2021-fig8-{rule.Name.Replace(' ', '-')}",
         $"Utilities under ZD, rule: {rule.Name}",
         "Utilities of leader and requestor against the round from a low and from a high initial cooperation; the "
             + $"requestor adapts by the rule {rule.Name}. Bands are 95 % intervals of the mean over replications.",
         HuSetting.Round,
-        new FigureAxis("utility", "Utility per round", Unit: "1"),
+        new FigureAxis("utility", "Utility per round", Unit: "1"), // The unit "1" means dimensionless.
         Curve("leader", color: 0, CurveLine.Solid, rule.Points[0].At, means => means.Leader),
         Curve("requestor", color: 1, CurveLine.Solid, rule.Points[0].At, means => means.Requestor),
         Curve("leader", color: 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
@@ -112,6 +116,7 @@ internal sealed class Fig8() : PaymentFigure(
     /// </summary>
     private Claim CheckEnforcedLine(PerOutcome leader)
     {
+        // A mix has no long-run payoffs (null) if they depend on the first move. Such a mix is skipped.
         var deviations =
             from first in Enumerable.Range(0, GridSteps + 1)
             from second in Enumerable.Range(0, GridSteps + 1)

@@ -8,9 +8,14 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// their work, by the amount of training work μ and mining work ψ.
 /// </summary>
 /// <remarks>
-/// There are three readings (interpretations), in this order: the paper's prices when the owner knows the work (Theorem
-/// 3.2), its prices when clients report it (Theorem 4.1), and the exact optimum of both sides. Theorem 3.1 is the
-/// paper's client strategy, and f(x) is the worth of a model trained with work x.
+/// The game is played under three interpretations, called readings:
+/// <list type="number">
+/// <item>As published, with complete information: the owner knows the work and prices it by Theorem 3.2.</item>
+/// <item>As published, with incomplete information: clients report their work, and Theorem 4.1 prices it.</item>
+/// <item>Exact: both sides play their true optimum instead of the paper's formulas.</item>
+/// </list>
+/// In the first two, clients choose their CPU frequencies by Theorem 3.1. A model that is trained with work x is worth
+/// f(x). One GHz min is the work of one minute at 1 GHz.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "wang2022/fig3", "Utilities by the work of training and of mining", $"{WangSetting.Paper}, Fig. 3")
@@ -66,20 +71,22 @@ internal sealed class Fig3() : Reproduction(
 
     private static Claim[] CheckClaims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
     {
+        const int Complete = 0, Incomplete = 1, Exact = 2; // The indices of the readings that Sweep returns.
+
         // The owner's utility with incomplete information minus that with complete information, at every point of both
         // sweeps. If knowledge never harms the owner, none of these is positive.
         var gains = new[] { byTraining, byMining }
-            .SelectMany(readings => readings[0].Points.Zip(
-                readings[1].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
+            .SelectMany(readings => readings[Complete].Points.Zip(
+                readings[Incomplete].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
             .ToArray();
         return
         [
             byTraining.Claim(
                 "Fig. 3, left", "The utility of the model owner rises with the work of training", Course.Rises,
                 at => at.Owner),
-            // Checked as published and exact. Subtracting the model's worth f leaves only the owner's costs of time and
-            // payments, so the curve shows whether more work really lowers these costs.
-            new[] { byTraining[0], byTraining[2] }.Claim(
+            // Subtracting the model's worth f leaves only the owner's costs of time and payments, so the curve shows
+            // whether more work really lowers these costs.
+            new[] { byTraining[Complete], byTraining[Exact] }.Claim(
                 "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner",
                 Course.Rises,
                 at => at.Owner - at.ModelWorth) with
@@ -89,17 +96,18 @@ internal sealed class Fig3() : Reproduction(
             byMining.Claim(
                 "Fig. 3, right", "The utility of the model owner rises with the work of mining", Course.Rises,
                 at => at.Owner),
-            // Checked as published for both sweeps, and exact for the sweep of training.
             new[]
             {
-                byTraining[0] with { Name = "as published, training" },
-                byMining[0] with { Name = "as published, mining" }, byTraining[2],
+                byTraining[Complete] with { Name = "as published, training" },
+                byMining[Complete] with { Name = "as published, mining" }, byTraining[Exact],
             }.Claim(
                 "Fig. 3", "Clients get less with more work of training, and with more work of mining", Course.Falls,
                 at => at.Clients) with
             {
                 Statistic = "shape of the total utility of the clients",
             },
+            // The third text, the statistic, describes the gain from knowing. The finding prints its negative, the gain
+            // of not knowing.
             new Claim(
                 "Theorems 3.2, 4.1",
                 "Knowing the clients does not harm the model owner",
@@ -128,7 +136,8 @@ internal sealed class Fig3() : Reproduction(
 
         Finding CheckGain(string reading, LeaderRule pricing, ClientRule strategy)
         {
-            // The prices follow the reported work, and the reply follows the true work.
+            // Returns the utility of a client that reports its true work times a factor. The prices depend on the
+            // reported work. The client's reply, its choice of CPU frequencies, depends on the true work.
             double Utility(double factor)
             {
                 // The true work is 5 GHz min. The posted price is set to suit a work of up to 10; if there is no price
@@ -157,12 +166,12 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>The total utility of the clients, the utility of the model owner, and the worth of the model.</summary>
     private readonly record struct Utilities(double Clients, double Owner, double ModelWorth)
     {
-        public static Utilities Compute(WangSetting setting, ClientRule client, LeaderRule owner)
+        public static Utilities Compute(WangSetting setting, ClientRule clientRule, LeaderRule ownerRule)
         {
             var work = setting.Client;
             var count = setting.Clients;
             var bounds = setting.EqualBounds(count);
-            var reply = client.Reply(work, owner.Quote(work, bounds)!.Value, bounds);
+            var reply = clientRule.Reply(work, ownerRule.Quote(work, bounds)!.Value, bounds);
             // With f(x) = x, the model is worth the total training work.
             return new Utilities(
                 count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply),

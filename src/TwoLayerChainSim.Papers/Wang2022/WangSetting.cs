@@ -57,6 +57,8 @@ public sealed record WangSetting
     /// Returns one client's contribution to the model owner's utility, Eq. (2): the worth that it adds to the model,
     /// taken to equal its training work, minus its weighted time and payment.
     /// </summary>
+    /// <param name="reply">The client's response to the prices, with its training and mining times.</param>
+    /// <param name="paid">The payment to count, in place of the one in the reply.</param>
     public double OwnerUtility(ClientWork client, ClientReply reply, double paid) =>
         client.TrainingGhzMinutes - (Weight * (reply.TrainingMinutes + reply.MiningMinutes + paid));
 

@@ -52,6 +52,7 @@ internal static class ReportAnswer
             var difference = comparison.Difference;
 
             // A difference is significant if its confidence interval, Low to High, excludes 0.
+            // With fewer than two pairs of runs there is no interval, and Low is null.
             var relation = difference switch
             {
                 { Low: null } => "cannot be compared statistically with",

@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <remarks>
 /// It has up to four kinds of study: accuracy by episode, delay by devices per MEC node, the time that malfunctions
 /// cost, and what-ifs, each of which repeats a comparison with one change. Each study has a label, its purpose, which
-/// marks its result rows. "The paper" is Feng et al. 2022, whose comparison this command extends.
+/// marks its result rows. "The paper" is Feng et al. 2022, whose comparison this command extends. The compared
+/// <em>designs</em> are the scenario's variants if it has any, and otherwise schemes. The <em>ideal reference</em> is a
+/// scheme that ignores all attacks, to show the best possible result.
 /// </remarks>
 internal static class Comparison
 {
@@ -141,8 +143,8 @@ internal static class Comparison
     }
 
     /// <summary>
-    /// Plans the delay study. If it has both a second environment and a figure of the stated delays, that figure runs
-    /// under the paper's conditions.
+    /// Plans the delay study. It may have an extra figure that counts only the delays that the paper states. If
+    /// <c>compare.edge</c> replaces the paper's environment, that figure still runs under the paper's conditions.
     /// </summary>
     /// <param name="defended">The scenario in the environment and with the defence of the comparison.</param>
     private static ImmutableArray<PlannedRun> PlanDelays(ResolvedScenario scenario, ResolvedScenario defended) =>

@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// </summary>
 /// <remarks>
 /// Each run gets a score for each target. The candidate passes when every mean score is shown to be high enough, and
-/// fails when one is shown to be too low. Each target has a test by betting: an upper wealth grows with evidence that
-/// the mean is high enough, and a lower wealth with evidence that it is not. A wealth of 1/p is significant at level p.
+/// fails when one is shown to be too low. Each target is tested by two imaginary bets on the scores. A bet's capital,
+/// its <em>wealth</em>, starts at 1. The upper wealth grows with evidence that the mean is high enough, and the lower
+/// wealth with evidence that it is not. A wrong bet reaches a wealth of 1/p with a probability of at most p.
 /// </remarks>
 /// <param name="bets">One sequential test of the mean score for each target.</param>
 /// <param name="level">The maximum probability of a false verdict.</param>
@@ -57,11 +58,13 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     }
 
     /// <summary>Estimates the number of further runs until a verdict; infinite if it is too close to call.</summary>
-    /// <param name="isHopeful">Whether to shift each mean by one standard error in favour of a verdict.</param>
+    /// <param name="isHopeful">
+    /// True for an optimistic estimate, which takes each mean to be one standard error clearer than it is so far.
+    /// </param>
     public double RunsToGo(bool isHopeful = true)
     {
-        // One missed target is enough to fail, so the quickest counts. Passing needs all targets, so the slowest
-        // counts.
+        // Forecast gives the total runs that one target needs, including those already made. One missed target is
+        // enough to fail, so the quickest counts. Passing needs all targets, so the slowest counts.
         var runsToFail = bets.Where(bet => !bet.LooksMet).Select(bet => bet.Forecast(level, isHopeful)).ToArray();
         var totalRuns = runsToFail.Length > 0 ? runsToFail.Min() : bets.Max(bet => bet.Forecast(level, isHopeful));
         return totalRuns - Runs;

@@ -39,8 +39,8 @@ internal sealed record ProgramFiles(ImmutableArray<string> Named, ImmutableArray
     }
 
     /// <summary>
-    /// Returns the files that one word of a command refers to. The word may name a file, a Python module (<c>app</c>,
-    /// <c>app:main</c>) or the folder of a Python project.
+    /// Returns the files that one word of a command line (the executable or an argument) refers to. The word may name a
+    /// file, a Python module (<c>app</c>, <c>app:main</c>) or the folder of a Python project.
     /// </summary>
     private static IEnumerable<string> FindNamedFiles(string word, string folder)
     {

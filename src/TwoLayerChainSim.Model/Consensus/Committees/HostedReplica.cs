@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 internal sealed class HostedReplica : IReplicaContext, IEventHandler
 {
     /// <summary>
-    /// Number of timers. It is twice that of a protocol, because one fault runs two state machines in one replica.
+    /// Number of timers. It is twice that of a protocol, because a faulty <c>TwinReplica</c> runs two copies of the
+    /// protocol under one identity.
     /// </summary>
     private const int TimerCount = 2 * IReplicaContext.Timers;
 
@@ -51,12 +52,15 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _protocol = member.Fault?.Build(parts) ?? parts.Build();
     }
 
-    /// <summary>The processing time per message. A what-if run may scale it to measure its effect.</summary>
+    /// <summary>
+    /// The processing time per message. A run that explains delays may scale it to measure its effect.
+    /// </summary>
     private SimDuration ServiceTime => _causes?.AdjustProcessingTime(_processingTime) ?? _processingTime;
 
     public void Start() => _protocol.Start();
 
     /// <summary>Queues an arriving message for the processor.</summary>
+    /// <param name="flight">The message in transit, which all of its receivers share.</param>
     public void Arrive(Flight flight)
     {
         if (_processingTime == SimDuration.Zero)

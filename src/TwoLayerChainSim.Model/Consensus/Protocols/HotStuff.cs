@@ -59,7 +59,7 @@ internal class HotStuff : ViewReplica
     {
         if (Height == 0)
         {
-            // Propose if this replica leads and the client's request, if there is a client, has arrived.
+            // The first height needs no NEW-VIEW. The leader proposes now, unless it must wait for a client's request.
             ProposeIfAsked();
         }
         else
@@ -79,6 +79,7 @@ internal class HotStuff : ViewReplica
 
     protected override void OnProtocolMessage(in ConsensusMessage message)
     {
+        // The paper's PREPARE message, the proposal, is sent as PrePrepare. It can open a view, so it is not deferred.
         if (message.Kind == MessageKind.PrePrepare && message.View == View)
         {
             OnProposal(message);
@@ -270,6 +271,7 @@ internal class HotStuff : ViewReplica
 /// </param>
 internal sealed record JustifiedProposal(Proposal Proposal, VoteCertificate? Certificate) : IProposalBody
 {
+    /// <summary>The digest that replicas vote for.</summary>
     public Digest Vote => Proposal.Value;
 
     public long SizeBits => Proposal.SizeBits + (Certificate?.SizeBits ?? 0);

@@ -4,7 +4,10 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>The recent behaviour of each device, from which the contract incentive derives its type.</summary>
+/// <summary>
+/// The recent behaviour of each device. The contract incentive clusters devices by it; in contract theory, such a class
+/// of similar devices is called a type.
+/// </summary>
 /// <param name="rounds">Number of rounds (episodes) kept per device, at least 1.</param>
 internal sealed class DeviceRecords(int rounds)
 {

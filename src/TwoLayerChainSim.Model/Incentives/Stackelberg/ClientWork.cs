@@ -72,7 +72,7 @@ public readonly record struct ClientWork
     /// Returns the shortest duration at which the energy costs at most <paramref name="bound"/>, within the frequency
     /// limit. Infinite when there is work and the bound is 0.
     /// </summary>
-    /// <param name="bound">The bound R on the payment, at least 0.</param>
+    /// <param name="bound">The upper bound R on the payment, at least 0. The payment must cover the energy.</param>
     internal double ShortestAffordableMinutes(double workGhzMinutes, double bound) => workGhzMinutes == 0
         ? 0
         : Math.Max(Math.Sqrt(ChipConstant * Cube(workGhzMinutes) / bound), workGhzMinutes / FrequencyMaxGhz);

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The model owner (leader) quotes prices per minute of training and mining, and the clients (followers) choose their
 /// CPU frequencies. Each client's payment for training is bounded by its share of the budget, which is proportional to
 /// its Shapley value, a measure of its contribution to the training. A client that declines is offered the cheapest
-/// prices that cover its energy (<see cref="LeaderOptimum"/>). If that fails too, its training may be cut.
+/// prices that cover its energy (<see cref="LeaderOptimum"/>). If that fails too, it may be offered a smaller amount of
+/// training work.
 /// </remarks>
 /// <param name="clients">The clients, at least one.</param>
 public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<ClientWork> clients)
@@ -56,6 +57,8 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// </summary>
     private ClientOutcome Negotiate(ClientWork work, PaymentBounds bounds)
     {
+        // The margin is a markup on the exact prices. There is no quote if no prices within the bounds let the client
+        // meet its deadline, so that case counts as OutOfTime.
         var quote = options.Leader.Quote(work, bounds, options.Margin, _largestGhzMinutes);
         var reply =
             quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.Decline(ReplyKind.OutOfTime);

@@ -14,6 +14,8 @@ public sealed class NormClipping : IAggregationRule
         var factors = ComputeClippingFactors(norms);
         WeightedSum.Compute(
             updates, [.. FedAvg.NormaliseWeights(updates).Zip(factors, (share, factor) => share * factor)], aggregate);
+
+        // The result lists the updates that contributed. Clipping excludes none.
         return updates;
     }
 

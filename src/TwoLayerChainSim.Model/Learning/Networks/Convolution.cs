@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The geometry of a convolution over square images with interleaved channels. It unfolds images into patches (im2col),
 /// so that the convolution becomes one dense layer applied to every patch.
 /// </summary>
+/// <remarks>Interleaved means that the values of all channels of one pixel are stored next to each other.</remarks>
 internal sealed class Convolution
 {
     /// <summary>Number of values in one row of a patch.</summary>

@@ -18,7 +18,9 @@ public sealed class BladeFlScheme : IScheme
         "Ma 2022",
         context => context.Tasks.Select(task => new BladeFlScheme(context.World, task, context.Options.BladeFl)))
     {
-        Style = new("BLADE-FL", PlotStyle.Vermillion, "8 2 1.5 2", Marker.Diamond, IsOpen: true),
+        Style = new(Label: "BLADE-FL", PlotStyle.Vermillion, Dash: "8 2 1.5 2", Marker.Diamond, IsOpen: true),
+
+        // The cost is the estimated number of simulation events per episode.
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         Metrics = BladeFlReport.Rows,
     };
@@ -70,7 +72,8 @@ public sealed class BladeFlScheme : IScheme
         var validatingCell = _task.Cells[0];
         episode.Attacks.ValidatingCell = validatingCell;
 
-        // Every client mines for one block time on average: as long as a single miner with the whole rate would need.
+        // Every client mines for one block time on average. OfRace gives that duration's cycles when it is told that a
+        // single miner finds blocks at the rate of the whole network.
         var updates = episode.ComputeUpdates(
             Model,
             selected,
@@ -89,7 +92,8 @@ public sealed class BladeFlScheme : IScheme
         {
             await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
             episode.Rewards.AddRange(_contract.Settle(selected, episode.Work.Refused, aggregate.Used, winner));
-            episode.Own = new BladeFlReport(_contract.Deposit.InTokens, _world.IsMalicious[winner]);
+            episode.Own = new BladeFlReport(
+                DepositLeft: _contract.Deposit.InTokens, IsMinerMalicious: _world.IsMalicious[winner]);
             block = ProposeBlock(episode, winner, pool, aggregate.Model);
         }
         else
@@ -106,6 +110,7 @@ public sealed class BladeFlScheme : IScheme
         episode.Clock.Finish(Stage.GlobalChain);
 
         // The clients already hold the model. Other devices get it from their base station, which relayed the block.
+        // Rejoin attaches the devices that come back online, so that they receive it too.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel,
@@ -197,6 +202,7 @@ public sealed class BladeFlScheme : IScheme
     private PowMiners DescribeMiners(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
         // The rates are proportional to hash power and add up to one block per block time.
+        // The mining share is 1, unless a malicious device divides its power among several false (sybil) identities.
         double[] hashPowers =
             [.. miners.Select(client => GetHashPower(episode, client) * _world.GetMiningShare(client))];
         var ratePerHashPower = 1 / (_options.BlockTime.TotalSeconds * hashPowers.Sum());

@@ -109,6 +109,7 @@ public sealed class Episode
     public long MeanBits => ModelBits + World.Options.Chain.SignatureSizeBits;
 
     /// <summary>Returns the size in bits of an update, which may be a device's or a cell's mean.</summary>
+    /// <remarks>For a single device's update, the array <c>MeanOf</c> is unset (<c>IsDefault</c>).</remarks>
     public long SizeOf(LocalUpdate update) => update.MeanOf.IsDefault ? UpdateBits : MeanBits;
 
     /// <summary>Traffic so far.</summary>
@@ -155,7 +156,8 @@ public sealed class Episode
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
 
-        // In a timing-only run, the scenario may switch attacks off.
+        // To strike means to attack in this episode. In a timing-only run, devices strike only if the scenario gives a
+        // rate at which attacks are detected (StrikesUntrained).
         var isTimingOnly = model.Parameters is null;
         if (!isTimingOnly || World.Options.Attacks.StrikesUntrained)
         {
@@ -293,12 +295,13 @@ public sealed class Episode
         var remainingCycles = CountTrainingAndSigningCycles(device) - (elapsed.TotalSeconds * frequencyHz);
         if (remainingCycles > 0 && Attacks.GetCopyWait(device) is null)
         {
-            Energy.Compute(-remainingCycles, frequencyHz, World.FrequencyHz(device));
+            Energy.Compute(-remainingCycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         }
     }
 
     private double CountTrainingAndSigningCycles(int device)
     {
+        // A device that is late or drops out has no update to sign.
         var signingCycles = Participation.GivesUp(device) ? 0 : Processing.CountSigningCycles(UpdateBits);
         return Participation.CyclesTrained(device) + signingCycles;
     }
@@ -324,7 +327,7 @@ public sealed class Episode
     /// <summary>Counts the energy of a computation on a device and returns its duration.</summary>
     private SimDuration Compute(int device, double cycles, double frequencyHz)
     {
-        Energy.Compute(cycles, frequencyHz, World.FrequencyHz(device));
+        Energy.Compute(cycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         return SimDuration.FromSeconds(cycles / frequencyHz);
     }
 
@@ -342,8 +345,8 @@ public sealed class Episode
         var radioAndIdleJoules = transmitWatts * airtime;
         if (World.Cellular.Receptions is { } receptions)
         {
-            // Only measured environments record receptions. They count the whole power of a phone, not only the
-            // radiated part.
+            // Only measured environments record the time spent receiving. In these environments, the energy includes
+            // the whole power of a phone, not only the radiated part.
             var awakeSeconds = Counts.Selected * (World.Simulator.Now - StartedAt).TotalSeconds;
             radioAndIdleJoules = (MeasuredHardware.GetSendingWatts(transmitWatts) * airtime)
                 + (MeasuredHardware.ReceivingWatts * (receptions.SumSeconds(_devices) - _receivingSecondsBefore))

@@ -9,9 +9,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// There may be a million devices, so a device has no <c>async</c> process of its own here. Its state is packed into
-/// the token, the 64-bit number that its next event carries. If cells are independent and every update is awaited, each
-/// cell is simulated in advance on a separate event calendar (<see cref="CellUploads"/>), and only the arrivals are
-/// replayed on the main one.
+/// the token, the 64-bit number that its next event carries. Cells are independent if no device moves, no tasks share
+/// MEC nodes and the causes of delays are not traced. If, in addition, the uplinks are idle and every update is
+/// awaited, each cell is simulated in advance on a separate event calendar (<see cref="CellUploads"/>). Only the
+/// arrivals are then replayed on the main calendar.
 /// </remarks>
 public sealed class UpdateCollection : IEventHandler
 {
@@ -151,6 +152,8 @@ public sealed class UpdateCollection : IEventHandler
     {
         var device = _updates[index]!.Device;
         _episode.EndTraining(device, _world.Simulator.Now);
+
+        // A device sends nothing if it gave up training or lost its update while changing cells.
         if (_episode.Handovers.Sends(device))
         {
             _episode.Upload(device, _episode.UpdateBits, this, CreateToken(Step.Uploaded, index, cell));
@@ -188,7 +191,7 @@ public sealed class UpdateCollection : IEventHandler
             var device = _updates[i]!.Device;
             var (time, _) = _episode.BeginTraining(device);
             _episode.EndTraining(device, _world.Simulator.Now + time);
-            devices[i] = new Uploader(i, device, time, _episode.Handovers.Sends(device));
+            devices[i] = new Uploader(Index: i, device, Training: time, Sends: _episode.Handovers.Sends(device));
             _episode.Traffic.UplinkBits += devices[i].Sends ? _episode.UpdateBits : 0;
         }
 
@@ -256,6 +259,7 @@ public sealed class UpdateCollection : IEventHandler
 
     private void OnArrivedAtServer(int index, int cell)
     {
+        // The stage CrossChain covers any exchange between MEC nodes, even in a scheme without a chain.
         _episode.Clock.Finish(Stage.CrossChain);
         Resolve(index, cell, isLost: _updates[index] is null);
     }

@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// </summary>
 /// <remarks>
 /// The estimate treats the uplink, the downlink and each D2D channel as a queue that works at its mean rate, and keeps
-/// the time at which each will be free. A busy D2D channel borrows its bandwidth from the uplink, so it adds to the
-/// uplink's queue too. A device that cannot reach all voters over D2D always uses the base station, whose multicast
-/// also serves the near voters. All times are simulated seconds.
+/// the time at which each will be free. If D2D has no band of its own, a busy D2D channel borrows bandwidth from the
+/// uplink and so adds to the uplink's queue too. A device that cannot reach all voters over D2D always uses the base
+/// station, whose multicast also serves the near voters. All times are simulated seconds.
 /// </remarks>
 internal sealed class LinkChoice
 {
@@ -37,15 +37,15 @@ internal sealed class LinkChoice
     {
         var radio = world.Options.Radio;
         var d2d = world.GetD2dOptions(cell);
-        var voters = selection.FullDevices;
+        var voters = selection.FullDevices; // The selected devices that vote on the local chain.
         _simulator = world.Simulator;
         _d2dLatency = d2d.Propagation.MeanSeconds;
         _cellularLatency = 2 * (radio.Access?.MeanSeconds ?? 0); // One access delay up and one down.
         _borrowedShare = d2d.Spectrum == D2dSpectrumUse.Uplink ? d2d.ChannelBandwidthHz / radio.UplinkBandwidthHz : 0;
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
-        // The worst receiver limits the rate. With fading it varies, so the mean of the worst signal-to-noise ratio
-        // (SNR) applies; without fading, the worst of the receivers' mean SNRs.
+        // The receiver with the lowest signal-to-noise ratio (SNR) limits the rate. Without fading, that is always the
+        // same receiver (WorstMeanSnr). With fading it changes, so the lowest SNR is averaged (MeanWorstSnr).
         double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / (radio.Fading == FadingMode.None
             ? ShannonRate.BitsPerSecond(bandwidthHz, path.WorstMeanSnr(bandwidthHz))
             : ShannonRate.RayleighMeanBitsPerSecond(bandwidthHz, path.MeanWorstSnr(bandwidthHz)));
@@ -59,7 +59,7 @@ internal sealed class LinkChoice
             ? GetDownlinkSecondsPerBit(voters)
             : voters.Sum(voter => GetDownlinkSecondsPerBit([voter]));
 
-        // The schedule numbers devices by their index in its group.
+        // The schedule numbers devices by their index in its group. A sender's hearers are the devices in its range.
         var group = schedule.Group;
         int[] voterIndices = [.. voters.Select(voter => group.Members.IndexOf(voter))];
         foreach (var device in selection.Selected)

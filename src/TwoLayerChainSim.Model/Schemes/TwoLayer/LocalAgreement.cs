@@ -70,6 +70,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     {
         var protocol = ConsensusCatalog.FindCommittee(options.LocalConsensus);
         var messages = protocol.MaxMessagesReceived(CountMembers(round.Selection));
+
+        // A device that needs k times as long per message as a MEC node is treated as receiving k times the messages.
         var slowdown = Math.Max(1, round.FullDevices.Max(round.Episode.Participation.ProcessingFactor));
         var load = new DecisionLoad(messages * slowdown, proposalBits, world.GetD2dOptions(cell).ChannelBandwidthHz);
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
@@ -102,6 +104,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var mec = votesWrongly
             ? new CommitteeMember(node, new AgreedProposal(WrongProposal.Corrupt(honest)), new MalfunctioningReplica())
             : new CommitteeMember(node, application);
+
+        // The MEC node has the highest possible reputation. If tasks share it, they also share its processor.
         return [.. devices, mec with { Reputation = 1, Processor = world.Shared?.Processors[cell] }];
     }
 
@@ -123,6 +127,9 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var airtime =
             SimDuration.FromSeconds(ToProposal(block).SizeBits / world.GetD2dOptions(cell).ChannelBandwidthHz);
         var propagationStreams = CreateStreams("lmuc-propagation");
+
+        // The mining share is below 1 if a device divides its power among false (sybil) identities. The mining factor
+        // is its slowdown at the CPU frequency that it agreed with the incentive.
         var deviceRatesHz = round.FullDevices.Select(
             device => options.LocalMiningRateHz * world.GetMiningShare(device)
                 / episode.Participation.MiningFactor(device));

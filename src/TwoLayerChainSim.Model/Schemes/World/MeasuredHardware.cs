@@ -13,8 +13,8 @@ internal static class MeasuredHardware
     public const double IdleWatts = 10.5 * WattsPerMilliampere;
 
     /// <summary>
-    /// Additional power of computing: 21.89 mA for the processor, 5.29 mA for its fast cluster, and 153.09 mA for each
-    /// of the two fast cores at full speed. The number of busy cores is [P].
+    /// Additional power of computing: 21.89 mA for the processor, 5.29 mA for its group (cluster) of fast cores, and
+    /// 153.09 mA for each of the two fast cores at full speed. The number of busy cores is [P].
     /// </summary>
     public const double ComputingWatts = (21.89 + 5.29 + (2 * 153.09)) * WattsPerMilliampere;
 
@@ -24,7 +24,10 @@ internal static class MeasuredHardware
     /// <summary>Power of a MEC node that computes [P].</summary>
     public const double ServerWatts = 100;
 
-    /// <summary>Arithmetic operations to hash one bit for a signature [P]: 300 MB/s on a phone of 0.6 GHz.</summary>
+    /// <summary>
+    /// Arithmetic operations to hash one bit for a signature [P]. A phone that does 0.6 billion operations per second
+    /// then hashes 300 MB/s.
+    /// </summary>
     public const double HashOperationsPerBit = 0.25;
 
     private const double WattsPerMilliampere = 3.7e-3;

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// Converts the values of a latency file, a CSV table of delays between places, to round trips in ms. Values are taken
 /// as round trips in ms unless a title or a column heading names another unit or one-way delays.
 /// </summary>
+/// <remarks>Here, a cell is one field of the table, not a radio cell.</remarks>
 /// <param name="numbers">The parser for the numbers in the table's cells.</param>
 internal sealed class LatencyScale(CellNumbers numbers)
 {
@@ -20,7 +21,9 @@ internal sealed class LatencyScale(CellNumbers numbers)
     private FormatException? _titleError;
 
     /// <summary>Takes the unit, and whether delays are one-way, from the heading of the values.</summary>
-    /// <exception cref="FormatException">The heading names no delay but another quantity, or conflicts.</exception>
+    /// <exception cref="FormatException">
+    /// The heading names a quantity other than delay, or contradicts itself or an earlier heading.
+    /// </exception>
     public void AddHeading(string text, int line)
     {
         var heading = new LatencyHeading(text);
@@ -70,6 +73,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
             throw LatencyError.Expected(line, $"a number without thousands separators, found '{shortenedCell}'");
         }
 
+        // The suffix "ms" overrides any other unit. If no unit is named anywhere, the value is in ms too.
         var endsWithMs = cell.EndsWith("ms", StringComparison.OrdinalIgnoreCase);
         var msPerUnit = endsWithMs ? 1 : (unitMs ?? _unitMs ?? 1);
         var delayMs = numbers.Read(cell) * msPerUnit;

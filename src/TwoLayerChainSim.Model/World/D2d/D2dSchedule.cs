@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Model.World;
 /// <remarks>
 /// A group is the devices of one cell's local chain. Two members conflict if they are in range of each other or of a
 /// common member. Members on one channel that conflict, directly or through others, form a <em>turn set</em> and send
-/// one at a time. Other turn sets on that channel count as interferers that are always on, at their mean gains, which
-/// is conservative. A member's <em>hearers</em> are the members in its range; without any, it does not transmit.
+/// one at a time. Other turn sets on that channel are assumed to interfere all the time, which is conservative. Their
+/// signals count at the mean channel gain, without random fading. A member's <em>hearers</em> are the members in its
+/// range; without any, it does not transmit.
 /// </remarks>
 public sealed class D2dSchedule
 {
@@ -38,6 +39,7 @@ public sealed class D2dSchedule
                 turns[member] = transmitters[labels[i]];
                 var links = group.Hearers[member].Select(hearer => group.Link(member, hearer) with
                 {
+                    // Interference power (W) divided by noise density (W/Hz) has the unit Hz.
                     InterferenceToNoiseHz =
                         D2dChannelLoad.InterferenceHz(group, hearer, transmitters, labels, labels[i]),
                 });

@@ -79,7 +79,10 @@ internal sealed class TransferQueues
         return !wasOpen;
     }
 
-    /// <summary>Aborts the waiting transfers that match. Each stays in its queue, but with a size of 0.</summary>
+    /// <summary>
+    /// Aborts the waiting transfers that match. Each keeps its place in its queue, but has a size of 0 and no longer
+    /// calls back, so the linked lists need no change.
+    /// </summary>
     /// <returns>The sum of their sizes in bits.</returns>
     public long Abort(Predicate<Transfer> matches)
     {

@@ -28,8 +28,8 @@ internal static class ParetoDrawing
         var legend = LayOutLegend(figure);
 
         // From the top: a margin, the panels, room for the labels and titles of the x axes, and the legend.
-        var bottom = (0.75 * FigureText.Size) + PanelHeight;
-        var legendTop = bottom + (4.4 * FigureText.Size);
+        var panelBottom = (0.75 * FigureText.Size) + PanelHeight;
+        var legendTop = panelBottom + (4.4 * FigureText.Size);
         canvas.Begin(figure.WidthPoints, legendTop + ((legend.Max(entry => entry.Row) + 0.5) * LegendRowHeight));
 
         // Draw the panels. The first design is drawn last, on top of the others.
@@ -38,7 +38,7 @@ internal static class ParetoDrawing
         {
             var frame = new PlotFrame(
                 FitAxis(figure, xQuantity), FitAxis(figure, yQuantity), start: i * width,
-                right: ((i + 1) * width) - GapBetweenPanels, bottom);
+                right: ((i + 1) * width) - GapBetweenPanels, panelBottom);
             frame.Draw(canvas);
             foreach (var design in figure.Curves.Reverse())
             {
@@ -95,7 +95,7 @@ internal static class ParetoDrawing
 
     /// <summary>
     /// Draws a design's marker with error bars in both directions. The marker gets a ring if no other design dominates
-    /// it in the panel's two quantities.
+    /// it, that is, none is better in one of the panel's two quantities and at least as good in the other.
     /// </summary>
     private static void DrawDesign(IFigureCanvas canvas, PlotFrame frame, Figure figure, Curve design, int[] quantities)
     {

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// Lengths are points (1/72 inch), rounded to 0.01 so that the output is reproducible. Only presentation attributes are
 /// used, because Inkscape, rsvg-convert and LaTeX packages do not reliably support style sheets.
 /// </remarks>
+/// <param name="id">The prefix of the element ids. It keeps them unique when a page contains several figures.</param>
 internal sealed class SvgCanvas(string id, string title, string description, int widthMillimetres) : IFigureCanvas
 {
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";

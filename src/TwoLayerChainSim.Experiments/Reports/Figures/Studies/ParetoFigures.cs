@@ -129,6 +129,7 @@ internal static class ParetoFigures
             Form = FigureForm.Panels,
 
             // These three axes describe the figure's table, not the plots: a column per quantity, a row per design.
+            // Their third argument, the unit "1", means dimensionless.
             X = new("quantity", "Quantity", "1") { Names = [.. axes.Select(axis => axis.TitleWithUnit)] },
             Y = new("mean", "Mean", "1"),
             CurveAxis = new("point", "Scheme, incentive", "1"),
@@ -138,8 +139,10 @@ internal static class ParetoFigures
                 .. designs.Select(design => new Curve(
                     design.Key.Scheme,
                     [
+                        // X is the quantity's column, from 1. Censored counts replications without a value; this
+                        // figure does not report them.
                         .. measured.Select((quantity, i) =>
-                            new CurvePoint(i + 1, FindEstimate(design, quantity.Metric)!.Value, Censored: 0)),
+                            new CurvePoint(X: i + 1, FindEstimate(design, quantity.Metric)!.Value, Censored: 0)),
                     ])
                 {
                     Incentive = design.Key.Incentive,

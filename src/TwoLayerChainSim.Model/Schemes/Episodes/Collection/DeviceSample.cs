@@ -2,8 +2,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The devices of a task that <c>collection.sample</c> draws for one episode.</summary>
 /// <remarks>
-/// Each cell contributes the same share of the devices whose home it is. The draw depends only on the cell and the
-/// episode, so all compared schemes get the same sample.
+/// The same share is drawn from the devices of each cell. A device counts for its home cell, the one that the topology
+/// assigns to it, even after it has moved. The draw depends only on the cell and the episode, so all compared schemes
+/// get the same sample.
 /// </remarks>
 internal sealed class DeviceSample
 {
