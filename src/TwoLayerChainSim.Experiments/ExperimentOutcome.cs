@@ -13,6 +13,8 @@ public sealed record ExperimentOutcome
     public ImmutableArray<string> Findings
     {
         get => [.. TypedFindings.Select(finding => finding.Text)];
+
+        // Each plain sentence becomes a finding with the id "answer" and the highest importance.
         init => TypedFindings = [.. value.Select(text => new StudyFinding("answer", Importance.Verdict, text))];
     }
 
@@ -20,6 +22,7 @@ public sealed record ExperimentOutcome
     public ImmutableArray<ResultTable> Tables { get; init; } = [];
 
     /// <summary>Tables with rounded values, for the terminal. Defaults to <see cref="Tables"/>.</summary>
+    /// <remarks>"Digest" means a summary here, not a hash.</remarks>
     public ImmutableArray<ResultTable> Digest
     {
         get => field.IsDefault ? Tables : field;
@@ -32,7 +35,10 @@ public sealed record ExperimentOutcome
     /// <summary>False if a verdict differs from the one that the scenario expects. Defaults to true.</summary>
     public bool IsAsExpected { get; init; } = true;
 
-    /// <summary>The study's own verdict and small table; null if they are taken from the findings.</summary>
+    /// <summary>
+    /// The opening of the short answer: the study's direct answer to the user's question, with a supporting table. If
+    /// it is null, the opening is taken from the findings.
+    /// </summary>
     internal Conclusion? Conclusion { get; init; }
 
     /// <summary>The <see cref="Findings"/> with their ids and importance.</summary>

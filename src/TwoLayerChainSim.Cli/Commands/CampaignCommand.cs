@@ -47,6 +47,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
         DefaultValueFactory = _ => [.. SwarmGenerator.AllProtocols],
     };
 
+    // A twin is a second copy of a replica with the same identity. The two copies together act as a Byzantine replica.
     private readonly Option<bool> _twins = new("--twins")
     {
         Description = "Instead, try all schedules of 4 replicas with one twin over 4 views: 1,502,936 per protocol",
@@ -70,7 +71,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
         command.Add(CreateReplay());
         command.SetAction(parsed => parsed.GetValue(_twins)
             ? TwinsAction.Run(
-                GetProtocols(parsed), (int)(parsed.GetValue(_every) ?? 1), parsed, interruption)
+                GetProtocols(parsed), samplingInterval: (int)(parsed.GetValue(_every) ?? 1), parsed, interruption)
             : Run(parsed));
         return command;
     }

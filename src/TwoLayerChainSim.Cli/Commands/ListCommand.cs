@@ -49,7 +49,8 @@ internal sealed class ListCommand : ICliCommand
             else
             {
                 // JSON and CSV get a single table; the text format gets one table per key.
-                TableWriter.Write(CreateTableOfAllChoices(), format, KeysWithChoices.Select(CreateChoiceTable));
+                TableWriter.Write(
+                    CreateTableOfAllChoices(), format, textTables: KeysWithChoices.Select(CreateChoiceTable));
             }
 
             return ExitCodes.Done;

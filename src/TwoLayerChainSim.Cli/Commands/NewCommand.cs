@@ -52,7 +52,8 @@ internal sealed class NewCommand : ICliCommand
 
     private static int CopyBuiltInScenario(string from, string? name)
     {
-        // A built-in scenario's name may include a folder. The full name is tried first, then the name without it.
+        // A built-in scenario's name may include a folder. First try the full name and the path in the repository
+        // (FileName). Then try the name without its folder.
         var shipped = ShippedScenario.All.FirstOrDefault(scenario => scenario.Name == from || scenario.FileName == from)
             ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
         if (shipped is null)

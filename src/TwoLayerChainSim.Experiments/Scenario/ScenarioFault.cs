@@ -2,7 +2,9 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>An item of a scenario's list <c>faults</c>, with its source locations for messages.</summary>
+/// <summary>
+/// An item of a scenario's list <c>faults</c>, with the source locations that errors and warnings cite.
+/// </summary>
 /// <param name="Path">The item's position in the list, such as <c>faults[0]</c>.</param>
 /// <param name="Yaml">The fault as it is written into a scenario file.</param>
 /// <param name="Fields">The source location of each written field.</param>

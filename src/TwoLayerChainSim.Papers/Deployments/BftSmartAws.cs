@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// three replies.
 /// </summary>
 /// <remarks>
-/// Each time is simulated with link delays alone. A processing time per message is then fitted to the
-/// leader's measured time and used to predict the clients' times.
+/// The latencies are first simulated with link delays alone. A processing time per message is then fitted to the
+/// leader's measured latency and used to predict the clients' latencies.
 /// </remarks>
 internal sealed class BftSmartAws() : Reproduction(
     "real/bft-smart-aws", "Times of BFT-SMaRt between four regions of AWS",
@@ -29,7 +29,7 @@ internal sealed class BftSmartAws() : Reproduction(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         // One replica per region. Replica 0, in the first region, is the leader.
-        var network = LatencyMatrix.Aws.Between(Regions, Regions.Length, LinkBitsPerSecond);
+        var network = LatencyMatrix.Aws.Between(places: Regions, nodes: Regions.Length, LinkBitsPerSecond);
         var deployment = new Deployment("pbft", Regions.Length, network);
         DecisionTimes Simulate(double processingMicroseconds, int? clientNode) =>
             (deployment with { ProcessingMicroseconds = processingMicroseconds })
@@ -41,6 +41,8 @@ internal sealed class BftSmartAws() : Reproduction(
 
         // Search 0 to 10,000 µs per message for the value at which the leader's simulated time is the measured one.
         var fittedProcessing = Deployment.Fit(SimulateLeaderMs, MeasuredLeaderMs, most: 1e4);
+
+        // Judge.Text formats a number with four significant digits.
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
             .Select(region => $"{region} {Judge.Text(SimulateClientMs(fittedProcessing, region))} ms");
         return MeasuredTime.CreateResult(

@@ -23,7 +23,7 @@ public sealed class GameRunner(TimeProvider clock)
         }
 
         // A game has no simulation runs, so the plan of its folder holds only a name and the configuration.
-        var plan = new ResultPlan(gameFile.Game.Name, gameFile.ToYaml(), [], []);
+        var plan = new ResultPlan(gameFile.Game.Name, gameFile.ToYaml(), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(settings.Location, plan, new DiskStore(), clock);
         Publish(folder, gameFile, result);
         var outcome = new ExperimentOutcome
@@ -40,9 +40,11 @@ public sealed class GameRunner(TimeProvider clock)
     private static void Publish(ResultFolder folder, GameFile game, GameResult result)
     {
         folder.Write("results.csv", result.Table.ToCsv(), result.Table.Rows.Length);
-        // Each figure writes its drawing and its data, and returns a description of the data's columns. The data
-        // package is a JSON file of these descriptions; Plan.Scenario is the name of the game.
+
+        // Each figure writes its drawing and its data, and returns a description of the data's columns.
         var tables = result.Figures.Select(figure => figure.WriteTo(folder)).ToArray();
+
+        // The data package is a JSON file with these descriptions. Plan.Scenario holds the name of the game.
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         var facts = new ExperimentFacts
         {

@@ -8,10 +8,15 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// server that buys it, by the weight ε.
 /// </summary>
 /// <remarks>
-/// The server offers a profit s and the device asks a value v*(s); ε is the weight of v in the probability that the
-/// datum is submitted, and ηξ is the device's privacy loss per unit of value. Claims are checked under several readings
-/// (interpretations): the paper's formulas and the exact optimum, each also with the two curves swapped, as the paper's
-/// text seems to have them.
+/// <para>
+/// The server pays s + v for the datum. The paper calls s, which the server offers, the "profit". It calls v, which the
+/// device asks, the "value". The device's optimal value is v*(s). ε is the weight of v in the probability that the
+/// datum is submitted. ηξ is the device's privacy loss per unit of value.
+/// </para>
+/// <para>
+/// Claims are checked under two readings (interpretations): the paper's formulas and the exact optimum. Each is also
+/// checked with the curves of server and device swapped, because the paper's text seems to mix them up.
+/// </para>
 /// </remarks>
 internal sealed class Fig4() : Reproduction(
     "hu2021/fig4", "Maximized utilities by the weight ε of the value", $"{HuSetting.Paper}, Fig. 4")
@@ -46,16 +51,19 @@ internal sealed class Fig4() : Reproduction(
             [
                 ClaimShape(
                     "The utility of the server rises with ε and falls behind a peak to almost zero",
-                    Course.RisesThenFalls,
-                    at => at.Server),
-                ClaimShape("The utility of the device falls with ε to zero", Course.Falls, at => at.Device),
+                    claimed: Course.RisesThenFalls,
+                    utilities => utilities.Server),
+                ClaimShape(
+                    "The utility of the device falls with ε to zero",
+                    claimed: Course.Falls,
+                    utilities => utilities.Device),
                 CheckValueFalls(),
             ],
             // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
-            // Outside its range of validity, the paper's formula gives a negative v, or the offer s that minimises the
-            // server's utility instead of maximising it.
+            // The "published pair" is the paper's solution (s, v). Outside its range of validity, it has a negative v,
+            // or an offer s that minimises the server's utility instead of maximising it.
             "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = "
                 + "0.04 its s is a minimum.");
 

@@ -49,6 +49,7 @@ internal static class ScenarioResolver
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
         foreach (var (key, given) in keys.Zip(written))
         {
+            // Known holds the value from an earlier parse, if there was one.
             var alreadyParsed = given?.Known;
             var value = given is null ? null : alreadyParsed ?? parser.Parse(key, given.Node, given.Folder);
             if (given is not null && value is null)
@@ -59,6 +60,7 @@ internal static class ScenarioResolver
             value ??= ParseDefault(parser, key, defaults?.GetText(key) ?? key.Default);
             values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
             {
+                // Record the entry of the scenario's environment that supplied the default, if any.
                 Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
             });
 

@@ -10,9 +10,14 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The alternatives to the settings of consensus and of the individual schemes.</summary>
 /// <remarks>
-/// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
-/// factor, and <c>Choose</c> gives values or, without any, all other choices. <c>AsCost</c> says that more is slower,
-/// and <c>WithAccuracy</c> that accuracy changes as well as delay. See <see cref="AssumptionCatalog"/>.
+/// Each line names a scenario key and says why its alternatives are plausible. See <see cref="AssumptionCatalog"/>.
+/// <list type="bullet">
+/// <item><c>Scale</c> multiplies the scenario's value by a low and by a high factor.</item>
+/// <item><c>Choose</c> lists the alternatives. Without a list, they are all other words that the key accepts.</item>
+/// <item><c>AsCost</c> marks a key whose higher values make episodes longer.</item>
+/// <item><c>WithAccuracy</c> marks a key that changes both delay and accuracy.</item>
+/// <item><c>RestrictToAccuracy</c> and <c>Affects.Accuracy</c> mark keys that change only accuracy.</item>
+/// </list>
 /// </remarks>
 internal static class ChainAssumptions
 {
@@ -73,6 +78,8 @@ internal static class ChainAssumptions
                 Choose("two-layer.lmuc-committee", "all devices or a small committee may vote", "all", "4"),
                 Scale("two-layer.lmuc-view-timeout", 0.3, 3, Tuning),
                 Choose("two-layer.vote-record", DesignChoice),
+
+                // "Both readings" are two interpretations of the two-layer paper (Feng et al. 2022).
                 Choose("two-layer.uplink", "the paper allows both readings"),
                 Choose("two-layer.cross-chain", "the paper allows both readings"),
                 Choose("two-layer.certificate-check", DesignChoice).WithAccuracy(),
@@ -92,6 +99,7 @@ internal static class ChainAssumptions
     [
         .. RestrictToSchemes(
             [BlockFlPow.Entry],
+            // The value 0 Hz selects the mining rate with the shortest expected episode.
             Choose("blockfl.mining-rate", "the optimal rate or the paper's", "0 Hz", "0.1 Hz"),
             Scale("blockfl.wait", 0.1, 10, Tuning)),
         .. RestrictToSchemes(

@@ -14,7 +14,7 @@ internal static class ScenarioChanges
 
     /// <summary>Returns the scenario with the settings of a variant applied.</summary>
     public static ResolvedScenario WithVariant(this ResolvedScenario scenario, Variant variant) =>
-        RequireValid(scenario.WithChanges(variant.Changes, []));
+        RequireValid(scenario.WithChanges(variant.Changes, overrides: []));
 
     private static ResolvedScenario RequireValid(ScenarioReadResult read) =>
         read.Scenario ?? throw new InputException(read.Diagnostics);

@@ -11,19 +11,25 @@ internal static class StressDefence
 
     /// <summary>Applies <c>compare.defence</c> to the checks that the user has not set.</summary>
     /// <remarks>
-    /// A stored config.yaml sets every key. It therefore keeps its checks, also if it was written before all designs
-    /// got the same one.
+    /// The config.yaml of a result folder sets every key, so this method never changes its checks. Results of earlier
+    /// releases, in which the designs had different checks, can therefore still be repeated.
     /// </remarks>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
+        // The override's Option is the origin that messages give for the new value.
         ResolvedScenario SetIfDefault(string key, string check) => scenario[key].Origin == ValueOrigin.Default
-            ? scenario.Changed(new ScenarioOverride(key, check, DefenceKey))
+            ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey))
             : scenario;
 
         return scenario.Settings.Compare.Defence switch
         {
+            // The other schemes take over the two-layer scheme's check.
             CompareDefence.Same => SetIfDefault(CommonCheck, scenario[TwoLayerCheck].Value.Yaml),
+
+            // The two-layer scheme's check is switched off.
             CompareDefence.None => SetIfDefault(TwoLayerCheck, "none"),
+
+            // Each scheme keeps its own check.
             _ => scenario,
         };
     }

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </summary>
 /// <remarks>
 /// A cause has a template, <c>What</c>, such as "device {0} sent to MEC node {1}". The placeholder {0} takes the node
-/// number <c>Who</c>, and {1} takes <c>Whom</c>. A placeholder without a noun has a letter instead:
+/// number <c>Who</c>, and {1} takes <c>Whom</c>. The noun before a placeholder, such as "device", gives the kind of
+/// node. If the kind varies, a letter inside the braces says how the nodes are numbered:
 /// <list type="bullet">
 /// <item>{n0} is a ledger node. These are numbered with all MEC nodes first, then all devices.</item>
 /// <item>{b0} is a backbone node: a MEC node or a router.</item>
@@ -24,6 +25,7 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     {
         if (cause.What is null)
         {
+            // The label for time that has no recorded cause.
             return "time without a name";
         }
 
@@ -68,6 +70,7 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     /// Returns one function per placeholder of a template. Given a cause with that template, the function returns the
     /// ledger node that fills the placeholder, or a negative number for a router, a client or a miner.
     /// </summary>
+    /// <param name="words">The template.</param>
     public ImmutableArray<Func<Cause, int>> CreateNodeLocators(string words) =>
         [.. Placeholder().Matches(words).Select(CreateLocator)];
 
@@ -103,6 +106,7 @@ internal sealed partial class CauseNames(SimulatedWorld world)
 
     private string NameLedgerNode(int node) => node switch
     {
+        // A negative number stands for the client that requests a block. It is not a ledger node.
         < 0 => "the client",
         _ when node < world.Options.MecNodes => FormattableString.Invariant($"MEC node {node}"),
         _ => FormattableString.Invariant($"device {node - world.Options.MecNodes}"),

@@ -2,8 +2,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>Blocking reads and writes on a program's standard streams that another thread can abort.</summary>
 /// <remarks>
-/// A plain read returns only when every process that inherited the pipe has closed it. Only asynchronous calls can be
-/// cancelled, and they cannot use spans, so all data passes through a buffer.
+/// Killing a program may not end a blocked read, because a child process of the program can keep the pipe open. The
+/// read itself must therefore be cancelled. Only asynchronous calls can be cancelled, and they cannot use spans, so
+/// all data passes through a buffer.
 /// </remarks>
 /// <param name="input">The program's standard input.</param>
 /// <param name="output">The program's standard output.</param>

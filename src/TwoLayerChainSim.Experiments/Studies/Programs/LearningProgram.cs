@@ -22,8 +22,8 @@ internal sealed class LearningProgram(
     private bool _isStopped;
 
     /// <summary>
-    /// True once the self-check has seen training change layers that the program declares frozen. Frozen layers are
-    /// normally left out of the model; processes started from then on are told to include them.
+    /// True once the check in <see cref="Introduce"/> has found that training changes layers declared as frozen.
+    /// Frozen layers are normally left out of the model. Processes started from then on are told to include them.
     /// </summary>
     private bool _transmitsFrozenLayers;
 
@@ -47,8 +47,8 @@ internal sealed class LearningProgram(
 
     /// <summary>Starts the program, asks it to describe itself, and checks that first process.</summary>
     /// <param name="check">
-    /// Tests the process and returns the program's final description. The <see cref="ProgramHello"/> is the program's
-    /// own description. The test may train, so the process is discarded afterwards.
+    /// Tests the process. It receives the program's description of itself, a <see cref="ProgramHello"/>, and returns
+    /// the final description. The test may train, so the process is discarded afterwards.
     /// </param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
@@ -212,6 +212,7 @@ internal sealed class LearningProgram(
             var model = ProgramHello.Request(process, command).InitialModel;
             if (model.Length != _firstModel.Length)
             {
+                // ProgramHello.Activity names the step that failed in the error message.
                 throw process.CreateFailure(
                     ProgramHello.Activity,
                     $"its model has {_firstModel.Length} parameters with one seed and {model.Length} with another; "

@@ -64,7 +64,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
 
         var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
 
-        // Resuming must not change the stored configuration, and those of earlier releases have no items for programs.
+        // Earlier releases wrote no items for programs. Resuming must not change the stored configuration, so a
+        // resumed study gets such items only if it already has some.
         var resumed = _resumedConfiguration.Value;
         var recordsItems = resumed is null || resumed.Contains(ItemSuffix, StringComparison.Ordinal);
         if (recordsItems && ProgramAlternatives.SetsKey(scenario, ProgramKey))
@@ -76,7 +77,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         // Make the program run in the folder in which its files were found.
         var setting = scenario[ProgramKey];
         var located = setting with { Value = setting.Value with { Folder = program.Command.Folder } };
-        var recorded = scenario.WithChanges([located], overrides);
+        var recorded = scenario.WithChanges(changes: [located], overrides);
         return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
     }
 
@@ -129,8 +130,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
             return false; // A script that is named by its absolute path is found from any folder.
         }
 
-        // The paths of the found files are absolute. One that is itself a word of the command, such as
-        // /usr/bin/python3, owes nothing to the folder. If all are like that, the folder holds none of the files.
+        // The found files are the ones that the command names and the modules that they import. Their paths are
+        // absolute. A path that equals a word of the command, such as /usr/bin/python3, is found from any folder.
+        // If only such files were found, the folder holds none of the program's files.
         return files.Named.Concat(files.Imported).All(file => command.Words.Contains(file));
     }
 

@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
 /// <remarks>
 /// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.
+/// If no honest update is known, the attackers' own updates take their place. <c>Observed</c> holds the updates in use.
+/// The accomplices are all colluding attackers, including the one that crafts the update.
 /// The reference check is the defence that compares each update with a reference update trained on clean samples.
 /// </remarks>
 internal static class InformedAttacks
@@ -46,6 +48,7 @@ internal static class InformedAttacks
     };
 
     /// <summary>The attacker's own harmful update, changed just enough to pass the reference check.</summary>
+    /// <remarks>The harmful update is trained on the labels that <c>attacks.label-attack</c> has poisoned.</remarks>
     public static LearningAttack WithinBounds { get; } = new(
         "within-bounds",
         "Turns and scales the update from label-attack so that it just passes the reference check",
@@ -61,6 +64,7 @@ internal static class InformedAttacks
     };
 
     /// <summary>Scaled updates that make federated averaging adopt the attackers' model.</summary>
+    /// <remarks>The factor is strength × (samples of all known updates / samples of the attackers).</remarks>
     public static LearningAttack ModelReplacement { get; } = new(
         "model-replacement",
         "Multiplies the update by strength times all samples over the attackers' samples",

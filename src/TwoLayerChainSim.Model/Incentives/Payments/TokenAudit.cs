@@ -18,6 +18,8 @@ public sealed class TokenAudit
         for (; _nextEntry < ledger.Journal.Count; _nextEntry++)
         {
             var (payer, payee, amount) = ledger.Journal[_nextEntry];
+
+            // An entry must move a positive amount between two different accounts. Micro is the amount in micro-tokens.
             if (amount.Micro <= 0 || payer == payee)
             {
                 return $"entry {_nextEntry} moves {amount} from {payer} to {payee}";

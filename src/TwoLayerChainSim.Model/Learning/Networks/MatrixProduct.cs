@@ -88,13 +88,15 @@ internal static unsafe class MatrixProduct
         unchecked
         {
             // r0 to r3 are the indices of the block's rows. a1 to a3 are the offsets in A of rows 1 to 3 from row 0.
+            // In A, stride leads to the next row, and step leads to the next value of the same sum.
             var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
             var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
             var (a1, a2, a3) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride);
             var bias = product.Bias + column;
 
-            // All sums start at the bias. cRV holds the sums of row R in the left (V = 0) or right (V = 1) vector.
+            // All sums start at the bias, or at zero (default) if there is none.
+            // The variable cRV holds the sums of row R in the left (V = 0) or right (V = 1) vector.
             var left = product.Bias == null ? default : Vector256.Load(bias);
             var right = product.Bias == null ? default : Vector256.Load(bias + offset);
             Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right;

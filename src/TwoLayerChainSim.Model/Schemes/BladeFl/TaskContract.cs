@@ -73,6 +73,8 @@ internal sealed class TaskContract
         var ranked = bidders
             .OrderByDescending(device => _world.FrequencyHz(device) / GetSampleCost(device))
             .ThenBy(device => device);
+
+        // The option Clients is the number of bidders to select; null selects all.
         ImmutableArray<int> clients = [.. ranked.Take(_options.Clients ?? bidders.Length).Order()];
         Refund(bidders.Except(clients));
         return clients;

@@ -18,6 +18,7 @@ public sealed record DecisionTimes(
     /// <param name="client">The client that requested the block, or null.</param>
     public static DecisionTimes Of(ConsensusOutcome outcome, int leader, int quorum, ChainClient? client)
     {
+        // If the leader sent no proposal, the times count from the start of the consensus.
         var proposed = outcome.Proposed ?? outcome.Started;
 
         // The run has one decision. A member's time is null if it did not decide.

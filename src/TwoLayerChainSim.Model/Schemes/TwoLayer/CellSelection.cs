@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// </param>
 public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<int> FullDevices)
 {
-    /// <summary>Recorded reputations of the full devices, in the same order.</summary>
+    /// <summary>The reputations that the global chain records for <c>FullDevices</c>, in the same order.</summary>
     public required ImmutableArray<double> Reputations { get; init; }
 
     /// <summary>
@@ -57,6 +57,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         bool IsTrusted(int device) => ReachesThreshold(device) && newcomers?.IsOnProbation(device) != true;
 
         // The candidates are all devices that reach the threshold, and those below it whose next chance is due.
+        // The options SelectedDevices and LocalCommittee limit the numbers of trainers and voters; null means no limit.
         int[] ranked =
         [
             .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))

@@ -22,8 +22,10 @@ internal interface ILocalChain
     /// block that records them.
     /// </summary>
     /// <param name="model">The global model from which the updates start.</param>
-    /// <param name="selection">The devices that take part and will meet the deadline.</param>
-    /// <param name="updates">The updates of all participating devices, including late ones.</param>
+    /// <param name="selection">
+    /// The selected devices, without the ones that are already known to drop out or to miss the deadline.
+    /// </param>
+    /// <param name="updates">The updates of all participating devices, including devices that will be late.</param>
     /// <returns>
     /// The block, and the MEC node's opinion of each device: whether its update passed the quality check. Null if the
     /// cell has no committee.

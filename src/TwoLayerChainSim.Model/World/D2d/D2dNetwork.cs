@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 public sealed class D2dNetwork : IEventHandler
 {
-    /// <summary>The receiver of a broadcast, which stands for all members in range of the sender.</summary>
+    /// <summary>
+    /// The value of <c>Delivery.To</c> for a broadcast. It stands for all members in range of the sender.
+    /// </summary>
     private const int AllHearers = -1;
 
     private readonly Simulator _simulator;
@@ -74,6 +76,7 @@ public sealed class D2dNetwork : IEventHandler
             _memberOf.Add(members[member], member);
 
             // Members that must take turns share one RadioChannel, which is created for the first of them.
+            // schedule.Turns gives the index of that first member.
             var firstSharingMember = schedule.Turns[member];
             _channels[member] = firstSharingMember < member
                 ? _channels[firstSharingMember]
@@ -96,10 +99,12 @@ public sealed class D2dNetwork : IEventHandler
     /// <summary>The record of the time that devices spend receiving; null, the default, to keep none.</summary>
     internal ReceptionTimes? Receptions { get; init; }
 
-    /// <summary>Returns the devices that a device's broadcasts reach, in group order.</summary>
+    /// <summary>Returns the devices that a device's broadcasts reach, in the order of the member list.</summary>
     public ImmutableArray<int> InRange(int device) => _inRange[_memberOf[device]];
 
-    /// <summary>Returns the members that a device can reach only through the base station, in group order.</summary>
+    /// <summary>
+    /// Returns the members that a device can reach only through the base station, in the order of the member list.
+    /// </summary>
     public ImmutableArray<int> OutOfRange(int device)
     {
         var inRange = InRange(device);
@@ -178,7 +183,7 @@ public sealed class D2dNetwork : IEventHandler
         var delay = _propagation.Sample(stream);
         if (delivery.Receiver.Listens(_members[delivery.To]))
         {
-            // A what-if run may scale the delays of this link.
+            // A what-if may scale the delays of this link. Changed returns the delay after that scaling.
             delay = _simulator.Causes?.Changed(DescribeHop(delivery), delay) ?? delay;
             _simulator.After(delay, _arrivals, _deliveries.Add(delivery));
         }

@@ -54,8 +54,9 @@ public static class Placement
     }
 
     /// <summary>
-    /// Returns true if the exclusion zones around the devices cover less than half of the area that the base station's
-    /// own zone leaves free. A device then needs at most about two draws on average.
+    /// Returns true if the devices fit easily. Each device blocks a disc whose radius is the minimum spacing. These
+    /// discs must cover less than half of the available area, which excludes the disc that the base station blocks.
+    /// A device then needs at most about two draws on average.
     /// </summary>
     public static bool HasRoom(PlacementOptions options, int devices)
     {
@@ -86,6 +87,7 @@ public static class Placement
     private static long GetSquareKey(PlacementOptions options, Position position)
     {
         // With this side, the diagonal (√2 sides) is shorter than the spacing, so a square holds at most one device.
+        // The spacing counts as at least 1 mm, so that the side is never 0.
         var side = Math.Max(options.DeviceSpacingMetres, 1e-3) / 1.5;
         return ((long)Math.Floor(position.XMetres / side) << 32) + (long)Math.Floor(position.YMetres / side);
     }

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The spatial distribution of the devices of a cell.</summary>
 public enum PlacementKind
 {
-    // The disc is the hot spot. The ring is bounded by the hot spot's minimum and maximum distance below.
+    // The disc is the hot spot. HotSpotDistanceMinMetres and HotSpotDistanceMaxMetres are the radii of the ring.
     [Choice("Uniform in a disc whose centre lies anywhere in a ring around the base station", "[P]")]
     HotSpot,
 

@@ -9,7 +9,8 @@ public enum MissingPosition
     [Choice("They get the median position of their neighbours", "[P]")]
     MedianOfNeighbours,
 
-    // The nodes stay without a position. This suits synthetic graphs, which have no coordinates.
+    // The nodes stay without a position, and the links of these nodes get the backbone's default delay. This suits
+    // synthetic graphs, which have no coordinates.
     [Choice(
         "Their links have the delays of backbone.delay-mean and backbone.delay-deviation",
         "[P] generated networks have no places")]

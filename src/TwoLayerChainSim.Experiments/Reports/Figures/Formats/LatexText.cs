@@ -2,7 +2,9 @@ using System.Text;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>The conversion of labels in any script to LaTeX source that compiles without further packages.</summary>
+/// <summary>
+/// The conversion of labels in any writing system to LaTeX source that compiles without further packages.
+/// </summary>
 /// <remarks>
 /// pdflatex stops at a character that its fonts lack. Greek letters and mathematical signs therefore become commands.
 /// Any other such character is written twice, in a conditional: unchanged for XeLaTeX and LuaLaTeX, and as an ASCII

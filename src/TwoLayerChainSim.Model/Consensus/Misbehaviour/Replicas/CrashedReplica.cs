@@ -28,10 +28,14 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     {
         Apply = scene =>
         {
-            // Wrap the victims in this behaviour, and stop waiting for their decisions once the crash begins.
+            // Give each replica that the fault targets a CrashedReplica as its behaviour.
             scene.Behave();
+
+            // Stop waiting for the decisions of these replicas from the start of the fault's window.
             scene.GiveUp(scene.Replicas, scene.Fault.Window.Start);
         },
+
+        // The optional parameters of the fault.
         Takes = ["pause"],
     };
 
