@@ -73,7 +73,7 @@ internal sealed record SwarmResult
 
     /// <summary>
     /// The identity of a failure, without run-specific numbers: the checker and rule of the first violation, or else
-    /// the verdict. Shrinking preserves it.
+    /// the verdict. The shrinker, which simplifies a failing scenario, accepts only changes that keep the signature.
     /// </summary>
     public string Signature => Violations.IsEmpty ? $"{Verdict}" : $"{Violations[0].Checker}: {Violations[0].Clause}";
 }
@@ -102,7 +102,8 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
             silent |= IsSilentFromTheStart(fault) ? bit : 0;
         }
 
-        // After a permanent partition, only the side with more live replicas must decide.
+        // After a permanent partition, only the side with more live replicas must decide. StartUs and StopUs are times
+        // in microseconds. Side is the set of the replicas on one side of the partition.
         var live = all & ~byzantine & ~crashed;
         var permanent = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionEpisode.Never);
         var inside = permanent is null ? all : permanent.Side & all; // Without a partition, all are on one side.
@@ -129,6 +130,10 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
         static int Count(ulong replicas) => BitOperations.PopCount(replicas);
     }
 
+    /// <summary>Returns true if the fault keeps its replica from ever sending a message.</summary>
+    /// <remarks>
+    /// If <c>AfterInputs</c> or <c>AfterOutputs</c> is above 0, a crash begins only after that many inputs or outputs.
+    /// </remarks>
     private static bool IsSilentFromTheStart(ReplicaFaultRecord fault) =>
         fault is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }
         && (fault.IsPermanentCrash || fault.Kind == SilentReplica.Entry);

@@ -49,6 +49,7 @@ internal sealed class CollectCommand : ICliCommand
         PartFolder.MergeJournals(parts, output);
         try
         {
+            // Make the repeated command use the parts' stored settings, whatever its scenario file says now.
             ScenarioSource.Substitute(resume, RecoverScenario(parts[0], resume, dataFolder));
             return await resume.InvokeAsync(parsed.InvocationConfiguration, cancellation);
         }
@@ -65,7 +66,7 @@ internal sealed class CollectCommand : ICliCommand
     {
         string[] arguments =
         [
-            .. part.Note.Arguments,
+            .. part.Note.Arguments, // The command line that the part stored in part.json.
             "--resume",
             "--output", output,
             "--format", parsed.GetValue(SharedOptions.Format)!,
@@ -85,6 +86,8 @@ internal sealed class CollectCommand : ICliCommand
         ScenarioOverride[] movedData = dataFolder is null ? [] : [new("learning.data-directory", dataFolder, "--data")];
         var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
         var file = fileArgument is null ? null : resume.GetValue(fileArgument);
+
+        // Recover prefers the scenario as this machine reads it now, if it still has the part's stored settings.
         var localScenario = ScenarioSource.Read(file, resume, movedData).Scenario;
         return PartScenario.Recover(part, localScenario, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
     }

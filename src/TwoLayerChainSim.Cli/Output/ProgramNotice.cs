@@ -27,7 +27,8 @@ internal static class ProgramNotice
         var described = new HashSet<ProgramCommand>();
         foreach (var scenario in withProgram.DistinctBy(scenario => scenario.Settings.World.Learning.Program))
         {
-            // Different settings can resolve to the same command and folder, so duplicates are removed a second time.
+            // Different settings can resolve to the same command and folder, so DistinctBy does not remove all
+            // duplicates. The set "described" removes the rest.
             var command = ProgramLocator.Locate(scenario);
             var origin = scenario[ProgramRecord.ProgramKey].Origin;
             if (described.Add(command))

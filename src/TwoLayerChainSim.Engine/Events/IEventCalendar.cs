@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Engine;
 /// </summary>
 public interface IEventCalendar
 {
-    /// <summary>The name of the engine, which results record. Default: the name of the class.</summary>
+    /// <summary>
+    /// The name of this implementation, which results record as the simulation engine. Default: the name of the class.
+    /// </summary>
     string Name => GetType().Name;
 
     /// <summary>The instant of the last event popped.</summary>

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// The grammar of numbers in scenarios: decimal digits, an optional fraction and an optional exponent.
 /// </summary>
 /// <remarks>
-/// YAML's octal <c>010</c>, <c>0x10</c>, <c>1_000</c>, <c>.5</c>, <c>.nan</c> and <c>1e400</c> are rejected, because
-/// YAML parsers disagree about them.
+/// The forms <c>010</c>, <c>0x10</c>, <c>1_000</c> and <c>.5</c> are rejected, because YAML parsers disagree about
+/// them. Values that are not finite as a double, such as <c>.nan</c> and <c>1e400</c>, are rejected too.
 /// </remarks>
 internal static partial class NumberText
 {

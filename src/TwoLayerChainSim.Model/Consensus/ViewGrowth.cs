@@ -50,7 +50,7 @@ public static class ViewTimers
             // An arithmetic series.
             ViewGrowth.Linear => (failedViews + 1.0) * (1 + (LinearStep * failedViews / 2)),
             ViewGrowth.Capped => SumCappedMultiples(failedViews),
-            // A geometric series. Unlike After, it keeps doubling beyond DoublingsMax.
+            // A geometric series. It ignores DoublingsMax, so beyond that many views it is an upper bound on the sum.
             _ => Math.Pow(2, failedViews + 1.0) - 1,
         };
         const long maxNanoseconds = long.MaxValue / 2;

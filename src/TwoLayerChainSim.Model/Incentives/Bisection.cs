@@ -5,7 +5,9 @@ public static class Bisection
 {
     /// <summary>Finds the two adjacent doubles between which the condition changes from true to false.</summary>
     /// <param name="low">A number at which the condition holds.</param>
-    /// <param name="high">A greater number; it is doubled until the condition fails there.</param>
+    /// <param name="high">
+    /// A number above <paramref name="low"/>. It is doubled until the condition fails there, so it must be positive.
+    /// </param>
     /// <param name="holds">The condition: true up to some number and false beyond it.</param>
     /// <returns>The last number at which the condition holds and the first at which it fails.</returns>
     public static (double Last, double First) Of(double low, double high, Func<double, bool> holds)

@@ -4,6 +4,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// The direct opinion of one task publisher about one worker, averaged over time slots (Kang et al. 2019, Eq. (7)).
 /// </summary>
 /// <remarks>
+/// An opinion consists of belief, disbelief and uncertainty. It is direct if it rests on the publisher's own
+/// interactions with the worker, and not on the recommendations of other publishers.
 /// An interaction is one update, accepted (positive) or rejected (negative). Each slot yields one opinion, whose weight
 /// shrinks by the freshness factor with every later slot. The paper does not cover slots without interactions: here
 /// they add no opinion, and a worker without any interaction has the vacuous (fully uncertain) opinion.
@@ -63,7 +65,7 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
     {
         var isEmpty = positive + negative == 0;
         var slot = isEmpty
-            ? default
+            ? default // This opinion does not matter, because an empty slot has no weight.
             : Opinion.FromInteractions(positive, negative, successProbability, options);
 
         // The slot's weight is the mean weight of its interactions: 1 if positive, RejectionWeight if negative. An

@@ -19,7 +19,7 @@ internal sealed class Fig5a() : FengFigure(
     /// <summary>Maximum difference at which two accuracies count as close.</summary>
     private const double Margin = 0.02;
 
-    /// <summary>The names of the two cases that each measurement covers: 0 and 1 malfunctioning MEC nodes.</summary>
+    /// <summary>The names of the two cases: no MEC node malfunctions, or one does.</summary>
     private static readonly ImmutableArray<string> MalfunctionCases =
         ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
@@ -57,6 +57,7 @@ internal sealed class Fig5a() : FengFigure(
                 + "labels; a malfunction adds noise of 3 times the size of an update. The paper specifies neither.",
             "The paper compares the two-layer scheme, which checks updates, with schemes that do not. Its claims are "
                 + "judged like that, and once more where every scheme has the same check.",
+            // Fig5b has readings that count different delays. The next note says why this figure needs none.
             "Accuracy does not depend on which delays are counted.");
 
         Claim ClaimMoreAccurateThan(string other) => CreateClaim(
@@ -103,14 +104,14 @@ internal sealed class Fig5a() : FengFigure(
         // There is one figure per case. Its Rows select the runs of that case from the table.
         Figure[] figures =
             [.. ComparisonFigures.BuildAccuracy(Summary.Compute(table))
-                .Zip(MalfunctionCases, (figure, reading) => figure with
+                .Zip(MalfunctionCases, (figure, caseName) => figure with
                 {
                     Id = $"feng2022-{figure.Id}",
-                    Title = $"Accuracy by episode, {reading}",
+                    Title = $"Accuracy by episode, {caseName}",
                 })];
         return (
             figures,
             [.. figures.Zip(
-                MalfunctionCases, (figure, reading) => new SchemeResults(reading + suffix, table, figure.Rows!))]);
+                MalfunctionCases, (figure, caseName) => new SchemeResults(caseName + suffix, table, figure.Rows!))]);
     }
 }

@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Papers.Kang2019;
 /// frequency and reward) for each type of worker, where higher types have better data.
 /// </summary>
 /// <remarks>
-/// Claims are checked for the paper's menu and for one in which frequencies may not fall with the type. A worker's
-/// number of local iterations is a logarithm whose base the paper does not give, so each menu is made for three bases.
+/// Claims are checked for the paper's menu and for an ordered menu, in which a higher type never has a lower frequency.
+/// A worker with the data accuracy ε needs log(1/ε) local iterations. The paper does not give the base of this
+/// logarithm, so each menu is made for three bases.
 /// </remarks>
 internal sealed class ContractFigure() : Reproduction(
     "kang2019/contract", "Utility of workers by the item they choose", $"{Paper}, Figs. 5 and 7")
@@ -48,8 +49,8 @@ internal sealed class ContractFigure() : Reproduction(
                     "Fig. 5", "A worker with better data gets more",
                     "shape of the utility from the own item against the type",
                     [
-                        .. ordered.Select(
-                            menu => CheckRises(menu, (item, n) => menu.Contract.Options.WorkerUtility(n, item))),
+                        .. ordered.Select(menu => CheckRises(
+                            menu, (item, typeIndex) => menu.Contract.Options.WorkerUtility(typeIndex, item))),
                     ]),
                 // θ is the paper's symbol for a type.
                 new Claim(
@@ -73,13 +74,15 @@ internal sealed class ContractFigure() : Reproduction(
         "Utility of workers by the item they choose",
         "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the "
             + "own type when the contract makes workers choose their own items.",
+        // The unit "1" marks a dimensionless number.
         new FigureAxis("item", "Item made for type", Unit: "1"),
         new FigureAxis("utility", "Utility of the worker", Unit: "1"),
         // Types are numbered from 1 here. A contract with a single type shows that one.
         new[] { 2, 4, 6, 8 }.Where(type => type <= contract.Items.Count).DefaultIfEmpty(1)
             .Select((type, i) => CurveChart.Curve(
                 $"type {type}", i, CurveLine.Solid,
-                contract.Items.Select((item, m) => (m + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
+                contract.Items.Select(
+                    (item, itemIndex) => (itemIndex + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
 
     private Menu[] CreateMenus(string reading, Func<ContractOptions, Contract> make) =>
         [
@@ -103,7 +106,7 @@ internal sealed class ContractFigure() : Reproduction(
         ]));
 
     private static IEnumerable<(double Type, double Y)> ByType(Menu menu, Func<ContractItem, int, double> quantity) =>
-        menu.Contract.Items.Select((item, n) => (n + 1.0, quantity(item, n)));
+        menu.Contract.Items.Select((item, typeIndex) => (typeIndex + 1.0, quantity(item, typeIndex)));
 
     private static Finding CheckConditions(Menu menu)
     {
@@ -123,7 +126,8 @@ internal sealed class ContractFigure() : Reproduction(
     /// </summary>
     private static Finding CheckCompatibilityAsPrinted(Menu menu)
     {
-        var own = menu.Contract.Items.Select((item, n) => menu.Contract.Options.WorkerUtility(n, item)).ToArray();
+        var own = menu.Contract.Items
+            .Select((item, typeIndex) => menu.Contract.Options.WorkerUtility(typeIndex, item)).ToArray();
         var broken = own.Sum(mine => own.Count(other => other > mine + 1e-9));
         return Judge.That(menu.Name, broken == 0, $"{broken} of {own.Length * (own.Length - 1)}");
     }

@@ -28,7 +28,7 @@ internal static class MaSetting
 
     /// <summary>Returns the note on how the scenario differs from the paper's.</summary>
     public static string DescribeDeviations(ReproductionSettings settings) =>
-        // Images names the data set in use, such as "Generated digits".
+        // Images names the data set in use, such as "Generated digits". The limit of 5 is TrainingRuns.MaxReplications.
         $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 "
             + $"replications.";
 

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 
 /// <summary>
 /// Helpers for the Stackelberg game of Wang et al. 2022, in which a client responds to prices per minute of training
-/// and mining by choosing its CPU frequencies. Payments are not bounded here.
+/// and mining by choosing its CPU frequencies. These helpers ignore the game's upper bounds on a client's payments.
 /// </summary>
 internal static class ClientReplies
 {

@@ -59,7 +59,7 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
         return (file.Length, sha256);
     }
 
-    /// <summary>Writes the buffered bytes, and creates the file if nothing was written.</summary>
+    /// <summary>Writes the buffered bytes. If the stream received no bytes at all, it creates an empty file.</summary>
     /// <returns>SHA-256 of the whole file.</returns>
     public string Complete()
     {

@@ -6,8 +6,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The verdict of a comparison of incentives: how payments change time, energy and accuracy in one scheme. They are
-/// compared with a plain deadline, which drops late devices and pays nothing.
+/// The conclusion of a comparison of incentives: how payments change time, energy and accuracy in one scheme. The
+/// incentives are compared with a plain deadline, which drops late devices and pays nothing.
 /// </summary>
 /// <remarks>
 /// The input is a figure of <see cref="ParetoFigures"/>. Each of its curves is one option, a scheme with an incentive,
@@ -17,20 +17,20 @@ internal sealed class PaymentConclusion
 {
     private readonly Figure _figure;
 
-    /// <summary>The options of the first scheme, which the verdict and the table describe.</summary>
+    /// <summary>The options of the one scheme that the conclusion and its table describe.</summary>
     private readonly Curve[] _options;
 
     private PaymentConclusion(Figure figure)
     {
         _figure = figure;
 
-        // Prefer a real scheme to an ideal reference scheme, which ignores attacks.
+        // Take the first scheme that is not an ideal baseline, which ignores attacks. If all are, take the first.
         var scheme = (figure.Curves.FirstOrDefault(option => !ParetoFigures.IsReference(option)) ?? figure.Curves[0])
             .Scheme;
         _options = [.. figure.Curves.Where(option => option.Scheme == scheme)];
     }
 
-    /// <summary>Builds the verdict and its table; null without a plain deadline or without a paid option.</summary>
+    /// <summary>Builds the conclusion and its table; null without a plain deadline or without a paid option.</summary>
     /// <param name="legend">Supplies the display name of the scheme.</param>
     public static Conclusion? Build(Figure figure, Legend legend) => new PaymentConclusion(figure).Conclude(legend);
 
@@ -50,14 +50,14 @@ internal sealed class PaymentConclusion
         var tokens = FormatMean(mostFrugal, Metrics.Payment);
         var purchase = $"In {scheme}, the incentive with the least energy, {GetLabel(mostFrugal)}, costs {tokens} "
             + $"tokens an episode and gives {DescribeChanges(mostFrugal, baseline: noIncentive ?? deadline)}";
-        var verdict = noIncentive is null
+        var statement = noIncentive is null
             ? $"{purchase}, compared with a plain deadline."
             : $"{purchase}. A plain deadline is free and gives {DescribeChanges(deadline, baseline: noIncentive)}.";
 
         var caveat = "Only means are compared; the report has their intervals";
         var hasOtherSchemes = _options.Length < _figure.Curves.Count;
         caveat += hasOtherSchemes ? " and the other schemes." : ".";
-        return new Conclusion(verdict, BuildTable(scheme))
+        return new Conclusion(statement, BuildTable(scheme))
         {
             FigureId = _figure.Id,
             Caveats = [new StudyFinding("pareto-by-means", Importance.Caveat, caveat)],
@@ -70,6 +70,7 @@ internal sealed class PaymentConclusion
         Column<Curve>[] accuracy = hasAccuracy ? [new("Accuracy", option => FormatMean(option, Metrics.Accuracy))] : [];
         return ResultTable.Of(
             "answer",
+            // The values are means per episode. "Left out" counts the devices that declined to train or were late.
             $"Mean episode of {scheme}; devices left out abstain or are late",
             [
                 new("Incentive", option => GetLabel(option)),

@@ -21,7 +21,7 @@ internal static class InactiveSettings
     public static IEnumerable<StudyFinding> ListWarnings(ImmutableArray<ObservedPoint> points)
     {
         // A scheme that ignores attacks needs no warning when it is compared with schemes that are attacked: it is then
-        // the attack-free reference.
+        // the attack-free baseline.
         var hasAttackedScheme = points.Any(point => !point.Scheme.IgnoresAttacks);
         return
             from point in points
@@ -77,6 +77,7 @@ internal static class InactiveSettings
 
     private static IEnumerable<Inactive> FindInactiveDefences(ObservedPoint point)
     {
+        // Scheme.Check returns the quality check that the scheme applies under these settings.
         QualityCheck check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
@@ -115,6 +116,7 @@ internal static class InactiveSettings
     /// <summary>Names a scheme if all of its points are affected, and otherwise each affected point.</summary>
     private static string ListNames(ObservedPoint[] affected, ImmutableArray<ObservedPoint> all)
     {
+        // A point's Label is the name of its scheme or variant. Swept holds the values of the axes at that point.
         var partlyAffected = all.Except(affected).Select(point => point.Label).ToHashSet();
         string[] names =
         [

@@ -9,6 +9,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// The rules across the keys of the crowdsensing scheme, in which devices sell data to servers. They report parameters
 /// for which its two games have no solution, or with which no data is traded.
 /// </summary>
+/// <remarks>
+/// In the submission game, a device and its server negotiate the price of a data item. In the payment game, the
+/// blockchain's leader publishes or withholds the model, and the requestor pays in full or does not.
+/// </remarks>
 internal sealed class CrowdsensingRules(
     ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
@@ -46,7 +50,7 @@ internal sealed class CrowdsensingRules(
     private void WarnForCrowdsensing(string key, string problem) => Diagnostics.Add(
         CreateWarning(key, problem) with { Scheme = CrowdsensingFl.Entry.Name });
 
-    /// <summary>Checks that the zero-determinant strategy exists, if the leading player of this game uses it.</summary>
+    /// <summary>Checks that the zero-determinant strategy exists, if the leader in the payment game uses it.</summary>
     /// <remarks>
     /// Such a strategy enforces a linear relation between the two players' payoffs, with slope chi and scale phi.
     /// </remarks>
@@ -69,8 +73,8 @@ internal sealed class CrowdsensingRules(
     }
 
     /// <summary>
-    /// Checks the game in which a device sells one data item (a datum) to a server, which may leak it. The device names
-    /// a value for the item, and the server offers a payment.
+    /// Checks the game in which a device sells one data item (a datum) to a server, which may leak it. The server
+    /// offers a payment. The device asks for a further amount, the "value", in return for its loss of privacy.
     /// </summary>
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
@@ -86,11 +90,13 @@ internal sealed class CrowdsensingRules(
         // An item is worth most to a server that leaks it fully.
         var worth = (datum with { PrivacyLeakage = 1 }).Worth;
 
-        // A device asks for the maximum value if leakage costs it at most 1 per unit of value.
+        // Each unit of value pays the device 1, and costs it LossPerValue through leakage. If that loss is at most 1,
+        // asking for more never hurts, so the device asks for the maximum value.
         var asksForMaximum = datum.LossPerValue <= 1 && Market.Solution == SubmissionSolution.Exact;
         var noServerOffers = asksForMaximum && worth <= datum.MaxValue;
         if (IsUsed && noServerOffers && !HaveFailed(Solution, Loss, Weight, MaxValue))
         {
+            // The warning says that with this loss, devices ask at least an item's worth, so no server makes an offer.
             WarnForCrowdsensing(Loss, string.Create(
                 CultureInfo.InvariantCulture,
                 $"at {datum.LossPerValue} devices ask for {MaxValue}, "

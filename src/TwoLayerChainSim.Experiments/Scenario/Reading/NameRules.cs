@@ -33,7 +33,8 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
     /// </summary>
     private void WarnOfOldNames()
     {
-        // This key is still accepted for old files. Its default is "auto".
+        // This key is still accepted for old files. Every scenario that omits it has the default "auto", so only
+        // another value gets a warning.
         if (GetYaml("consensus.fidelity") != "auto")
         {
             Warn("consensus.fidelity", "has no effect: every message is simulated");

@@ -11,8 +11,8 @@ internal abstract record ScenarioNode(ValueOrigin Origin)
     public abstract string Quoted { get; }
 }
 
-/// <summary>A scalar. Quotes do not change its type: every scalar is a text.</summary>
-/// <param name="IsPlain">True if the scalar was written without quotes.</param>
+/// <summary>A scalar. It is kept as text, with or without quotes, even if it looks like a number.</summary>
+/// <param name="IsPlain">True if the scalar has no quotes. This tells <c>key:</c> from <c>key: ""</c>.</param>
 internal sealed record TextNode(string Value, bool IsPlain, ValueOrigin Origin) : ScenarioNode(Origin)
 {
     private const int QuotedLength = 60;
@@ -72,8 +72,8 @@ internal sealed class YamlTree
     }
 
     /// <summary>
-    /// Parses a value from outside a file: a list as YAML, anything else as literal text. Returns null after an error
-    /// was reported.
+    /// Parses a single value that does not come from a file, such as one from the command line. A list in brackets is
+    /// parsed as YAML, and anything else is literal text. Returns null after an error was reported.
     /// </summary>
     /// <param name="source">The origin that error messages name, such as <c>--set</c>.</param>
     /// <param name="key">The key that error messages name.</param>

@@ -4,6 +4,9 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The preparation of a scenario's images for the backdoor attack.</summary>
+/// <remarks>
+/// In this attack, malicious devices teach the model to assign a target class to every image that shows a trigger.
+/// </remarks>
 internal static class BackdoorSetup
 {
     private const string AttackKey = "attacks.label-attack";
@@ -25,6 +28,7 @@ internal static class BackdoorSetup
 
         if (world.Learning.Data == ImageOrigin.Program)
         {
+            // The advice is for the author of a Python training program. "train" is that program's training function.
             throw CreateError(
                 AttackKey,
                 "found backdoor, but the simulator cannot stamp samples that only the program has (learning.data)",
@@ -40,7 +44,7 @@ internal static class BackdoorSetup
                 allowed: "another attack, or square images");
         }
 
-        var (side, _) = shape; // The width and height in pixels, and the number of channels.
+        var (side, _) = shape; // The side is the width and the height of an image in pixels.
         var size = world.Attacks.TriggerSize;
         if (size > side)
         {

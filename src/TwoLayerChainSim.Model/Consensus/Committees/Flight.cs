@@ -1,9 +1,14 @@
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
-/// <summary>One message in flight to one or more receivers. Instances are pooled by the host.</summary>
+/// <summary>
+/// One message in flight to one or more receivers. The <c>MessageHost</c>, which passes the messages of a committee,
+/// reuses the instances.
+/// </summary>
 /// <remarks>
 /// The arrivals are sorted and only the next one is on the event calendar, so a broadcast to n replicas adds one
 /// calendar entry instead of n.
+/// An event token is the number that <c>Handle</c> receives. It comes from the calendar, or from a transport that
+/// schedules its own events and reports each delivery or loss.
 /// </remarks>
 internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHandler
 {
@@ -73,6 +78,8 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         _hasVerdicts = true;
         _verdicts ??= new MessageVerdict[ReceiverCount];
         _verdicts[receiver] = verdict;
+
+        // A duplicated message arrives twice, so the flight must wait for one more delivery.
         _pendingDeliveries += verdict.Fate == MessageFate.Duplicate ? 1 : 0;
     }
 
@@ -81,7 +88,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     {
         Require.That(delay >= SimDuration.Zero && delay.Nanoseconds < MaxDelayNanoseconds, $"a message takes {delay}");
 
-        // A what-if run may scale the delays of this link to measure their effect on the result.
+        // To measure how much this link affects the result, the causal trace may scale its delays.
         delay = simulator.Causes?.Changed(CreateTravelCause(receiver), delay) ?? delay;
         Require.That(_arrivalCount < _pendingDeliveries, "a transport delivered a message more often than it was sent");
         if (_arrivals.Length == 0)

@@ -1,13 +1,15 @@
 namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 
 /// <summary>
-/// A device's best response v(s) in the data submission game of Hu et al. 2021: the "value" v that it asks for a datum
-/// when the edge server offers the "profit" s. The server pays both; v̄ and s̄ are their upper bounds.
+/// A device's best response v(s) in the data submission game of Hu et al. 2021. The edge server pays the device two
+/// amounts for a data item (datum). The server offers the first, the "profit" s. The device then asks for the second,
+/// the "value" v, in return for its loss of privacy. Their upper bounds are s̄ and v̄.
 /// </summary>
 /// <remarks>
-/// Let ηξ be the device's privacy loss per unit of value, and ε the weight of the value in the probability that the
-/// datum is submitted. For ηξ &gt; 1 and ε &gt; 0 the device's utility is concave in v, and the rule is linear:
-/// v = a s - b, Eq. (4). Otherwise the utility is convex, and the rule jumps from 0 to v̄.
+/// The product ηξ is the device's privacy loss per unit of value (<c>LossPerValue</c>). The symbol ε is the weight of
+/// the value in the probability that the datum is submitted (<c>ValueWeight</c>).
+/// For ηξ &gt; 1 and ε &gt; 0 the device's utility is concave in v, and the rule is linear: v = a s - b, Eq. (4).
+/// Otherwise the utility is convex, and the rule jumps from 0 to v̄.
 /// Deviation: the linear rule is clipped to [0, v̄]. The paper does not clip it, so its solution often misses the
 /// optimum within the bounds (in 57 % of games with randomly drawn parameters).
 /// </remarks>

@@ -19,8 +19,10 @@ public enum PaymentOutcome
 }
 
 /// <summary>
-/// One number per outcome of a round: payoffs, probabilities of the leader, or a stationary distribution.
+/// One number per outcome of a round. The numbers are a player's payoffs, the leader's probabilities of cooperating
+/// after each outcome, or the long-run probabilities of the outcomes.
 /// </summary>
+/// <remarks>Only payoffs are settings, so the setting texts describe payoffs.</remarks>
 public sealed record PerOutcome(
     [property: Setting("Payoff when the model is published and paid for", "Hu 2021, Sec. IV-D", -1e6, 1e6)] double Cc,
     [property: Setting(

@@ -7,7 +7,10 @@ namespace TwoLayerChainSim.Model.Learning;
 public sealed partial record IidPartition : IDataPartitioner
 {
     /// <inheritdoc/>
-    /// <remarks>The pool is already shuffled, so consecutive pieces of it are random subsets.</remarks>
+    /// <remarks>
+    /// <paramref name="pool"/> holds sample indices in random order, so consecutive pieces of it are random subsets.
+    /// The devices get <paramref name="total"/> samples together.
+    /// </remarks>
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream) =>
         Shares.Cut(pool, Shares.EvenSizes(total, devices));

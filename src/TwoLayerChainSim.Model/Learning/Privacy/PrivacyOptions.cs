@@ -17,8 +17,8 @@ public enum PrivacyNoise
 /// <summary>The unit of data that differential privacy protects.</summary>
 public enum PrivacyUnit
 {
-    // The guarantee hides whether a device holds a given sample. Papers use it for any local training, but it is proved
-    // only if that training is one gradient step on all of the device's samples.
+    // The guarantee hides whether a device holds a given sample. It is proved only for local training that consists of
+    // one gradient step on all of the device's samples. Papers nevertheless claim it for any local training.
     [Choice("Whether a device holds a given sample; proved for one full-batch step, and what papers use", "Ma 2022")]
     Sample,
 
@@ -60,6 +60,7 @@ public sealed record PrivacyOptions
         When = "privacy.noise!=none")]
     public double Epsilon { get; init; } = 60;
 
+    // The code of Ma 2022 uses 0.01. The smaller default is this project's choice.
     [Setting(
         "Probability that the guarantee fails, for Gaussian noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
         When = "privacy.noise=gaussian")]

@@ -19,12 +19,13 @@ public sealed class BlockFlBft : IScheme
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
         context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)))
     {
-        Style = new("BlockFL (BFT)", PlotStyle.Green, "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
-        TrainsAll = true,
+        Style = new("BlockFL (BFT)", PlotStyle.Green, Dash: "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
+        TrainsAll = true, // Every device trains in every episode.
         Committees =
         [
             new CommitteeOf(ChainLayers.Global, "blockfl.consensus", FaultTarget.Devices)
             {
+                // There is one committee per task, and all devices of the task are its members.
                 Sizes = plan => (plan.World.Tasks, plan.Devices / plan.World.Tasks),
                 IsRelayed = true,
             },
@@ -69,7 +70,8 @@ public sealed class BlockFlBft : IScheme
             cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, Stage.CrossChain, Stage.Recovery));
         if (await Decide(episode, updates) is { } recorded)
         {
-            // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
+            // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
+            // al. 2020, step 7). The result is the same, so only the cost of the devices' work is simulated.
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, recorded);
             await episode.Processing.AggregateOnDevices(
                 _task.Cells.SelectMany(cell => episode.DevicesIn(cell)), recorded);
@@ -84,13 +86,14 @@ public sealed class BlockFlBft : IScheme
     /// <returns>The updates in the decided block, or null if there was no decision.</returns>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
     {
-        // Devices without a base station do not vote. If all MEC nodes are down, they stay in the committee, so that
-        // the episode waits for the timeout of the committee and then loses the block.
+        // A device without a base station does not vote. The exception is that all MEC nodes are down. The devices then
+        // stay in the committee, so that the episode waits for the committee's timeout before it loses the block.
         var isNetworkDown = episode.MecNodesUp.IsEmpty;
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
+            // "relayed" lists the entries that were submitted for the lost block; there are none.
             _chain.RecordLoss(episode, relayed: []);
             return null;
         }
@@ -120,7 +123,7 @@ public sealed class BlockFlBft : IScheme
                 ? new OneCopyTransport(_world, devices, episode.Traffic)
                 : new RelayTransport(_world, devices, episode.Traffic),
             Poisoned = _ => Propose(episode, devices[leader], malicious),
-            Relayed = _chain.ListSubmitted(updates),
+            Relayed = _chain.ListSubmitted(updates), // The audit compares the decided block with these entries.
         });
         if (block is null)
         {

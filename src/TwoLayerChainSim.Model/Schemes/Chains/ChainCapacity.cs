@@ -36,8 +36,8 @@ internal sealed class ChainCapacity(
         var broadcastSeconds =
             members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_backboneNodes[0], _backboneNodes) : 0;
 
-        // A chained (pipelined) protocol needs one proposal and one round of votes per block, and always rotates its
-        // leader.
+        // A chained (pipelined) protocol, which has ChainedBlocks above 0, always rotates its leader. Per block, it
+        // needs two messages for each other member: the proposal and a vote.
         var isChained = protocol.ChainedBlocks > 0 && window > 1;
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
         var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
@@ -103,18 +103,18 @@ internal sealed class ChainCapacity(
             var started = world.Simulator.Now;
 
             // The block belongs to a throwaway chain named "capacity", and has no parent and no entries.
-            var emptyBlock =
-                Ledger.Block.Propose("capacity", null, SimulatedWorld.NodeOfMec(nodes[leader]), started, []);
+            var emptyBlock = Ledger.Block.Propose(
+                "capacity", previous: null, SimulatedWorld.NodeOfMec(nodes[leader]), started, transactions: []);
             var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
             var members = _chain.WithStakes(
                 nodes.Select(
                     node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal))));
             var wiring = new CommitteeWiring(members, transport, world.Keys);
-            var run = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, wiring);
+            var consensus = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, wiring);
             world.Simulator.Run();
 
-            // A run that fails has no decision. Last is the time at which the last member decided.
-            seconds.AddRange(run.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
+            // A failed consensus has no decision. Last is the time at which the last member decided.
+            seconds.AddRange(consensus.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
         }
 
         return seconds.DefaultIfEmpty(double.PositiveInfinity).Average() + world.Units(_chain.StoreUnits).TotalSeconds;

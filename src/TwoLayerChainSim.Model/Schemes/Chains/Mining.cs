@@ -28,6 +28,7 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
     {
         if (world.Options.Chain.ForkPolicy == ForkPolicy.Restart)
         {
+            // A race is one attempt to mine the block. A round repeats the race until one ends without a fork.
             var round = await new PowRound(new PowRace(world.Simulator, miners)).Run(prepare, maxAttempts);
             return new MiningOutcome(round.IsDecided ? round.Winner : null, round.Forks);
         }
@@ -39,7 +40,7 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
         var startTimes = await prepare(0);
 
         // The episode's updates are one transaction, number 0, which must get into a confirmed block.
-        chain.Submit(0);
+        chain.Submit(item: 0);
 
         // Mine until that transaction is confirmed. The result is its block, or null if the limit was reached first.
         var settled = await chain.Settle(startTimes, confirmations, maxAttempts);

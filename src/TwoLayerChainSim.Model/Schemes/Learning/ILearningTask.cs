@@ -39,12 +39,14 @@ public interface ILearningTask
     double ReferenceOperations(QualityCheck check) => 0;
 
     /// <summary>
-    /// Arithmetic operations to test a reference update that another node has trained, before relying on it.
+    /// Arithmetic operations for a MEC node to verify that a reference trained by another node lowers the loss.
     /// </summary>
     double ReferenceTrialOperations => 0;
 
     /// <summary>Computes the devices' updates for an episode. No simulated time passes.</summary>
-    /// <param name="model">The global model from which training starts, unless a trainee holds another.</param>
+    /// <param name="model">
+    /// The global model from which training starts. A device with a model in <c>Trainee.Holds</c> starts from that one.
+    /// </param>
     /// <param name="trainees">The devices and the share of their data that they train on.</param>
     /// <param name="episode">Episode number, from 1.</param>
     /// <returns>One update per device, in the order of <paramref name="trainees"/>.</returns>

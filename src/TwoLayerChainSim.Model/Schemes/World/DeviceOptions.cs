@@ -13,6 +13,7 @@ public sealed record DeviceOptions
     [Setting("Fastest device processor", "[P] usual phone", "1 kHz", "1000 GHz")]
     public double CpuMaxHz { get; init; } = 3e9;
 
+    // The shares are relative weights. In the example, a device gets 0.63 GHz with a probability of 53 %.
     [SpeedShareSetting(
         "Processor speeds and their shares, such as [0.63 GHz=53, 1.76 GHz=47]; [] draws speeds uniformly", "[P]",
         Form = TextForm.Line, Before = "[]")]
@@ -41,6 +42,8 @@ public sealed record DeviceOptions
     /// <summary>The slowest processor that a device can have, in Hz.</summary>
     internal double SlowestHz => Speeds.IsEmpty ? CpuMinHz : Speeds.Min(share => share.Hz) * (1 - CpuSpread);
 
+    // The time to process a consensus message and the mining rates are given for a processor of this speed. Incentives
+    // and energy need the work in cycles, which is the time multiplied by this speed. See ReferenceFrequencyHz.
     [Setting(
         "Processor speed at which consensus.processing and mining rates hold; it turns them into cycles for "
             + "incentives and "
@@ -49,9 +52,8 @@ public sealed record DeviceOptions
     public double ConsensusCpuHz { get; init; } = 2e9;
 
     /// <summary>
-    /// The frequency in Hz at which a device processes a consensus message in
-    /// <see cref="ChainOptions.ProcessingUnits"/>. It is <see cref="ConsensusCpuHz"/> or, if that is 0, the devices'
-    /// mean frequency.
+    /// The processor frequency in Hz for which <see cref="ChainOptions.ProcessingUnits"/> gives the time to process a
+    /// consensus message. It is <see cref="ConsensusCpuHz"/> or, if that is 0, the devices' mean frequency.
     /// </summary>
     public double ReferenceFrequencyHz => ConsensusCpuHz > 0 ? ConsensusCpuHz : MeanHz;
 
@@ -65,6 +67,8 @@ public sealed record DeviceOptions
         "[P] one operation a cycle", 1e-6, 1e6)]
     public double CyclesPerOperation { get; init; } = 1;
 
+    // A measured environment is a named set of values from real hardware. In such an environment, a coefficient of 0
+    // means that the energy follows from the wattages in MeasuredHardware.
     [Setting(
         "Computing energy in J is this coefficient times cycles times frequency (Hz) squared; in a measured "
             + "environment, 0 takes measured power",

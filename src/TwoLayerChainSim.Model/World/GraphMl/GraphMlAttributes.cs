@@ -42,9 +42,9 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
     /// <remarks>
-    /// A file may have several such keys, because the graph library networkx declares one per value type. Keys for
-    /// another domain are accepted last and without their default value, because the tool Cytoscape declares even edge
-    /// attributes for nodes.
+    /// A GraphML key declares an attribute's name, type and domain. A file may have several keys for one attribute,
+    /// because the graph library networkx declares one per value type. The tool Cytoscape declares edge attributes with
+    /// the domain "node". A key with the wrong domain is therefore accepted last, and its default value is ignored.
     /// </remarks>
     internal GraphMlKey[] FindKeys(GraphMlDocument document) =>
     [
@@ -165,6 +165,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= minimum && number <= maximum))
         {
+            // Echo shortens any text for an error message. It is not specific to latencies.
             var shortenedText = LatencyError.Echo(text);
             errors.Add(
                 line, $"{attribute.Names[0]} is '{shortenedText}', which is not a number from {minimum} to {maximum}");

@@ -42,12 +42,13 @@ internal sealed class LineDrawing
         _figure = figure;
         var width = figure.WidthPoints;
         var isNarrow = figure.WidthMillimetres == Figure.OneColumn;
-        var height = isNarrow ? 0.66 * width : 0.48 * width;
+        var height = isNarrow ? 0.66 * width : 0.48 * width; // The factors are the ratios of height to width.
         var labelWidth = _curves.Max(curve => FigureText.Width(curve.Style.Label));
         var areLabelsBelow = labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars);
         var xTicks = FigureTicks.ChooseX(figure);
 
-        // The last tick label is centred on the end of the axis, so a long one needs room beside the plot.
+        // The last tick label is centred on the end of the axis. A label with a unit prefix, such as "20 Mbit/s", is
+        // long and needs room beside the plot.
         var tickOverhang = figure.X.HasUnitPrefixes ? FigureText.Width(figure.X.TextOf(xTicks.Major[^1])) / 2 : 0;
         var rightMargin = Math.Max(tickOverhang, areLabelsBelow ? 2 : labelWidth + LeaderLength) + 6;
         _frame = new PlotFrame(
@@ -55,8 +56,8 @@ internal sealed class LineDrawing
             (figure.Y, FigureTicks.ChooseY(figure)),
             start: 0,
             right: width - rightMargin,
-            bottom: height - PlotFrame.Below);
-        height += _frame.WrappedHeight;
+            bottom: height - PlotFrame.Below); // Below is the room for the tick labels and the title of the x axis.
+        height += _frame.WrappedHeight; // Tick labels of several lines need extra room.
         _legendTop = areLabelsBelow ? height + 2 : null;
         canvas.Begin(width, height + (areLabelsBelow ? (_curves.Count * LabelHeight) + 4 : 0));
     }
@@ -173,6 +174,7 @@ internal sealed class LineDrawing
         }
         else
         {
+            // The x positions of the bars count from 1.
             _canvas.Area(outline, _figure.BarColors[(int)point.X - 1], _figure.GetBarOpacity(curveIndex));
         }
     }
@@ -249,6 +251,7 @@ internal sealed class LineDrawing
         }
     }
 
+    /// <summary>Draws a dashed, labelled horizontal line at each y value that the figure names as a target.</summary>
     private void DrawTargets()
     {
         foreach (var target in _figure.Targets)
@@ -256,7 +259,7 @@ internal sealed class LineDrawing
             // The label is above the line, unless it would leave the plot.
             var y = _frame.Y(target);
             var baseline = y - _frame.Top > LabelHeight ? y - 2 : y + FigureText.Size;
-            _canvas.Curve([(_frame.Left, y), (_frame.Right, y)], SchemeStyle.Black, 0.75, "4 2");
+            _canvas.Curve([(_frame.Left, y), (_frame.Right, y)], SchemeStyle.Black, strokeWidth: 0.75, dash: "4 2");
             var isAtRight = TargetLabel.IsAtRight(_figure, target);
             _canvas.Text(
                 isAtRight ? _frame.Right - 3 : _frame.Left + 3, baseline, FigureText.FormatTarget(target, _figure.Y),
@@ -271,7 +274,7 @@ internal sealed class LineDrawing
         {
             var x = _frame.X(mark.X);
             var isLeft = x < (_frame.Left + _frame.Right) / 2;
-            _canvas.Curve([(x, _frame.Top), (x, _frame.Bottom)], SchemeStyle.Black, 0.75, "2 2");
+            _canvas.Curve([(x, _frame.Top), (x, _frame.Bottom)], SchemeStyle.Black, strokeWidth: 0.75, dash: "2 2");
             var anchor = isLeft ? TextAnchor.Start : TextAnchor.End;
             _canvas.Text(x + (isLeft ? 3 : -3), _frame.Top + FigureText.Size, mark.Name, anchor);
         }

@@ -13,7 +13,8 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
         Lies = true,
     };
 
-    /// <summary>Returns a corrupted proposal: its digest is hashed again and its content is removed.</summary>
+    /// <summary>Returns a corrupted proposal, which has a wrong digest and no content.</summary>
+    /// <remarks>The wrong digest is the hash of the true one, so every receiver gets the same wrong value.</remarks>
     public static Proposal Corrupt(Proposal proposal)
     {
         Span<byte> bytes = stackalloc byte[Digest.Bytes];

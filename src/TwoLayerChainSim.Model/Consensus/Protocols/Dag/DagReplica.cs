@@ -12,10 +12,13 @@ internal sealed class DagReplica(
     private readonly DecisionLog _decisions = new(settings, context);
     private readonly DeferredMessages _deferred = new(settings);
 
-    /// <summary>The state machine of each height's graph. Finished ones still answer replicas that lag.</summary>
-    private readonly List<DagNode> _nodes = [];
+    /// <summary>
+    /// This replica's state machines, one for the graph of each height. Finished ones still answer replicas that lag.
+    /// </summary>
+    private readonly List<DagNode> _graphs = [];
 
-    /// <summary>Creates the committee protocol for the given DAG rules and message count.</summary>
+    /// <summary>Creates the committee protocol for the given DAG rules.</summary>
+    /// <param name="messages">Returns the number of messages in a fault-free decision among n replicas.</param>
     public static CommitteeProtocol CreateProtocol(Func<ReplicaSettings, DagRules> rules, Func<int, long> messages) =>
         new(
             (settings, context, application) => new DagReplica(settings, context, application, rules),
@@ -26,8 +29,9 @@ internal sealed class DagReplica(
             // A commit takes three rounds (a wave), so three rounds count as one view when a run's length is limited.
             RoundsPerView = Mysticeti.Wave,
 
-            // Votes are broadcast, but true would make replicas blame every member whose vote is missing after a
-            // failure. That would be wrong here, because even correct replicas cannot vote in a stalled graph.
+            // Votes are in fact broadcast. This flag is false because it also decides who is blamed for a failed
+            // decision. With true, every member whose vote is missing would be blamed. In a stalled graph, however,
+            // even correct replicas cannot vote.
             VotesGoToAll = false,
         };
 
@@ -61,17 +65,17 @@ internal sealed class DagReplica(
 
     public void TimerExpired(int timer)
     {
-        // There is no node yet if the timer ends the first leader's wait for the client's request.
-        _nodes.LastOrDefault()?.TimerExpired(timer);
+        // There is no graph yet if the timer ends the first leader's wait for the client's request.
+        _graphs.LastOrDefault()?.TimerExpired(timer);
         BeginHeights();
         _deferred.Replay(Handle);
     }
 
     private void Handle(in ConsensusMessage message)
     {
-        if (message.Height < _nodes.Count)
+        if (message.Height < _graphs.Count)
         {
-            _nodes[message.Height].Receive(message);
+            _graphs[message.Height].Receive(message);
             BeginHeights();
         }
         else if (message.Kind != MessageKind.Sync)
@@ -87,7 +91,7 @@ internal sealed class DagReplica(
     /// </summary>
     private void BeginHeights()
     {
-        while (_nodes.Count == _decisions.Height && !_decisions.IsDone)
+        while (_graphs.Count == _decisions.Height && !_decisions.IsDone)
         {
             var rules = createRules(settings);
             void Decide(Vertex leader)
@@ -97,8 +101,9 @@ internal sealed class DagReplica(
                 _decisions.Add(new Decision(_decisions.Height, leader.Round, proposal, certificate));
             }
 
-            _nodes.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
-            _nodes[^1].Start();
+            // The graph stops growing after one commit, because a height needs only one leader block.
+            _graphs.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
+            _graphs[^1].Start();
 
             // Request the replay of the messages that were deferred for this height.
             _deferred.MarkDue();

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// For the slowest, middle and fastest third of the task's devices, the share whose updates were aggregated. An item is
 /// null if that third has no device, or if devices do not train.
 /// </param>
-/// <param name="MaliciousShare">The share of the aggregated updates from malicious devices; null without any.</param>
+/// <param name="MaliciousShare">
+/// The share of the aggregated updates that came from malicious devices; null if no update was aggregated.
+/// </param>
 internal sealed record CollectionReport(
     int DroppedOut, bool IsAbandoned, ImmutableArray<double?> UsedBySpeed, double? MaliciousShare);
