@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Engine.SimSharp;
 
 /// <summary>
 /// A Sim# environment for a user's processes. It has no clock and no queue of its own: it puts each Sim# event on the
-/// calendar of a <see cref="Simulator"/>, whichever engine that uses.
+/// calendar of a <see cref="Simulator"/>. This works with every engine of the simulator.
 /// </summary>
 /// <remarks>
 /// A <see cref="TimeSpan"/> has its ordinary meaning here, and the unit of <c>TimeoutD</c> and <c>NowD</c> is one

@@ -2,19 +2,20 @@ using System.Runtime.ExceptionServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>Loops that run independent parts of a computation on several cores.</summary>
+/// <summary>Loops that run independent iterations on several cores.</summary>
 public static class ParallelLoop
 {
-    /// <summary>Runs each part. If parts throw, the first exception is rethrown unwrapped.</summary>
-    /// <param name="work">Runs the part with a given index; may be called on any thread.</param>
-    /// <param name="threads">Maximum number of concurrent parts; -1 for no limit.</param>
+    /// <summary>Runs each iteration. If iterations throw, the first exception is rethrown unwrapped.</summary>
+    /// <param name="parts">The number of iterations.</param>
+    /// <param name="work">Runs the iteration with a given index; may be called on any thread.</param>
+    /// <param name="threads">Maximum number of concurrent iterations; -1 for no limit.</param>
     public static void For(int parts, Action<int> work, int threads = -1)
     {
         if (threads == 1)
         {
-            for (var part = 0; part < parts; part++)
+            for (var index = 0; index < parts; index++)
             {
-                work(part);
+                work(index);
             }
 
             return;

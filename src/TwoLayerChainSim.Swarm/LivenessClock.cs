@@ -59,9 +59,11 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
 
         // Allow for the current view, one view per faulty leader, one spare view, and the view that decides.
         var views = faults + 3;
+
+        // The doubling timeouts add up to firstTimeout × (1 + 2 + 4 + ...) = firstTimeout × (2^views - 1).
         var sumOfTimeoutsSeconds = firstTimeout.TotalSeconds * ((1L << views) - 1);
 
-        // The margin is three hops and the longest time for which the network holds a message back.
+        // Add a safety margin of three hops. A fault may also hold a message back, by at most HoldMaxUs.
         var margin = (longestHop * 3) + Microseconds.ToDuration(record.HoldMaxUs);
         var wait = SimDuration.FromSeconds(Math.Min(MaxWaitSeconds, sumOfTimeoutsSeconds)) + margin;
         Deadline = SimTime.Max(now, Healed) + wait;

@@ -56,7 +56,7 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
 }
 
 /// <summary>The per-replication values behind a figure that compares schemes.</summary>
-/// <param name="Name">The name of the reading, that is, the variant of the experiment.</param>
+/// <param name="Name">The name of the reading. A reading is one interpretation of the paper's experiment.</param>
 /// <param name="Table">The metrics of all runs.</param>
 /// <param name="Rows">The selection of the table's rows that the figure shows.</param>
 internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows Rows)

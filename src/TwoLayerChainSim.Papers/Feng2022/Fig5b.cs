@@ -8,9 +8,10 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// The reproduction of Fig. 5b of Feng et al. 2022: episode delay by the number of devices per MEC node.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under several readings (variants of the experiment). They differ in whether all delays count
-/// or only those that the paper states, and in the overrides given to <see cref="Measure"/>. The scheme
-/// <see cref="Schemes.OneChain"/> is BlockFL, in which all devices share one chain.
+/// Each claim is checked under several readings. A reading is one interpretation of the paper's experiment.
+/// Some readings count all delays, and others only the delays that the paper states. Readings also differ in the
+/// overrides given to <see cref="Measure"/>.
+/// The scheme <see cref="Schemes.OneChain"/> is BlockFL, in which all devices share one chain.
 /// </remarks>
 internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices per MEC node", "Fig. 5b")
 {
@@ -116,7 +117,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
             })]);
 
     /// <summary>
-    /// Checks that the two-layer scheme's delay barely grows. If it only grows less than BlockFL's, the trend holds.
+    /// Checks that the two-layer scheme's delay grows at most by the factor <c>MaxFlatGrowth</c>. If it grows by more,
+    /// but by less than BlockFL's delay, the verdict is <c>TrendOnly</c>.
     /// </summary>
     private static Finding CheckFlatness(SchemeResults reading, double few, double many)
     {

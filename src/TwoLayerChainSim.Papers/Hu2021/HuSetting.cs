@@ -15,6 +15,7 @@ internal static class HuSetting
     /// </summary>
     public const string Exchanged = "server and device exchanged";
 
+    // The axes of the data submission game. The unit "1" marks a dimensionless quantity.
     public static FigureAxis Utility { get; } = new("utility", "Maximized utility per period", Unit: "1");
 
     public static FigureAxis Loss { get; } =
@@ -22,6 +23,7 @@ internal static class HuSetting
 
     public static FigureAxis Weight { get; } = new("value_weight", "Weight of the value", Unit: "1");
 
+    // The axes of the repeated payment game, in which the requestor cooperates by paying.
     public static FigureAxis Cooperation { get; } =
         new("cooperation", "Cooperation probability of the requestor", Unit: "1")
         {

@@ -9,8 +9,10 @@ namespace TwoLayerChainSim.Papers.Kang2019;
 /// how often they are selected, and what they earn.
 /// </summary>
 /// <remarks>
-/// A trial is a list of weeks. The paper's multi-weight logic, which favours recent opinions and similar recommenders,
-/// is compared with the traditional, unweighted logic. "Flippers" are workers that flip labels.
+/// Publishers give learning tasks to workers and form opinions of them. A recommender is a publisher that shares its
+/// opinions. "Flippers" are workers that flip labels. The result of a trial is a list of weeks.
+/// The paper's multi-weight logic, which favours recent opinions and similar recommenders, is compared with the
+/// traditional, unweighted logic.
 /// </remarks>
 internal sealed class ReputationFigure() : Reproduction(
     "kang2019/reputation", "Reputation, selection and income of unreliable workers",
@@ -87,7 +89,7 @@ internal sealed class ReputationFigure() : Reproduction(
 
     private Claim[] CompareSchemes(IReadOnlyList<ReputationWeek>[][] trials)
     {
-        // The trials are in the order of ReputationScheme.All.
+        // The trials are in the order of ReputationScheme.All: multi-weight, direct opinions only, unweighted.
         var multiWeight = trials[0];
         var unweighted = trials[2];
         var lastAttackWeek = Math.Min(TemporaryAttack.FlipsUntil, TemporaryAttack.Weeks);

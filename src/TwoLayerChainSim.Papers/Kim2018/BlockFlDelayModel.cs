@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// Closed-form latency of one BlockFL epoch (Kim et al. 2018, arXiv:1808.03949). The defaults are the paper's.
 /// </summary>
 /// <remarks>
+/// "Epoch" is the paper's word for an episode, that is, one global round.
 /// In an attempt, all miners wait <see cref="WaitSeconds"/> for updates, race for a block and propagate it. A fork
 /// forces another attempt. After a successful attempt, devices download the block and aggregate its updates.
 /// Deviation: this model follows the paper's Eq. (4), in which every attempt includes the propagation time. The

@@ -29,20 +29,20 @@ internal sealed class Table1() : Reproduction(
     {
         // With a stake (deposit) of 0, detected clients lose nothing and keep taking part. The counts call lazy clients
         // "malicious".
-        var runs = MaSetting.Run(settings, [.. Printed.Select(row => (string[])
+        var runsBySnr = MaSetting.Run(settings, [.. Printed.Select(row => (string[])
         [
             "episodes=5", "attacks.malicious-fraction=0.3", "attacks.update-attack=copy", "aggregation.check=watermark",
             FormattableString.Invariant($"aggregation.watermark-snr={row.Snr} dB"), "blade-fl.stake=0",
         ])]);
         Estimate[] detected =
         [
-            .. runs.Select(
-                run => EstimateRate(run, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious)),
+            .. runsBySnr.Select(
+                runs => EstimateRate(runs, counts => counts.RejectedMalicious, counts => counts.SelectedMalicious)),
         ];
         Estimate[] falseAlarms =
         [
-            .. runs.Select(run => EstimateRate(
-                run, counts => counts.Rejected - counts.RejectedMalicious,
+            .. runsBySnr.Select(runs => EstimateRate(
+                runs, counts => counts.Rejected - counts.RejectedMalicious,
                 counts => counts.Selected - counts.SelectedMalicious)),
         ];
         (double X, double Y)[] Theory(int length) =>
@@ -54,6 +54,7 @@ internal sealed class Table1() : Reproduction(
                     "Share of the lazy clients that are found, against the power of an update over that of its "
                         + "watermark: in runs, as printed, and by theory if only 70 parameters were independent.",
                     new FigureAxis("snr", "Update over watermark", "dB"),
+                    // The unit "1" marks a dimensionless quantity.
                     new FigureAxis("detection_rate", "Lazy clients found", Unit: "1") { Lowest = 0, Highest = 1 },
                     // "In runs" means simulated, and "printed" means the paper's table.
                     CurveChart.Curve(

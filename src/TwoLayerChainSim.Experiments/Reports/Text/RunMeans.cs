@@ -25,7 +25,8 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
     /// <summary>Adds the measurements of one run.</summary>
     public void Add(ReplicationResult run, IEnumerable<Measurement> numbers)
     {
-        // A run is censored, with a reason, if it did not finish. The metric Completed says the same and is skipped.
+        // CensoredBecause says why a run did not finish; it is null for a finished run. The metric Completed would only
+        // duplicate this count, so the loop skips it.
         Finished += run.CensoredBecause is null ? 1 : 0;
         (string Task, int? Episode) previous = default;
         foreach (var (metric, value, episode, task) in numbers.Where(item => item.Metric != Metrics.Completed))

@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// <remarks>
 /// A row is one measurement with its simulated value. The patterns are: most errors have the same sign; the errors
 /// follow the value of a scenario key; or the rows that exceed the tolerance are exactly those with one value of a key.
+/// A row's error is relative, and positive if the simulated value is too high.
 /// </remarks>
+/// <param name="tolerance">The largest absolute value of an error that passes. A row beyond it "misses".</param>
 internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<PredictedRow> rows, double tolerance)
 {
     private const int MinRows = 4;
@@ -34,7 +36,7 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
             .Where(trend => Math.Abs(trend.Correlation) >= MinRankCorrelation).ToArray();
 
         // The simulation "falls behind" if its values drop relative to the measured ones, and "pulls ahead" if they
-        // rise.
+        // rise. A group of rows that miss is reported only if no trend explains the errors.
         string[] patterns =
         [
             .. DescribeCommonSign(),

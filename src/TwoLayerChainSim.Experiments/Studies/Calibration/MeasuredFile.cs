@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// <summary>One measurement of a real system.</summary>
 /// <param name="Value">The measured value in the metric's unit; positive.</param>
 /// <param name="Unit">The unit in which the file gives the value.</param>
-/// <param name="IsFitted">Whether the fit uses the row; other rows are held out to test the prediction.</param>
+/// <param name="IsFitted">
+/// Whether calibration fits the scenario's settings to this row. The other rows are held out to test the prediction.
+/// </param>
 /// <param name="Keys">The settings in which the measured system differs from the scenario.</param>
 internal sealed record MeasuredRow(
     int Line, Metric Metric, double Value, Unit Unit, bool IsFitted, ImmutableArray<ScenarioOverride> Keys)
@@ -27,6 +29,7 @@ internal sealed record MeasuredRow(
     /// <summary>Converts a value from the unit of the metric to the unit in which the file gives this row.</summary>
     public double InOwnUnit(double value)
     {
+        // A file cannot use the scenario's time unit t, so the length of t does not matter.
         var unitSize = Unit.ToSi("1", timeUnitSeconds: 0);
         return value / unitSize;
     }
@@ -58,7 +61,7 @@ internal sealed partial class MeasuredFile
         var header = lines.FindIndex(line => line.Cells.Contains("metric", StringComparer.OrdinalIgnoreCase));
         if (header < 0)
         {
-            throw Error(1, "", "found no header; start the file with metric,value,unit");
+            throw Error(line: 1, column: "", "found no header; start the file with metric,value,unit");
         }
 
         _columns = [.. lines[header].Cells.Select(name => ScenarioKeys.GetCurrentName(name.ToLowerInvariant()))];
@@ -95,6 +98,8 @@ internal sealed partial class MeasuredFile
     /// <summary>One warning for each column that was ignored.</summary>
     public IReadOnlyList<ScenarioDiagnostic> Warnings => _warnings;
 
+    /// <summary>Creates the exception for a problem in a line of the file.</summary>
+    /// <param name="column">The name of the column; empty if the problem is not in one column.</param>
     public InputException Error(
         int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
             new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);

@@ -7,10 +7,13 @@ internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
 {
     private const double Gigabyte = 1e9;
 
-    /// <summary>The smallest estimate that a dry run mentions. The program itself needs about as much.</summary>
+    /// <summary>The smallest estimate that a dry run mentions. The simulator itself needs about as much.</summary>
     private const double NotableBytes = 0.2 * Gigabyte;
 
-    /// <summary>The estimates of the largest runs, which start first and therefore execute together.</summary>
+    /// <summary>
+    /// The estimates of the largest runs, which start first and therefore execute together. Each is the memory for
+    /// images and models (<c>MemoryBytes</c>) plus that for the links and messages of the local chains.
+    /// </summary>
     private readonly double[] _largestRunBytes =
         [.. runs.Select(run => run.Size.MemoryBytes + run.Size.LocalChainBytes).OrderDescending().Take(threads)];
 

@@ -3,8 +3,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>A resource, such as a processor or a link, that may be the bottleneck of an episode.</summary>
 /// <param name="Resource">The resource. Without node numbers, it stands for all resources of its kind.</param>
 /// <param name="Factor">
-/// The factor by which a what-if run multiplies the resource's durations. For a single resource it is below 1 and
-/// brings them to the median of its kind. For a whole kind it is 0.
+/// The factor by which a what-if run multiplies the resource's durations. Such a run repeats the episode with the
+/// resource sped up. For a single resource the factor is below 1 and brings the durations to the median of its kind.
+/// For a whole kind it is 0.
 /// </param>
 internal sealed record Suspect(Cause Resource, double Factor)
 {
@@ -16,8 +17,7 @@ internal sealed record Suspect(Cause Resource, double Factor)
 }
 
 /// <summary>
-/// Selects the suspects that are worth a what-if run, which repeats the episode with the resource sped up. Only such a
-/// run shows how much time a suspect really costs.
+/// Selects the suspects that are worth a what-if run. Only such a run shows how much time a suspect really costs.
 /// </summary>
 internal static class Suspects
 {
@@ -37,7 +37,10 @@ internal static class Suspects
     /// <summary>
     /// Returns slow resources on and off the critical path, and the kinds that take most of the path.
     /// </summary>
-    /// <param name="meanSeconds">The mean duration of each recorded cause.</param>
+    /// <param name="meanSeconds">
+    /// The mean duration of each recorded cause. A cause labels an activity that takes time, such as "device 3
+    /// trained".
+    /// </param>
     public static ImmutableArray<Suspect> Find(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
     {
         // Causes are of the same kind if they have the same template (What), such as "device {0} trained". Time without

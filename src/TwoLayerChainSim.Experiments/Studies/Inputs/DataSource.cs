@@ -81,6 +81,9 @@ internal sealed record DataSource(string Name, DigitData Images)
             ? scenario
             : scenario.With(new("learning.data-name", Name), new("learning.data-sha256", Sha256)).Scenario!;
 
+    /// <summary>
+    /// Returns the name that the scenario gives the data set. If that is "none", derives a name from the folder.
+    /// </summary>
     private static string ChooseName(ResolvedScenario scenario, string directory)
     {
         var given = scenario.Settings.World.Learning.DataName;
@@ -101,7 +104,10 @@ internal sealed record DataSource(string Name, DigitData Images)
         return NameRule.IsName(folder) ? folder : "idx-files";
     }
 
-    /// <summary>Returns this data set if it has the hash that the scenario requires; otherwise throws.</summary>
+    /// <summary>
+    /// Returns this data set if it has the hash that the scenario requires; otherwise throws. The required hash "any"
+    /// accepts all data.
+    /// </summary>
     /// <param name="source">The folder or scenario key that the error message names.</param>
     private DataSource VerifyHash(ResolvedScenario scenario, string source)
     {

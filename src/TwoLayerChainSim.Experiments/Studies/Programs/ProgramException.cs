@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A failure of a user's learning program. The message names the program, the request and the program's last output.
+/// A failure of a user's learning program. The message gives the program's command, the activity that failed, the
+/// problem, and any last lines of the program's error output.
 /// </summary>
 internal sealed class ProgramException(string message) : Exception(message)
 {

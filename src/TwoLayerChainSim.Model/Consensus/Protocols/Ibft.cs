@@ -17,7 +17,8 @@ internal class Ibft(ReplicaSettings settings, IReplicaContext context, IReplicaA
     protected override bool LeaderPrepares => true;
 
     /// <summary>
-    /// False: all replicas begin each height in view 0, so none has to repeat its view change for others to catch up.
+    /// False: a replica does not resend its view-change message to let replicas in earlier views catch up. That is
+    /// needed only if replicas may begin a height in different views, and here all begin in view 0.
     /// </summary>
     protected override bool RepeatsViewChange => false;
 

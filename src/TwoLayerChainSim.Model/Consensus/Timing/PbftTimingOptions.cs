@@ -55,7 +55,7 @@ public sealed record PbftTimingOptions
     /// <summary>
     /// Returns the size in bits of a block: one signed update per edge server, the global model and a header.
     /// </summary>
-    /// <param name="edgeServers">Number E of edge servers, at least 1.</param>
+    /// <param name="edgeServers">Number E of edge servers (the paper's term for MEC nodes), at least 1.</param>
     public long BlockBits(int edgeServers) =>
         (edgeServers * (UpdateSizeBits + SignatureBits)) + ModelSizeBits + HeaderBits;
 }

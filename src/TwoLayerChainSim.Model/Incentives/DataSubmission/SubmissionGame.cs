@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// <remarks>
 /// The server pays v + s: a "profit" s in [0, s̄], which it offers, and a "value" v in [0, v̄], which the device asks.
 /// The device first commits to a rule v(s). The server then makes its best offer, or none if no offer pays.
+/// The datum is worth <c>Worth</c> to the server. The probability that the datum is submitted is a weighted mean of
+/// v / v̄ and s / s̄, in which the first has the weight <c>ValueWeight</c>.
 /// <para>
 /// The paper's Eqs. (1) and (3) integrate the utilities over time. The strategies here are constant, so the utilities
 /// are given per period.
@@ -17,7 +19,9 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// </remarks>
 public sealed class SubmissionGame(DataSubmissionOptions options)
 {
-    /// <summary>The device's optimal rule v(s).</summary>
+    /// <summary>
+    /// The device's optimal rule v(s). If it is linear, it is Slope · s - Offset, clamped to [0, v̄].
+    /// </summary>
     public SubmissionRule Rule { get; } = SubmissionRule.Best(options);
 
     /// <summary>Returns the probability g that the datum is submitted, Eq. (2).</summary>
@@ -59,7 +63,10 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
     }
 
     /// <summary>Returns the paper's solution (s*, v*), which ignores the bounds, for comparison.</summary>
-    /// <remarks>It is meaningless outside the bounds, and a minimum if the rule's slope is below -1.</remarks>
+    /// <remarks>
+    /// The solution is meaningless outside the bounds. If the rule's slope is below -1, s* minimises the server's
+    /// utility instead of maximising it.
+    /// </remarks>
     /// <returns>The pair, or null if the rule is not linear, where the paper's formula is undefined.</returns>
     public PublishedSubmission? Published()
     {
@@ -133,7 +140,7 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
 }
 
 /// <summary>The result of a negotiation about one datum.</summary>
-/// <param name="IsOffered">True when the server answers; false when it is silent because no offer pays.</param>
+/// <param name="IsOffered">True if the server makes an offer; false if no offer pays.</param>
 /// <param name="IsAccepted">
 /// True when the device takes the offer; false when there is none or it would lose by it.
 /// </param>

@@ -29,7 +29,8 @@ public enum QualityCheck
 /// <summary>Thresholds of the quality checks on model updates, and their computational cost.</summary>
 /// <remarks>
 /// The <em>reference</em> is an update that the validator trains on its own clean samples. RONI means "reject on
-/// negative influence". The source "[P]" marks a choice of this project.
+/// negative influence". The source "[P]" marks a choice of this project. In a <c>When</c> condition, "or" binds more
+/// tightly than "and".
 /// </remarks>
 public sealed record QualityOptions
 {

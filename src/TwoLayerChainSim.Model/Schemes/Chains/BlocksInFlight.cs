@@ -104,6 +104,8 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
     public void End(Block? block)
     {
         _isLostOrChanged = block is null || block.Header != Proposed!.Header;
+
+        // An ended block no longer depends on its parent. Dropping the link keeps the list of ancestors short.
         _parent = null;
         ended.Complete();
     }

@@ -47,7 +47,10 @@ public sealed record EpisodeReport
     /// <summary>The handovers between base stations; null if devices neither move nor go offline.</summary>
     public HandoverReport? Handovers { get; init; }
 
-    /// <summary>The effects of the collection settings; null if all have their defaults.</summary>
+    /// <summary>
+    /// The effects of <c>CollectionOptions</c>, which say which devices are asked for an update and how long the
+    /// episode waits for them. Null if all these settings have their defaults.
+    /// </summary>
     internal CollectionReport? Collection { get; init; }
 
     /// <summary>
@@ -151,8 +154,8 @@ public sealed record EpisodeCounts
     public double? Staleness { get; init; }
 
     /// <summary>
-    /// Number of times that the episode submitted a model to a chain of MEC nodes and waited for the decision. Each
-    /// such submission is one part of a block.
+    /// Number of times that the episode submitted a model to a chain of MEC nodes and waited for the decision. The name
+    /// comes from <c>ModelPart</c>, the type of such a submission.
     /// </summary>
     public int Parts { get; init; }
 

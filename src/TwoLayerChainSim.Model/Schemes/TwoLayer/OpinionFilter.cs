@@ -6,9 +6,10 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// </summary>
 /// <remarks>
 /// With <see cref="OpinionSource.Mec"/>, every opinion counts. With <see cref="OpinionSource.Certified"/>, an opinion
-/// that contradicts the certified local block counts only when it is repeated. An honest MEC node contradicts a
-/// committee of malicious devices in every episode. Malfunctioning MEC nodes are chosen at random for each episode, so
-/// the same one rarely lies twice in a row. The filter does not stop a node that is malicious for the whole run.
+/// that contradicts the certified local block counts only when it is repeated.
+/// Repetition tells honest MEC nodes from lying ones. An honest node contradicts a committee of malicious devices in
+/// every episode. Malfunctioning nodes are chosen at random for each episode, so the same one rarely lies twice in a
+/// row. The filter does not stop a node that is malicious for the whole run.
 /// </remarks>
 internal sealed class OpinionFilter(OpinionSource source)
 {

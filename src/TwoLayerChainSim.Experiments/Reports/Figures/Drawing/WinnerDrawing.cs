@@ -3,8 +3,9 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// The renderer of a map of winners. Each cell shows the tint and the marker of the best design, and its lead over the
-/// second best. Borders separate regions with different winners.
+/// The renderer of a map of winners: a grid with one cell for each combination of two settings' values. The map
+/// compares designs, such as schemes or protocols. Each cell shows the tint and the marker of the best design, and its
+/// lead over the second best. Borders separate regions with different winners.
 /// </summary>
 /// <remarks>
 /// Each curve of the figure holds the cells that one design wins in one row: its <c>Place</c> is the row, and each of

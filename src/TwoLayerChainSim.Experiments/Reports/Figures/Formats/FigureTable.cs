@@ -16,12 +16,14 @@ internal static class FigureTable
     /// </summary>
     public static ResultTable Build(Figure figure) => figure.Form switch
     {
-        FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, figure.CurveAxis!),
-        FigureForm.Panels => BuildScatterTable(figure),
+        FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, vertical: figure.CurveAxis!),
+        FigureForm.Panels => BuildScatterTable(figure), // Each panel is a scatter plot.
         _ => BuildCurveTable(figure),
     };
 
-    /// <summary>Returns the column name of a quantity, with its unit.</summary>
+    /// <summary>
+    /// Returns the column name of a quantity, with its unit. The unit "1" means dimensionless and is left out.
+    /// </summary>
     public static string GetColumnName(FigureAxis axis) =>
         ToColumnName(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
 
@@ -113,6 +115,10 @@ internal static class FigureTable
 
     private static string GetColumnType(FigureAxis axis) => axis.Names.IsEmpty ? "number" : "string";
 
+    /// <summary>
+    /// Builds the table of a scatter plot. The figure stores each marker (point) as a <c>Curve</c>, whose i-th entry in
+    /// <c>Points</c> is the marker's value of the i-th quantity.
+    /// </summary>
     private static ResultTable BuildScatterTable(Figure figure) => ResultTable.Of<Curve>(
         figure.Id,
         figure.Title,
@@ -150,6 +156,7 @@ internal static class FigureTable
     /// <summary>Returns the start of a curve's column names, which no other curve of the figure shares.</summary>
     private static string GetCurveName(Figure figure, Curve curve)
     {
+        // The property Scheme is the curve's id.
         static string FromId(Curve one) => ToColumnName(one.Scheme);
         static string FromLabel(Curve one) => NameRule.JoinWords(one.Style.Label.ToLowerInvariant()).Replace('-', '_');
         bool IsUnique(Func<Curve, string> getName) => figure.Curves.Count(one => getName(one) == getName(curve)) <= 1;

@@ -3,7 +3,8 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
-/// The network fault "duplication", which randomly delivers a second copy of a message after the original.
+/// The network fault "duplication", which randomly delivers a second copy of a message after the original. The fault's
+/// parameter <c>delay</c> is the longest time by which the copy follows the original.
 /// </summary>
 internal static class MessageDuplication
 {

@@ -20,6 +20,7 @@ internal static class NetworkPartition
 
     private static void ApplyFault(FaultScene scene)
     {
+        // The victims are the replicas that the fault names. scene.Members is the size of the whole committee.
         var victims = scene.Replicas;
 
         // Add a network rule that decides on each message while the fault is active.

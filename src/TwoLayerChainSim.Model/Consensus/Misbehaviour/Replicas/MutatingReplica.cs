@@ -12,12 +12,14 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
         "mutate", "Corrupts one message in four: a view or height off by one, another value or kind, or no body",
         MisbehaviourEntry.Byzantine, scene => new MutatingReplica(scene.Fault.Window, scene.Seed))
     {
+        // The replica sends false messages, which a crash-fault-tolerant protocol does not tolerate.
         Lies = true,
     };
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // outbox.Each expands a broadcast into its receivers.
+        // outbox.Each expands a broadcast into its receivers. Draw returns a new pseudorandom number on each call. Pass
+        // sends a message without further tampering.
         foreach (var recipient in outbox.Each(receiver))
         {
             var draw = outbox.Draw(seed);

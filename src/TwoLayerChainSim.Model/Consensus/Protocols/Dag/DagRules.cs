@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// are committed.
 /// </summary>
 /// <remarks>
-/// Each replica creates one block per round, and each round has one leader. An echo is a signed acknowledgement of a
-/// block.
+/// Each replica creates one block per round, and each round has one leader. A block votes for the previous round's
+/// leader by referencing that leader's block. An echo is a signed acknowledgement of a block. A <c>Vertex</c> is a
+/// block in one replica's graph, with that replica's state for it.
 /// </remarks>
 /// <param name="echoes">
 /// Number of echoes that a block needs to enter the graph, including its author's; 1 in a protocol without echoes.
@@ -20,8 +21,8 @@ internal abstract class DagRules(ReplicaSettings settings, int echoes)
     public BlockGraph Graph { get; } = new(settings, echoes);
 
     /// <summary>
-    /// True if a leader that skips the previous leader needs "no-votes": signed statements of a quorum that they did
-    /// not vote for that leader either.
+    /// True if a leader that does not vote for the previous leader must present "no-votes". These are signed statements
+    /// of a quorum of replicas that they did not vote for that leader either.
     /// </summary>
     public virtual bool NeedsNoVotes => false;
 
