@@ -27,7 +27,9 @@ internal sealed class PreparedReview : IPreparedStudy
     private readonly (StudyPart Part, ImmutableArray<string> Command)? _share;
     private ImmutableArray<AssumptionReview> _reviews = [];
 
-    /// <summary>Queries the user's programs, loads the data and checks that the baseline can be built.</summary>
+    /// <summary>
+    /// Asks the user's training programs about their models, loads the data and checks that the baseline can be built.
+    /// </summary>
     /// <param name="experiment">The experiment whose runs are the baseline.</param>
     /// <exception cref="InputException">The input is invalid.</exception>
     public PreparedReview(
@@ -49,8 +51,12 @@ internal sealed class PreparedReview : IPreparedStudy
 
         Points = experiment.Runs;
         Legend = experiment.Legend;
+
+        // ConfigComment names the schemes and other entries that a user's C# program has added, if any.
         var configYaml = OwnParts.ConfigComment + "# Run with compare --assumptions\n" + recorded.ToYaml();
-        Plan = new ResultPlan(recorded.Name, configYaml, RankingQuestion.Columns, [])
+
+        // The plan is open: it lists no runs, because the search chooses each run from the results so far.
+        Plan = new ResultPlan(recorded.Name, configYaml, sweptKeys: RankingQuestion.Columns, runs: [])
         {
             IsOpen = true,
             Configuration = recorded.Configuration,
@@ -66,8 +72,8 @@ internal sealed class PreparedReview : IPreparedStudy
 
     public void Run(ResultFolder folder)
     {
-        // A part's number of runs is known only at its end. Until then, its note claims more runs than it can have, so
-        // that collect rejects it as unfinished.
+        // The note, part.json, states how many runs the finished part has. That number is known only at the end. Until
+        // then, the note claims an impossible number, so that collect rejects the part as unfinished.
         WritePartNote(folder, runs: int.MaxValue);
         var runner = _createRunner(folder);
         _reviews = [.. _questions.Select(question => Search(question, runner))];
@@ -90,6 +96,8 @@ internal sealed class PreparedReview : IPreparedStudy
     public StudyAnalysis Analyse(ResultFolder folder)
     {
         var results = folder.Results();
+
+        // Without expected verdicts, the audits of the ledgers are reported but not judged.
         var ledgers = new LedgerVerdicts(results, expected: null);
 
         // A censored run has no results. It is an error unless it was skipped because its load exceeds a link's

@@ -23,7 +23,7 @@ public enum ClaimVerdict
 
 /// <summary>
 /// A claim of a paper and the results of checking it. If the paper can be interpreted in several ways, each
-/// interpretation is called a "reading" and gets its own finding.
+/// interpretation is called a "reading" and gets its own result, a <c>Finding</c>.
 /// </summary>
 /// <param name="Source">The place of the claim in the paper, e.g. <c>Theorem 3.1</c>.</param>
 /// <param name="Says">The claim, in one sentence.</param>

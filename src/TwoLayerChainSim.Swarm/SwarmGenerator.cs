@@ -69,6 +69,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         record = WithTopology(record, draws);
         record = WithNetworkFaults(record, draws, horizon);
         record = WithReplicaFaults(record, draws, horizon);
+
+        // An interval of 0 means no checkpoints.
         return draws.IsOn() ? record with { CheckpointInterval = draws.NextInt(0, MaxCheckpointInterval) } : record;
     }
 
@@ -78,6 +80,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     /// </summary>
     private static SwarmRecord WithTopology(SwarmRecord record, SwarmDraws draws)
     {
+        // An index of -1 means that no replica is slow. A split of 0 means that there is no distant cluster.
         var slowReplica = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
         var split = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : 0;
         return record with
@@ -173,6 +176,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
         foreach (var replica in order.Skip(byzantine + crashed).Take(recovering))
         {
+            // With Pause, messages and timers wait for the end of the outage instead of being lost.
             faults.Add(DrawOutage(replica, CrashedReplica.Entry, draws, horizon) with { Pause = draws.IsOn() });
         }
 
@@ -190,7 +194,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
             return DrawOutage(replica, kind, draws, horizon);
         }
 
-        // Needs lists a kind's required parameters, and Takes its optional ones.
+        // Needs lists a kind's required parameters, and Takes its optional ones. Variant selects one form of a
+        // misbehaviour that has several.
         return new ReplicaFaultRecord(replica, kind)
         {
             DelayUs = kind.Needs.Contains("delay") ? draws.NextLong(1, record.BaseTimeoutUs * 2) : 0,

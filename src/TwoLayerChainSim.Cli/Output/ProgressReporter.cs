@@ -153,6 +153,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     private void Rewrite(string line)
     {
         var columns = _getTerminalWidth!();
+
+        // A width of 0 or less means that the terminal's width is unknown.
         var width = Math.Min(MaximumColumns, columns > 0 ? columns : MaximumColumns) - 1;
         _writer.Write('\r' + (line.Length > width ? line[..width] : line.PadRight(width)));
     }
@@ -173,6 +175,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         if (done > 0)
         {
             var timeSpent = _clock.GetElapsedTime(_workStart!.Value);
+
+            // Both numbers are doubles, so the division keeps its fraction.
             var remainingToDoneRatio = Math.Max(0, (total / done) - 1);
             var timeLeft = timeSpent * remainingToDoneRatio;
             left = $"about {FormatDuration(timeLeft)} left";

@@ -37,8 +37,8 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     public bool IsDegrees => Unit is "°" or "deg" or "degrees";
 
     /// <summary>
-    /// Parses the text of a header cell. Bracketed text at its end is always taken as the unit. Without brackets, the
-    /// last word is taken as the unit only if it is a known one.
+    /// Parses one field of a table's header row. Bracketed text at its end is always taken as the unit. Without
+    /// brackets, the last word is taken as the unit only if it is a known one.
     /// </summary>
     public static ColumnHeading Parse(string cell)
     {

@@ -21,6 +21,7 @@ internal sealed class ContractMenu() : Game(
     [Setting("Number of equally common types", Kang + " (10)", 1, 1000)]
     public int Types { get; init; } = 10;
 
+    // A worker needs log(1/epsilon) local iterations per round, so a higher epsilon stands for better data.
     [Setting("Local accuracy epsilon of the worst type", Kang + " (0.2)", 1e-6, 0.999999)]
     public double AccuracyLow { get; init; } = 0.2;
 
@@ -60,6 +61,7 @@ internal sealed class ContractMenu() : Game(
         {
             Findings =
             [
+                // Judge.Text formats a number with four significant digits.
                 $"The publisher has a profit of {Judge.Text(contract.PublisherProfit)}, the workers a utility of "
                     + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of "
                     + $"{Judge.Text(contract.TotalReward)}{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
@@ -80,6 +82,7 @@ internal sealed class ContractMenu() : Game(
                 contract.Options.Time(n, item.Frequency), contract.Options.WorkerUtility(n, item))),
         ]);
 
+    /// <summary>Plots each type's reward and utility. The unit <c>1</c> marks a dimensionless axis.</summary>
     private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Create(
         "rewards", "Reward and utility by type",
         "Reward of the item of each type, and what is left of it to a worker of that type.",

@@ -9,8 +9,9 @@ namespace TwoLayerChainSim.Papers.Games;
 /// privacy accountant.
 /// </summary>
 /// <remarks>
-/// A release is one noisy result computed from a random sample of the records. The source "[P]" marks a choice made by
-/// this project.
+/// A release is one noisy result computed from a random sample of the records (data items). An accountant is a method
+/// that computes the total privacy cost of many releases. <c>Exact</c> gives the true epsilon, <c>Renyi</c> an upper
+/// bound and <c>CentralLimit</c> an underestimate. The source "[P]" marks a choice made by this project.
 /// </remarks>
 internal sealed class PrivacyNoiseLevels() : Game(
     "privacy", "How much noise a training run needs to meet a privacy guarantee", "Abadi 2016, arXiv 1607.00133")
@@ -82,12 +83,13 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 rows),
             Figures =
             [
+                // The unit "1" marks a dimensionless axis.
                 CurveChart.Create(
                     "noise", "Epsilon by number of releases",
                     "What is spent after each number of releases with the exact noise.",
                     new FigureAxis("releases", "Releases", Unit: "1"), new FigureAxis("epsilon", "Epsilon", Unit: "1"),
                     Enum.GetValues<Accountant>().Select((accountant, i) => CurveChart.Curve(
-                        KeyChoice.Word($"{accountant}"), i, CurveLine.Solid,
+                        KeyChoice.Word($"{accountant}"), color: i, CurveLine.Solid,
                         ComputeSpentEpsilon(exactNoise, accountant)))),
             ],
         };

@@ -4,8 +4,9 @@ using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 namespace TwoLayerChainSim.Papers.Kim2018;
 
 /// <summary>
-/// A simulation of BlockFL epochs. In each epoch the miners wait for updates and race for a block, repeating both after
-/// a fork; the devices then download the block and aggregate it.
+/// A simulation of BlockFL epochs. "Epoch" is the paper's word for an episode, one global round. In each epoch the
+/// miners wait for updates and race for a block, repeating both after a fork. The devices then download the block and
+/// aggregate it.
 /// </summary>
 internal static class SimulatedEpochs
 {
@@ -21,10 +22,11 @@ internal static class SimulatedEpochs
         var simulator = new Simulator();
         var wait = SimDuration.FromSeconds(model.WaitSeconds);
         var transfer = SimDuration.FromSeconds(model.BlockTransferSeconds);
+
         // The arguments are each miner's block rate, the block delay between two miners, and each miner's stream.
         var miners = new PowMiners(
             [.. Enumerable.Repeat(rateHz, model.Miners)],
-            (_, _) => transfer, // The same block delay between all miners.
+            (_, _) => transfer,
             [.. Enumerable.Range(0, model.Miners).Select(miner => streams.Stream("epoch-mining", miner))]);
         var round = new PowRound(new PowRace(simulator, miners));
         simulator.Spawn(async () =>

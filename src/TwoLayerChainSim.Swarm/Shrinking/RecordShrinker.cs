@@ -24,6 +24,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     /// <exception cref="ArgumentException">The record does not fail.</exception>
     public ShrunkRecord Shrink(SwarmRecord record)
     {
+        // A record fails if its result is not as expected: its faults cannot explain the verdict, so it shows a bug.
         var result = Run(record, listMessageFaults: true);
         if (result.IsAsExpected)
         {
@@ -87,6 +88,8 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         {
             var resultWithFaults = shrinker.Run(Best, listMessageFaults: true);
             Runs++;
+
+            // Freeze copies the message faults of that run into the record.
             var recordWithListedFaults = SwarmRunner.Freeze(Best, resultWithFaults);
             TryAccept(recordWithListedFaults);
         }
@@ -112,6 +115,10 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             return true;
         }
 
+        /// <summary>
+        /// Returns candidates in which one partition replaces several dropped messages. A single fault is easier to
+        /// understand. The record is run once more to learn when the messages were sent.
+        /// </summary>
         private IEnumerable<SwarmRecord> ReplaceDropsWithPartitions(SwarmRecord record)
         {
             if (record.Decisions.Length < 2)

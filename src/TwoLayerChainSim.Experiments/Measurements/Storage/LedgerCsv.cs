@@ -22,6 +22,9 @@ internal static class LedgerCsv
         .. RunColumns.Point<LedgerRow>(sweptKeys, row => row.Run.Scheme, (row, key) => row.Run.GetSweptValue(key)),
         RunColumns.Replication<LedgerRow>(row => row.Run),
         new("ledger", "string", "name of the ledger", row => row.Verdict.Chain),
+
+        // With no-progress, the last block was not decided. With outvoted, it was not decided and malicious devices had
+        // a vote on it. With diverged, a safety check failed.
         new("verdict", "string", "safe-and-live, outvoted, no-progress or diverged",
             row => KeyChoice.Word(row.Verdict.Kind.ToString())),
 

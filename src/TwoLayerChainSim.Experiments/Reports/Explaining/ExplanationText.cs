@@ -115,6 +115,7 @@ internal static class ExplanationText
         var contentionSeconds = segment.Shared.TotalSeconds;
         if (contentionSeconds >= ResolutionSeconds)
         {
+            // "Others on the band" are other senders that share the same radio spectrum.
             text += FormattableString.Invariant($"; {contentionSeconds:0.000} s of it due to others on the band");
         }
 

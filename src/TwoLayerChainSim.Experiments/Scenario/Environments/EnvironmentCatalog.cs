@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Experiments.Scenario.Environments;
 /// </summary>
 /// <remarks>
 /// Each value is a key, its text and its source. The mark [P] stands for a decision of this project.
-/// topologies/README.md has the full references.
+/// topologies/README.md has the full references. A value is not used if the scenario sets one of the keys in its
+/// <c>Unless</c> list, which describe the same property in another way.
 /// </remarks>
 internal static class EnvironmentCatalog
 {
@@ -13,6 +14,7 @@ internal static class EnvironmentCatalog
 
     private static readonly ImmutableArray<EnvironmentValue> PublicFiveG =
     [
+        // A source that begins with "gives" names the measured data rate that the bandwidth was chosen to yield.
         new("radio.uplink-bandwidth", "12.5 MHz", "gives 72 Mbit/s: Narayanan 2021, 5G NSA, low band"),
         new("radio.downlink-bandwidth", "10.7 MHz", "gives 118 Mbit/s: Narayanan 2021, 5G NSA, low band"),
         new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
@@ -31,6 +33,7 @@ internal static class EnvironmentCatalog
     /// </summary>
     private static readonly ImmutableArray<EnvironmentValue> CommonValues =
     [
+        // Each item is a processor speed and the relative share of the phones that have it.
         new("devices.cpu-shares", "[0.63 GHz=53, 1.76 GHz=46, 5.8 GHz=0.4]",
             "Yang 2021 (FLASH): phones that train a small convolutional network; 1 GHz stands for 1 GFLOP/s")
         {
@@ -51,17 +54,25 @@ internal static class EnvironmentCatalog
             Unless = ["learning.model", "learning.hidden-units", "learning.program", "learning.parameters"],
         },
         new("consensus.processing", "0.086 ms", "Ed25519 verified by OpenSSL on a server, measured in 2026"),
+
+        // The next two values are multiples of consensus.processing.
         new("consensus.device-processing", "2.8", "lib25519 2024: 0.24 ms on a Cortex-A72 at 1.8 GHz"),
         new("consensus.relay-processing", "0", "[P] a relay verifies nothing"),
         new("consensus.store", "20 ms",
             "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
+
+        // The MEC node trains the reference because it owns the clean samples.
         new("two-layer.reference-trainer", "mec-node",
             "[P] the samples are its own; a phone would take as long as for training"),
         new("backbone.port", "shared", "[P] a server has one network card; a router of backbone.file has one per link")
         {
             Unless = ["backbone.file"],
         },
+
+        // With 0, the energy follows from measured power instead of from a formula with this coefficient.
         new("devices.energy-coefficient", "0", "Selects the currents in Google's power profile of the Pixel 3a, 2019"),
+
+        // 0 Hz selects the mining rate with the shortest expected episode.
         new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
     ];
 

@@ -49,6 +49,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         var origin = new ValueOrigin("file name");
         if (NameRule.IsName(name))
         {
+            // A plain node is one without quotes.
             var node = new TextNode(name, IsPlain: true, origin);
             _written[table.IndexOf("name")] ??= new WrittenValue(node, origin, Folder: null);
         }
@@ -95,6 +96,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             }
         }
 
+        // Only a stored config.yaml is translated. It is recognised by its large number of keys.
         if (seen.Count > MaxHandwrittenKeys)
         {
             TranslateOldValues();
@@ -104,6 +106,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
     private void TranslateOldValues()
     {
+        // Refined lists the values whose meaning has changed. Each entry also names a key that was added with the
+        // change. A file that lacks this key is older than the change.
         foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
         {
             var index = table.IndexOf(key);

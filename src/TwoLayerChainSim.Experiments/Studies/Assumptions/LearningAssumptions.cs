@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
 /// factor, <c>Shift</c> a difference in decibels, and <c>Choose</c> gives values or, without any, all other choices.
 /// <c>AsCost</c> and <c>AsCapacity</c> say whether more or less is slower. See <see cref="AssumptionCatalog"/>.
+/// <c>WithAccuracy</c> marks a setting that changes both delay and accuracy. <c>RestrictToAccuracy</c> marks settings
+/// that change accuracy only.
 /// </remarks>
 internal static class LearningAssumptions
 {
@@ -23,7 +25,7 @@ internal static class LearningAssumptions
         new Assumption("learning.parameters", "from a small classifier to a larger network")
         {
             Factors = [0.25, 4, 0.04], // Low, high, and an additional very small model.
-            Companion = "learning.operations",
+            Companion = "learning.operations", // This key is scaled by the same factor.
             SlowerWhen = SlowerWhen.Higher,
         },
         Scale("learning.operations", 0.15, 4, "dense and convolutional networks differ in work per parameter"),
@@ -53,6 +55,9 @@ internal static class LearningAssumptions
         Choose("attacks.malicious-votes", "attackers may poison data without attacking the vote").WithAccuracy(),
         Choose("attacks.malfunctioning-mec-nodes", "servers may be sound or one may be faulty", "0", "1")
             .WithAccuracy(),
+
+        // The next three keys describe the quality check of timing-only runs. They give the share of tampered updates
+        // that it catches, that share before the first global update, and the share of honest updates that it rejects.
         Choose("attacks.detected", "a weaker check", "0.7"),
         Choose("attacks.detected-first", "a check may or may not work on an untrained model", "0", "0.9"),
         Choose("attacks.suspected", "checks reject honest updates when data are skewed", "0", "0.1"),

@@ -41,6 +41,7 @@ internal static class ResumeCheck
     /// </summary>
     private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
     {
+        // The replications of a point share one scenario. Work is a run's estimated processor time.
         var onePerPoint = runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!);
         var rankedWithinScheme = onePerPoint
             .GroupBy(run => run.Key.Scheme)

@@ -6,16 +6,21 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Percent">The attackers' share of the devices or MEC nodes.</param>
 internal sealed record AttackStep(int Percent, PlannedRun Run);
 
-/// <summary>One cell of the suite's chart: a design on one kind of data under one attack.</summary>
+/// <summary>
+/// One field of the attack suite's chart (not a radio cell): a design on one kind of data under one attack. The suite
+/// tries a fixed list of attacks on each design.
+/// </summary>
 /// <param name="Design">The id of a scheme or variant.</param>
 /// <param name="Partition">The division of the data among devices, as a word of <c>learning.partition</c>.</param>
 internal sealed record SuiteCell(string Design, string Partition, SuiteAttack Attack);
 
-/// <summary>The runs of one replication of a cell, with a growing share of attackers.</summary>
+/// <summary>The runs of one replication of a <c>SuiteCell</c>, with a growing share of attackers.</summary>
 /// <param name="Baseline">The run without attackers. Several attacks share it.</param>
 /// <param name="Steps">The runs under attack, the smallest share first.</param>
 internal sealed record AttackSeries(SuiteCell Cell, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
 {
-    /// <summary>All runs, in the order in which the search needs them.</summary>
+    /// <summary>
+    /// All runs, in the order in which they are tried to find the smallest share that breaks the design.
+    /// </summary>
     public IEnumerable<PlannedRun> Runs => Steps.Select(step => step.Run).Prepend(Baseline);
 }

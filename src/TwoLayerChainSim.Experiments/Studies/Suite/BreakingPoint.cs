@@ -1,6 +1,12 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The result of one cell of the suite over all replications. The worst replication decides.</summary>
+/// <summary>
+/// The smallest share of attackers that breaks a design, for one attack and one kind of data (a <c>SuiteCell</c>). The
+/// worst replication decides.
+/// </summary>
+/// <remarks>
+/// A design breaks if its model becomes inaccurate or backdoored, or its ledger stalls or becomes unsafe.
+/// </remarks>
 internal sealed class BreakingPoint(SuiteCell cell, ImmutableArray<SeriesResult> replications)
 {
     public SuiteCell Cell => cell;
@@ -23,7 +29,7 @@ internal sealed class BreakingPoint(SuiteCell cell, ImmutableArray<SeriesResult>
         .DistinctBy(result => (result.IsBroken, result.Percent))
         .Count() > 1;
 
-    /// <summary>Groups the results of all series into cells.</summary>
+    /// <summary>Returns one breaking point for each <c>SuiteCell</c> that occurs in the results.</summary>
     public static ImmutableArray<BreakingPoint> Collect(IEnumerable<SeriesResult> results) =>
         [.. results.GroupBy(result => result.Series.Cell).Select(group => new BreakingPoint(group.Key, [.. group]))];
 }

@@ -24,7 +24,7 @@ public interface ICommitteeTransport
 /// <summary>A message on its way from one sender to one or more receivers.</summary>
 public readonly ref struct Transmission
 {
-    /// <summary>The host's state of the message in transit, which schedules its arrivals.</summary>
+    /// <summary>The message in transit. This object schedules its arrivals.</summary>
     private readonly Flight _flight;
 
     internal Transmission(Flight flight, int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits)
@@ -36,7 +36,9 @@ public readonly ref struct Transmission
         Receivers = receivers;
     }
 
-    /// <summary>Replica index of the sender; the number of replicas stands for the client.</summary>
+    /// <summary>
+    /// Replica index of the sender. With n replicas, the index n means the client, which is not a replica.
+    /// </summary>
     public int From { get; }
 
     /// <summary>Replica indices of the receivers, ascending.</summary>

@@ -25,7 +25,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
 
-    /// <summary>The outages of MEC nodes that are not in the plan, because a process causes them.</summary>
+    /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
 
     /// <summary>Returns the factor by which a device computes more slowly in an episode; 1 without a fault.</summary>
@@ -41,8 +41,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         UnplannedOutages.IsDown(mec, start) || GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
 
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
+    /// <param name="wiring">The committee: its members, their network and their signing keys.</param>
+    /// <param name="scene">The circumstances of the committee's run, such as its chain, episode and time.</param>
     public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
     {
+        // The coalition is the state that the Byzantine replicas of this committee share in order to collude.
         var coalition = new Coalition();
         for (var i = 0; i < _victimFlags.Length; i++)
         {
@@ -69,7 +72,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         return UnplannedOutages.IsEmpty ? wiring : ApplyUnplannedOutages(wiring, scene, coalition);
     }
 
-    /// <summary>Applies the fault <c>mec-down</c> to the members that a process has taken down.</summary>
+    /// <summary>Applies the fault <c>mec-down</c> to the members that have an unplanned outage.</summary>
     private CommitteeWiring ApplyUnplannedOutages(CommitteeWiring wiring, CommitteeScene scene, Coalition coalition)
     {
         var members = wiring.Members;
@@ -91,8 +94,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.
     /// </summary>
-    private static Func<long, double> CreateDraw(RandomStreams streams, FaultSpec fault, long part = 0) =>
-        id => streams.Stream("fault-choice:" + fault.Name, id, part).NextDouble();
+    /// <param name="subKey">A further number that selects other draws for the same fault and candidate.</param>
+    private static Func<long, double> CreateDraw(RandomStreams streams, FaultSpec fault, long subKey = 0) =>
+        id => streams.Stream("fault-choice:" + fault.Name, id, subKey).NextDouble();
 
     /// <summary>Returns the indices of the replicas that a fault affects.</summary>
     private ImmutableArray<int> ChooseVictims(
@@ -100,7 +104,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     {
         var members = wiring.Members;
 
-        // The key makes each chain draw its own validators.
+        // The key makes each chain draw its own validators. The shift makes the unsigned hash fit into a long.
         var ledgerKey = (long)(StableHash.Of(scene.Ledger) >> 1);
         var isVictim = fault.On switch
         {

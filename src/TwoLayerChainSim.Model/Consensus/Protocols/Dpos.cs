@@ -26,12 +26,15 @@ internal static class Dpos
     public static long Messages(int replicas)
     {
         long delegates = Delegates(replicas);
+
+        // With D delegates, IBFT sends D - 1 proposals, D(D - 1) prepares and D(D - 1) commits.
         return (((2 * delegates) + 1) * (delegates - 1)) + (replicas - delegates);
     }
 
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
+        // In these settings only the top-ranked replicas vote and lead, so the possible leaders are the delegates.
         var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
         var delegates = committeeSettings.Leaders;
         if (!delegates.Contains(settings.Index))

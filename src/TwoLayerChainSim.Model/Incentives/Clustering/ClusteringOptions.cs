@@ -3,10 +3,13 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// <summary>The feature space in which k-means clusters the devices.</summary>
 public enum ClusteringMethod
 {
+    // The features are reputation, share of accepted updates, similarity to the median update, training time, number of
+    // samples and share of completed rounds. See DeviceFeatures.
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
     KMeans,
 
-    // The network is an autoencoder with these layer widths; the two numbers are its middle layer.
+    // The network is an autoencoder with these layer widths. Its input is the six z-scores, and the two numbers are its
+    // middle layer.
     [Choice("By the two numbers to which a 6-8-2-8-6 network reduces these scores", "Feng 2022; [P] network")]
     Autoencoder,
 }
@@ -15,6 +18,7 @@ public enum ClusteringMethod
 /// <remarks>The papers do not specify the clustering. The source "[P]" marks a choice made by this project.</remarks>
 public sealed record ClusteringOptions
 {
+    // Kang et al. 2019 use 10 types. The two numbers after the source are the minimum and the maximum.
     [Setting("Maximum number of device types, clustered by reputation and behaviour",
         "[P]; Kang 2019: 10", 1, 100)]
     public int Types { get; init; } = 3;

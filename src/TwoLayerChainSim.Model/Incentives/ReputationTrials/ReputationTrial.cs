@@ -22,13 +22,16 @@ public sealed class ReputationTrial
 
     /// <summary>Creates a trial before its first week.</summary>
     /// <param name="streams">
-    /// The random streams; uses "reputation-link" by worker and "reputation-tasks" by pair and week.
+    /// The random streams. The trial uses one stream "reputation-link" per worker. It uses one stream
+    /// "reputation-tasks" per publisher, worker and week.
     /// </param>
     public ReputationTrial(ReputationTrialOptions options, ReputationScheme scheme, RandomStreams streams)
     {
         _options = options;
         _streams = streams;
-        // Each worker's probability that a packet arrives; packet loss is the uncertainty of an opinion about it.
+
+        // Draw each worker's probability that a packet arrives. An opinion is a publisher's belief, disbelief and
+        // uncertainty about a worker. Its uncertainty is the worker's probability of packet loss.
         var success = Enumerable.Range(0, Workers).Select(worker =>
             SuccessProbabilityMin
             + ((1 - SuccessProbabilityMin) * streams.Stream("reputation-link", worker).NextDouble()));
@@ -147,7 +150,9 @@ public enum WorkerGroup
 }
 
 /// <summary>The weekly results of a group of workers, as seen by the honest publishers.</summary>
-/// <param name="Reputation">Mean final reputation at the end of the week, [0, 1].</param>
+/// <param name="Reputation">
+/// Mean reputation at the end of the week, [0, 1], including any recommendations that the scheme uses.
+/// </param>
 /// <param name="SelectionRate">
 /// Share of pairs of an honest publisher and a worker of the group that worked together, [0, 1].
 /// </param>

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// contribution over random joining orders.
 /// </summary>
 /// <remarks>
-/// The estimates are unbiased and their sum is exact. Orders are never truncated: the game is not monotone, so
-/// truncation would bias the estimates.
+/// The estimates are unbiased. Their sum equals the sum of the true Shapley values. Every order is evaluated up to its
+/// last client. Stopping early would bias the estimates, because a further client can also lower the value.
 /// </remarks>
 public static class ShapleySampling
 {
@@ -16,6 +16,8 @@ public static class ShapleySampling
     public static (double[] Values, double[] StandardErrors) Of(ContributionGame game, int orders, RandomStream stream)
     {
         Require.That(orders >= 2, $"a standard error needs at least 2 orders, not {orders}");
+
+        // Works holds each client's amount of training work. A set's value depends on its size and its total work.
         var players = game.Works.Count;
         var order = Enumerable.Range(0, players).ToArray();
         var means = new double[players];

@@ -48,6 +48,8 @@ internal sealed class OneCopyTransport : ICommitteeTransport
 
         var sourceCell = _world.CellOf(from);
         _traffic.UplinkBits += sizeBits;
+
+        // The token is a number that is passed back to the handler. The handlers in this class do not need it.
         var onUploaded = new CallbackHandler(() => Serve(sourceCell, ForwardToAllCells));
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
@@ -89,6 +91,8 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         {
             var copies = _world.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : members.Count;
             _traffic.DownlinkBits += sizeBits * copies;
+
+            // The filter limits the delivery to the members, although other devices may hear the broadcast too.
             var onDelivered = new ReceiverFilter(members, device => arrivals[device].Deliver());
             _world.Cellular.Distribute(cell, [.. members], sizeBits, onDelivered, token: 0);
         }

@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
 {
+    /// <summary>Counts the attacks and defences that acted in the run. This class adds the quality checks.</summary>
     private readonly ActivityCounter _activity = new();
 
     ActivityCounter ICountsActivity.Activity => _activity;
@@ -62,6 +63,8 @@ public sealed class TimedLearning(
     {
         // Tell the stand-in check which malicious devices behave honestly in this episode.
         Verdicts?.Trained(trainees);
+
+        // Each trainee gets a placeholder update. Samples returns how many of the device's samples it trains on.
         return LocalUpdate.StandIns(
             [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
     }

@@ -14,7 +14,8 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
     /// <param name="hasReference">True if a MEC node has provided a correct reference.</param>
     public double CountValidationOperations(ILearningTask learning, int updateCount, bool hasReference)
     {
-        // The cost of the check includes training the reference. A provided reference only has to be tested.
+        // JudgingOperations is the cost of the whole check, including the training of the reference. If the reference
+        // is provided, the cost of testing it replaces the cost of training it.
         var withOwnReference = learning.JudgingOperations(options.QualityCheck, updateCount);
         if (!hasReference || updateCount <= 0)
         {
@@ -46,7 +47,8 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
             await WaitForTraining(round.Episode, cell);
             if (round.FullDevices.IsEmpty)
             {
-                // The collection of updates has closed meanwhile, and every full device was late.
+                // Full devices that miss the deadline for updates are removed from the round. If all of them were
+                // removed during the training, nobody needs the reference.
                 ready.Complete();
                 return;
             }
@@ -75,9 +77,12 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
             {
                 await WaitForTraining(episode, node);
                 var download = episode.Distribute(node, round.FullDevices, episode.ModelBits);
+
+                // For the command why, the wait is labelled with its reason: the cell's own reference failed the test.
                 await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
             }
 
+            // Forwarding holds each MEC node's behaviour in this episode. An honest node's reference is correct.
             if (!episode.Forwarding[node].Malfunctions)
             {
                 // The test that passes is counted later, as part of the validation.

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A process that a user's program adds to the simulated world, such as a maintenance crew. Like the scenario's faults,
-/// it acts in every run, except in those of a scheme that ignores attacks and faults.
+/// A simulated process, such as a maintenance crew, that a user adds to the world from C# code. Like the scenario's
+/// faults, it acts in every run, except in those of a scheme that ignores attacks and faults.
 /// </summary>
 public interface IWorldProcess : ICatalogueEntry
 {

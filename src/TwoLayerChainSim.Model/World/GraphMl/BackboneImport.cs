@@ -3,7 +3,9 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>Counts of the assumptions made where a network file lacks data.</summary>
 /// <param name="DefaultedRates">Links that got the default rate.</param>
 /// <param name="EstimatedPositions">Nodes that got their position from their neighbours.</param>
-/// <param name="FlooredLatencies">Links whose latency was raised to the minimum.</param>
+/// <param name="FlooredLatencies">
+/// Links whose latency, computed from their length, was raised to the option <c>MinimumLatency</c>.
+/// </param>
 /// <param name="DroppedNodes">Nodes that were left out because they are outside the largest component.</param>
 public sealed record BackboneImportNotes(
     int DefaultedRates, int EstimatedPositions, int FlooredLatencies, int DroppedNodes)
@@ -61,9 +63,13 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             [.. nodes.Select((node, number) => new BackboneNode(node.Id, locations[number])
             {
                 Label = attributes.ReadLabel(node),
-                IsSharedLine = attributes.IsSharedLine(node), // A junction that only forwards.
+
+                // Such a node is no real site. It is the junction of a line that several sites share.
+                IsSharedLine = attributes.IsSharedLine(node),
             })],
             CreateLinks(edges, locations, latencies, options));
+
+        // LatencySeconds returns exactly the minimum for a computed latency that it has raised.
         var flooredLatencies = edges
             .Where((edge, i) => edge.Latency is null && latencies[i] == options.MinimumLatency.TotalSeconds)
             .Count();

@@ -18,9 +18,11 @@ internal static class TimeFigures
     /// <returns>The figure; null if no episode took time.</returns>
     public static Figure? BuildAccuracyByTime(Figure byEpisode, MetricTable table, int panels)
     {
+        // Rows identifies the figure's data. Its Panel is a text that names the task and the other varied settings.
         var rows = byEpisode.Rows!;
 
-        // Take the episode delays from the runs that measured the accuracy, not from the separate runs on delay.
+        // Take the episode delays from the runs that measured the accuracy, not from the separate runs on delay. Keep
+        // those of this figure's panel. The x key is null because the x axis shows episodes, not a setting.
         var delays = table.GetRows(Metrics.Delay)
             .Where(row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
@@ -36,6 +38,7 @@ internal static class TimeFigures
             return null;
         }
 
+        // AreWide is true if the values are positive and the largest is at least 20 times the smallest.
         var isLogarithmic = Ticks.AreWide(curves.SelectMany(curve => curve.Points).Select(point => point.X));
         return new Figure
         {
@@ -48,7 +51,9 @@ internal static class TimeFigures
             Y = byEpisode.Y,
             Curves = curves,
             Targets = byEpisode.Targets,
-            HasSummaryTable = false, // No two curves share an x value.
+
+            // Each curve has its own x values, so the curves cannot share the rows of a table.
+            HasSummaryTable = false,
         };
     }
 
