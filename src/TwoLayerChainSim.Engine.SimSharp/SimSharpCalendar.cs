@@ -12,12 +12,18 @@ namespace TwoLayerChainSim.Engine.SimSharp;
 /// </remarks>
 public sealed class SimSharpCalendar : IEventCalendar
 {
-    /// <summary>The end of the Sim# clock in nanoseconds: about 100 simulated years.</summary>
+    /// <summary>
+    /// The end of the Sim# clock, which is a <c>DateTime</c>. At one nanosecond per tick, it is reached after about 100
+    /// simulated years.
+    /// </summary>
     private static readonly long ClockLimit = DateTime.MaxValue.Ticks;
 
     private readonly OrderedSimulation _simulation = new();
 
-    /// <summary>The events beyond the Sim# clock, such as very long timeouts; null until there is one.</summary>
+    /// <summary>
+    /// A built-in calendar for the events after the end of the Sim# clock, such as very long timeouts. It is null until
+    /// there is such an event.
+    /// </summary>
     private LadderCalendar? _distantEvents;
     private long _lastSequence = -1;
 

@@ -24,7 +24,9 @@ public enum Marker
 /// The colours are those of the Okabe-Ito palette that have a contrast of at least 3:1 on white; people with colour
 /// blindness can tell them apart. Dash pattern and marker also differ between schemes, for printing in grey.
 /// </remarks>
-/// <param name="Dash">Lengths of dashes and gaps in points; empty for a solid line.</param>
+/// <param name="Dash">
+/// Alternating lengths of dashes and gaps in typographic points, such as "4 2"; empty for a solid line.
+/// </param>
 /// <param name="IsOpen">True when the marker is only outlined.</param>
 public sealed record PlotStyle(string Label, string Color, string Dash, Marker Marker, bool IsOpen)
 {

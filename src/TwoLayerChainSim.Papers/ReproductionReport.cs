@@ -7,6 +7,10 @@ namespace TwoLayerChainSim.Papers;
 /// The page report.html of the command <c>reproduce</c>. For each claim it shows the paper's statement, the verdict
 /// recorded in docs/reproduce.md and the verdict of this run.
 /// </summary>
+/// <remarks>
+/// A reading is one interpretation of a paper. Here a <c>Finding</c> is the check of one claim under one reading: a
+/// verdict and the numbers that support it (<c>Found</c>).
+/// </remarks>
 internal static class ReproductionReport
 {
     private static readonly Markup Css = new("""
@@ -33,6 +37,8 @@ internal static class ReproductionReport
     ];
 
     /// <summary>Returns the HTML of the page.</summary>
+    /// <param name="runs">The reproduced figures, each with its result.</param>
+    /// <param name="record">The verdicts that docs/reproduce.md records.</param>
     /// <param name="missing">One sentence for each figure that failed or did not run.</param>
     public static string Write(
         IReadOnlyList<ReproductionRun> runs, ReproductionSettings settings, RecordedVerdicts record,
@@ -65,6 +71,7 @@ internal static class ReproductionReport
             var command = $"twolayerchain reproduce {run.Reproduction.Id}";
             html.Add($"<section id=\"{run.Reproduction.Id}\"><h2>{run.Reproduction.Title}</h2>")
                 .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>{command}</code></p>");
+            // Choices are notes on the assumptions that the reproduction makes where the paper is silent.
             AddList(html, run.Result.Choices);
             // Two columns: the figures on the left, the claims on the right.
             html.Add($"<div class=\"beside\"><div>");
@@ -85,7 +92,7 @@ internal static class ReproductionReport
         return html.Add($"</main><script>{ReportScript.Text}</script></body></html>").ToString();
     }
 
-    /// <summary>Returns the seed, the number of replications and the source of the images.</summary>
+    /// <summary>Returns the seed, the number of replications and the source of the training images.</summary>
     public static string Describe(ReproductionSettings settings) =>
         $"seed {settings.Seed}, up to {settings.Replications} replications. {settings.Images}";
 

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <remarks>
 /// A message's random draws are hashes of the seed, its link and its sequence number on that link. They do not depend
 /// on other messages, so removing a fault while a failing scenario is minimized leaves the other draws unchanged.
+/// Names that end in "Us" or "Ns" are times in microseconds or nanoseconds.
 /// </remarks>
 internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 {
@@ -47,7 +48,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         var link = GetLinkIndex(from, receiver);
         var number = _sentCounts[link]++;
 
-        // Listed and random faults end at HealUs. DrawFate still applies partitions after that.
+        // The network heals at the time HealUs: listed and random faults end then. Partitions have their own end times,
+        // so DrawFate still applies them.
         var isHealed = Microseconds.FromTime(now) >= _record.HealUs;
         var listedFault = isHealed ? null : _listedFaults?.GetValueOrDefault((link, number));
         var fate = listedFault?.Fate ?? DrawFate(link, number, now);
@@ -127,6 +129,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         var drawnNs =
             (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
         var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
+
+        // SlowFactor slows all links of one replica. BackFactor slows one direction, which makes links asymmetric.
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
         var goesToLowerIndex = receiver < from;
         delayNs *= (isSlow ? _record.SlowFactor : 1) * (goesToLowerIndex ? _record.BackFactor : 1);

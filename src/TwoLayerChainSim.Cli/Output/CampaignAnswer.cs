@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The short answer of the command <c>campaign</c>: whether any consensus protocol failed.</summary>
 /// <remarks>
-/// A protocol fails a scenario if it ends worse than the injected faults can explain. A stall or a safety violation
-/// under more faults than the protocol tolerates is expected, and is no failure.
+/// Here a scenario is one consensus simulation with random faults. A protocol fails a scenario if it ends worse than
+/// the injected faults can explain. A stall or a safety violation under more faults than the protocol tolerates is
+/// expected, and is no failure.
 /// </remarks>
 internal static class CampaignAnswer
 {
@@ -42,6 +43,8 @@ internal static class CampaignAnswer
             ],
             report.Verdicts.OrderByDescending(entry => Count(entry.Value, Failures)));
         StudyFinding[] caveats = [.. StudyFinding.From("coverage", Importance.Caveat, ListGaps(report, isInterrupted))];
+
+        // The hash is a checksum of all simulated events. Repeating the campaign must give the same hash.
         var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
         return new ShortAnswer(verdict, table, caveats, setup);
     }

@@ -13,10 +13,11 @@ namespace TwoLayerChainSim.Engine;
 /// </param>
 public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom = Cause.Any, string? With = null)
 {
-    /// <summary>
-    /// The value of <see cref="Who"/> or <see cref="Whom"/> if no number is given. In a <see cref="ResourceChange"/>, a
-    /// label without numbers is a wildcard for all resources with its template.
-    /// </summary>
+    /// <summary>The value of <see cref="Who"/> or <see cref="Whom"/> if no number is given.</summary>
+    /// <remarks>
+    /// A <see cref="ResourceChange"/> makes a resource faster or slower. There, a label without numbers stands for all
+    /// resources with its template.
+    /// </remarks>
     public const int Any = -1;
 
     /// <summary>
@@ -72,7 +73,7 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
         }
     }
 
-    /// <summary>An additional remark for the explanation; default if there is none.</summary>
+    /// <summary>An additional remark for the explanation. If there is none, its template is null.</summary>
     internal Cause Note
     {
         get => _annotation?.Note ?? default;
@@ -80,7 +81,8 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     }
 
     /// <summary>
-    /// If the step waited for the last of several activities: the second to last, and how much earlier it ended.
+    /// For a step that waited for several activities, the activity that ended second to last. <c>Earlier</c> is the
+    /// time from its end to the end of the last one. Null for other steps.
     /// </summary>
     internal (Cause Cause, SimDuration Earlier)? RunnerUp
     {

@@ -9,10 +9,12 @@ namespace TwoLayerChainSim.Engine;
 /// </summary>
 public static class PortableMath
 {
+    /// <summary>The number of floats in a 256-bit vector.</summary>
     private const int Lanes = 8;
 
     /// <summary>
-    /// Adding this constant rounds a small double to an integer, which ends up in the low mantissa bits.
+    /// Adding this constant rounds a double of magnitude below 2^51 to an integer, because the sum has no bits left for
+    /// a fraction. The integer ends up in the low bits of the sum's mantissa.
     /// </summary>
     private const double RoundingConstant = 1.5 * (1L << 52);
 

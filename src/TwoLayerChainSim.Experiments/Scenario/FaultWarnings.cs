@@ -38,6 +38,7 @@ internal static class FaultWarnings
             }
 
             // A protocol that tolerates only crashes cannot handle a fault that lies, that is, sends false messages.
+            // A committee's Consensus is the scenario key that selects its protocol.
             var committees =
                 attackedSchemes.SelectMany(scheme => scheme.Committees).DistinctBy(committee => committee.Consensus);
             foreach (var committee in committees)
@@ -68,6 +69,7 @@ internal static class FaultWarnings
         }
 
         // The population is the group from which the victims are drawn, such as all devices.
+        // Every committee has validators and links, whereas only some consist of devices or of MEC nodes.
         var population = FaultRules.GetPopulation(fault.On);
         var isInEveryCommittee = population is FaultTarget.Validators or FaultTarget.Links;
         return scheme.Committees.Any(committee =>
@@ -75,6 +77,7 @@ internal static class FaultWarnings
             && (isInEveryCommittee || committee.Members.Contains(population))
             && !IsProofOfWork(protocolKey: committee.Consensus));
 
+        // Proof of work runs no committee protocol, so the fault has nothing to act on.
         bool IsProofOfWork(string protocolKey) =>
             ConsensusCatalog.Find(scenario[protocolKey].Value.Yaml).Committee is null;
     }

@@ -12,12 +12,13 @@ public readonly record struct ConsensusMessage(
     MessageKind Kind, int Height, int View, Digest Value, ulong Signature = 0, IMessageBody? Body = null)
 {
     /// <summary>
-    /// Index of the sender in the committee. The host sets it, so a replica cannot impersonate another.
+    /// Index of the sender in the committee. The simulator sets it on sending, so a replica cannot impersonate another.
     /// </summary>
     public int From { get; init; }
 
     /// <summary>
-    /// Index of the protocol instance if several run in parallel, otherwise 0. Only instance 0 decides.
+    /// Index of the protocol instance that the message belongs to. Redundant BFT runs several instances in parallel, of
+    /// which only instance 0 decides. Protocols with one instance use 0.
     /// </summary>
     public int Instance { get; init; }
 }
@@ -78,7 +79,7 @@ public enum MessageKind
     /// <summary>The leader proposes a value; it counts as the leader's prepare vote.</summary>
     PrePrepare,
 
-    /// <summary>A backup accepts the proposal of the view.</summary>
+    /// <summary>A replica other than the leader accepts the proposal of the view.</summary>
     Prepare,
 
     /// <summary>A replica has seen a quorum of prepare votes.</summary>

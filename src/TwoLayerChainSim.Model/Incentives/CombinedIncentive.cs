@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The contract and the Stackelberg incentive applied together.</summary>
 /// <remarks>
-/// The contract admits devices and rewards each by its type. The Stackelberg pricing game then prices the CPU time of
-/// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
-/// and is paid by both incentives.
+/// The contract admits devices and rewards each by its type, which is its class of data quality. The Stackelberg
+/// pricing game then prices the CPU time of the admitted devices. A device trains at the higher of the two agreed
+/// frequencies, must meet the game's deadline, and is paid by both incentives.
 /// </remarks>
 public sealed class CombinedIncentive : IIncentive
 {
@@ -25,7 +25,7 @@ public sealed class CombinedIncentive : IIncentive
         "combined", "The contract admits and rewards devices; the Stackelberg game prices their CPU time",
         "[P] Kang 2019 with arXiv:2202.10938", context => new CombinedIncentive(context))
     {
-        Style = new PlotStyle("Combined", PlotStyle.Green, "4 2", Marker.Triangle, IsOpen: false),
+        Style = new PlotStyle("Combined", PlotStyle.Green, Dash: "4 2", Marker.Triangle, IsOpen: false),
     };
 
     /// <inheritdoc/>
@@ -55,6 +55,7 @@ public sealed class CombinedIncentive : IIncentive
 
         return game with
         {
+            // If either frequency is null (none agreed), the comparison is false and the contract's value applies.
             TrainingHz = game.TrainingHz > contract.TrainingHz ? game.TrainingHz : contract.TrainingHz,
             Reason = game.Reason.Length > 0 ? game.Reason : contract.Reason,
         };

@@ -5,6 +5,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// Each MEC node (edge server; the paper's publisher) has a direct opinion of every device (worker) whose updates it
 /// has validated. The final reputation fuses that opinion with the opinions of the other MEC nodes, the
 /// recommendations. A recommendation counts more, the more similarly the two nodes rate devices.
+/// An opinion consists of belief, disbelief and uncertainty (subjective logic). A rating is the reputation that follows
+/// from a direct opinion alone.
 /// </remarks>
 public sealed class ReputationBook
 {
@@ -64,6 +66,7 @@ public sealed class ReputationBook
     {
         foreach (var device in devices)
         {
+            // Histories move with their device, so only one MEC node holds a history with interactions.
             var index = Array.FindIndex(_histories[device], known => known.History.HasInteractions);
             if (index >= 0 && _histories[device][index].Mec != mec)
             {
@@ -73,7 +76,8 @@ public sealed class ReputationBook
     }
 
     /// <summary>
-    /// Records all interactions of <paramref name="device"/> with <paramref name="mec"/> in a time slot.
+    /// Records all interactions of <paramref name="device"/> with <paramref name="mec"/> in one time slot. A slot is a
+    /// period, such as a week, that yields one opinion. Older slots weigh less.
     /// </summary>
     /// <param name="positive">Number of positive interactions.</param>
     public void RecordSlot(int mec, int device, int positive, int negative)
@@ -113,6 +117,7 @@ public sealed class ReputationBook
     /// <param name="positive">The number of positive interactions among them.</param>
     private void LimitGain(int mec, int device, int positive)
     {
+        // Reputations lie in [0, 1], so a maximum gain of 1 means no limit.
         if (_options.MaxGain < 1)
         {
             _ceilings[device] = Reputation(mec, device) + (positive * _options.MaxGain);

@@ -33,6 +33,7 @@ internal sealed class StackelbergRound() : Game(
             return null;
         }
 
+        // Each client has its item of the list "clients", whose Record holds the settings, and its training work.
         var works = clients
             .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60))
             .ToArray();
@@ -47,6 +48,7 @@ internal sealed class StackelbergRound() : Game(
 
         if (Options.MiningBudget > Options.Budget)
         {
+            // The arguments are the allowed values, and then the keys that may be at fault.
             file.Reject("at most the budget", "mining-budget", "budget");
         }
 
@@ -61,6 +63,7 @@ internal sealed class StackelbergRound() : Game(
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
             // Nobody takes part. Report the deadline as invalid, with the shortest one that would admit a client.
+            // The message lists the allowed deadlines; "none" means that no deadline helps. Judge.Text rounds a number.
             var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
             file.Reject(
                 double.IsFinite(shortestDeadline)
@@ -75,6 +78,7 @@ internal sealed class StackelbergRound() : Game(
         {
             Findings = Summarise(outcome),
             Table = table,
+            // Here the digest is the condensed table for display, not a hash.
             Digest = ClientGroup.MergeEqualRows(ShortenReasons(table)),
             Figures = [PlotPayments(outcome)],
         };
@@ -140,6 +144,7 @@ internal sealed class StackelbergRound() : Game(
             "Payment and cost of each client",
             "What each client is paid for training and for mining, and what its energy costs; 0 where it "
                 + "takes no part.",
+            // The unit "1" marks a dimensionless number.
             new FigureAxis("client", "Client", Unit: "1"),
             new FigureAxis("money", "Money", Unit: "1"),
             CreateBars("paid, all", color: 0, CurveLine.Solid, reply => reply.Payment),

@@ -3,6 +3,9 @@ using TwoLayerChainSim.Model.Consensus;
 namespace TwoLayerChainSim.Swarm.Twins;
 
 /// <summary>The totals of a Twins campaign.</summary>
+/// <remarks>
+/// A schedule is one test case. It fixes the leader and the network partition of each view, encoded as an integer.
+/// </remarks>
 /// <param name="AllDecided">Number of schedules in which all three correct replicas decided.</param>
 /// <param name="SomeDecided">Number of schedules in which only one or two of them decided.</param>
 /// <param name="Broken">Number of schedules in which a checker found a violation.</param>

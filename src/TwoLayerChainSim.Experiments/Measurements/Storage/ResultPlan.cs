@@ -16,9 +16,9 @@ internal sealed record ResultPlan
     {
         NameRule.RequireName(scenario, "scenario");
 
-        // The list has the fixed columns of metrics.csv and summary.csv, and one column for each swept key. A key whose
-        // name occurs twice therefore clashes with another column.
-        Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns([])];
+        // The list has the fixed columns of metrics.csv and summary.csv. Only metrics.csv adds the swept keys, so a key
+        // whose name occurs twice clashes with another column.
+        Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns(sweptKeys: [])];
         foreach (var key in sweptKeys)
         {
             NameRule.RequireName(key, "swept key");
@@ -56,7 +56,7 @@ internal sealed record ResultPlan
     public bool IsOpen { get; init; }
 
     /// <summary>
-    /// The hash of the settings with which all run ids begin. By default it is taken from the first planned run.
+    /// The hash of the settings. Every run id begins with it. By default it is taken from the first planned run.
     /// </summary>
     public string Configuration
     {

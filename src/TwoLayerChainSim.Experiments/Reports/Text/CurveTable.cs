@@ -19,11 +19,12 @@ internal static class CurveTable
             // differ or, if there is none, of the x axis, whose values head the other columns.
             new Column<Curve>((figure.CurveAxis ?? figure.X).TitleWithUnit, curve => curve.Style.Label),
 
-            // On a long x axis, PositionsOfTable is an even sample of the positions.
+            // A long x axis gets columns only for an evenly spaced selection of its positions.
             .. figure.PositionsOfTable.Select(x => new Column<Curve>(figure.X.TextOf(x), curve => FormatAt(curve, x))),
         ];
         if (hasCounts)
         {
+            // The header "n" stands for the number of replications.
             columns.Add(new Column<Curve>("n", FormatCounts));
         }
 

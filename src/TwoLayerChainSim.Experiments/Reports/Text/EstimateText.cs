@@ -28,6 +28,7 @@ internal static class EstimateText
             // An interval without a standard deviation, such as the exact interval of a proportion, is not symmetric.
             return $"{FormatBound(mean)} [{FormatBound(low)}, {FormatBound(high)}]";
 
+            // An interval that ends at 1 or below is taken as a proportion, which gets a fixed number of decimals.
             string FormatBound(double value) =>
                 high <= 1 ? FormatFixed(value, decimals: 3) : Significant(value, digits: 3);
         }
@@ -47,10 +48,12 @@ internal static class EstimateText
     /// for the number of replications.
     /// </summary>
     public static string FormatForTable(Estimate estimate) =>
-        estimate is { Mean: { } mean, HalfWidth: null } ? Significant(mean, 4) : Format(estimate);
+        estimate is { Mean: { } mean, HalfWidth: null } ? Significant(mean, digits: 4) : Format(estimate);
 
     /// <summary>Formats a paired difference, such as <c>+0.12 (95 % CI +0.10 to +0.14)</c>.</summary>
-    /// <param name="comparisons">The number of comparisons over which the interval is simultaneous.</param>
+    /// <param name="comparisons">
+    /// The number of comparisons whose intervals hold together (simultaneously) with 95 % confidence.
+    /// </param>
     public static string FormatDifference(Estimate difference, int comparisons = 1)
     {
         if (difference is not { Mean: { } mean, Low: { } low, High: { } high })
@@ -67,7 +70,7 @@ internal static class EstimateText
         }
 
         var half = (high - low) / 2;
-        var decimals = IsRoundingNoise(half, mean) ? CountDecimals(mean, 3) : CountUncertaintyDecimals(half);
+        var decimals = IsRoundingNoise(half, mean) ? CountDecimals(mean, digits: 3) : CountUncertaintyDecimals(half);
         var family = comparisons == 1 ? string.Empty : $", simultaneous over {comparisons} comparisons";
         return $"{FormatSigned(mean, decimals)} (95 % CI {FormatSigned(low, decimals)} to "
             + $"{FormatSigned(high, decimals)}{family})";
@@ -84,7 +87,7 @@ internal static class EstimateText
 
         var direction = difference.Mean > 0 ? "rises" : "falls";
         var suffix = unit == "1" ? "" : $" {unit}";
-        return $"{direction} by {Significant(Math.Abs(difference.Mean!.Value), 2)}{suffix}";
+        return $"{direction} by {Significant(Math.Abs(difference.Mean!.Value), digits: 2)}{suffix}";
     }
 
     /// <summary>Formats a difference as a comparison, such as <c>is 0.70 s lower with B than with A</c>.</summary>
@@ -103,7 +106,10 @@ internal static class EstimateText
         return $"is {amount}{suffix} {direction} with {subject} than with {baseline}";
     }
 
-    /// <summary>Formats the interval that goes with <see cref="FormatChange"/>, in brackets.</summary>
+    /// <summary>
+    /// Formats the interval that goes with <see cref="FormatChange"/>, in brackets. Its bounds have two significant
+    /// digits.
+    /// </summary>
     public static string FormatChangeInterval(Estimate difference) => difference switch
     {
         // A significant decrease is worded "falls by 0.70", without a sign, so its bounds lose their signs too.

@@ -36,6 +36,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             (item, index) => ReadItem(FormattableString.Invariant($"{key.Path}[{index}]"), item, key.Allowed))
             .Where(item => item.IsValid).ToArray();
         var yaml = $"[{string.Join(", ", items.Select(item => item.Yaml))}]";
+
+        // A list has no numeric value, so Number is 0. SiText is an item's text with its quantities in SI units.
         return new ScenarioValue(Yaml: yaml, Text: yaml, Number: 0, [.. items.Select(item => item.SiText)])
         {
             Faults = [.. items.Select(item => item.ToFault())],
@@ -119,6 +121,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         }
         else if (fields.Entry is { } entry)
         {
+            // The field "kind" names a valid catalogue entry. ReadField has already reported an invalid kind.
             CheckParameters(fields, entry);
             CheckName(fields, entry);
         }
@@ -177,6 +180,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         var nodeSelector = Selectors.FirstOrDefault(name => name != "fraction" && fields.Origins.ContainsKey(name));
         if (!entry.Targets.Contains(fields.Target))
         {
+            // The default target always fits the kind, so the item must have the field "on".
             ReportError(
                 fields, fields.Origins["on"], ".on",
                 $"found '{FaultKeys.Word(fields.Target)}' ({entry.Name} does not happen there)",

@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>
-/// The effect of an alternative value of a setting on the conclusion of the baseline, the comparison of designs
-/// (schemes or variants) with the scenario's own settings. assumptions.csv uses these names.
+/// The effect of an alternative value of a setting on the baseline's conclusion. assumptions.csv uses these names.
 /// </summary>
+/// <remarks>
+/// A design is a scheme or a variant. The baseline compares the designs with the scenario's own settings.
+/// </remarks>
 internal enum AlternativeOutcome
 {
     /// <summary>
@@ -26,11 +28,15 @@ internal enum AlternativeOutcome
 
 /// <summary>The result of trying one alternative.</summary>
 /// <param name="Ranking">
-/// The ranking of the designs from the last and largest measurement; null if the alternative failed or is invalid.
+/// The ranking of the designs; null if the alternative failed or is invalid. A doubtful result is measured again with
+/// more replications, and this ranking comes from the last measurement.
 /// </param>
 internal sealed record AlternativeResult(Alternative Alternative, AlternativeOutcome Outcome, Ranking? Ranking)
 {
-    /// <summary>The id of the design with which the baseline's best design is compared; null without runs.</summary>
+    /// <summary>
+    /// The id of the design with which the baseline's best design is compared; null without runs. If the baseline has a
+    /// clear winner, the rival is the best of the other designs.
+    /// </summary>
     public string? Rival { get; init; }
 
     /// <summary>

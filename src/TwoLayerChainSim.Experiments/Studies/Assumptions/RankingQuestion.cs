@@ -5,8 +5,11 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-/// <summary>One claim of a comparison that a review tests: which design is the fastest, or the most accurate.</summary>
-/// <remarks>A design is a scheme or a variant. The baseline is the comparison with its own settings.</remarks>
+/// <summary>A question that <c>--assumptions</c> examines: which design is the fastest, or the most accurate.</summary>
+/// <remarks>
+/// A design is a scheme or a variant. The baseline compares the designs with the scenario's own settings. An
+/// alternative changes one of those settings, to test whether the answer still holds.
+/// </remarks>
 internal sealed partial class RankingQuestion(
     Affects subject, ResolvedScenario baseline, Axis designs, int replications)
 {
@@ -19,11 +22,12 @@ internal sealed partial class RankingQuestion(
     /// <summary>Training is costly, so accuracy is compared early in the training.</summary>
     private const int MaxTrainedEpisodes = 6;
 
+    /// <summary>The result by which the designs are ranked: delay or accuracy.</summary>
     public Affects Subject { get; } = subject;
 
     /// <summary>
-    /// The scenario at the last point on the x axis of the comparison's figure. The common defence of all designs
-    /// (<c>compare.defence</c>) is applied later, because an alternative may change it.
+    /// The scenario at the last point of the comparison's study; for delay, that is the last device count. The common
+    /// defence of all designs (<c>compare.defence</c>) is applied later, because an alternative may change it.
     /// </summary>
     public ResolvedScenario Baseline { get; } = baseline;
 
@@ -32,7 +36,9 @@ internal sealed partial class RankingQuestion(
     /// </summary>
     public Axis Designs { get; } = designs;
 
-    /// <summary>The number of replications of the baseline and of a full confirmation.</summary>
+    /// <summary>
+    /// The number of replications of the baseline. An alternative with a doubtful first result gets up to as many.
+    /// </summary>
     public int Replications { get; } = replications;
 
     public bool IsDelay => Subject == Affects.Delay;
@@ -92,6 +98,7 @@ internal sealed partial class RankingQuestion(
     /// <exception cref="InputException">The alternative is invalid in this scenario.</exception>
     public ImmutableArray<PlannedRun> PlanRuns(Alternative? alternative, IEnumerable<string> designs, int replications)
     {
+        // A run's Key.Scheme holds the name of its design, which may be a variant.
         PlannedRun[] baseline =
             [.. BaselineRuns.Where(run => designs.Contains(run.Key.Scheme) && run.Key.Replication < replications)];
         if (alternative is null)

@@ -10,12 +10,14 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </summary>
 internal static class Divergence
 {
-    /// <summary>Start of the remark with which the journal marks such a run.</summary>
+    /// <summary>
+    /// The start of such a run's remark, which is a note that the journal keeps with the run's result.
+    /// </summary>
     private const string Mark = "The model diverged under attack";
 
     /// <summary>
-    /// A model has diverged when its largest absolute parameter exceeds this factor times that of the initial model, or
-    /// this factor itself if the initial model's parameters are all below 1.
+    /// A model has diverged when its size exceeds this factor times the initial model's size. The size is the largest
+    /// absolute parameter. An initial size below 1 counts as 1.
     /// </summary>
     private const float GrowthFactor = 1e6f;
 

@@ -31,8 +31,8 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {
     /// <summary>
-    /// Returns the label of a miner's search time in the causal trace. The trace replaces {0} with the miner's index;
-    /// <c>With</c> names the resource that was busy.
+    /// Returns the label under which a miner's search time appears in explanations of delays. The miner's index
+    /// replaces {0}. <c>With</c> names the resource that was busy, which is the miner itself.
     /// </summary>
     public static Cause CreateMiningCause(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
 
@@ -69,9 +69,11 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
             for (var miner = 0; miner < _findTimes.Length; miner++)
             {
                 // The time to find a block is exponential with the miner's rate (Kim et al. 2020, Sec. III-B).
-                var work = miners.Streams[miner].NextExponential();
+                var exponentialWithMean1 = miners.Streams[miner].NextExponential();
                 var rate = miners.RatesHz[miner];
-                _findTimes[miner] = rate > 0 ? ready[miner] + SimDuration.FromSeconds(work / rate) : SimTime.MaxValue;
+                _findTimes[miner] = rate > 0
+                    ? ready[miner] + SimDuration.FromSeconds(exponentialWithMean1 / rate)
+                    : SimTime.MaxValue;
             }
 
             _winner = Array.IndexOf(_findTimes, _findTimes.Min());

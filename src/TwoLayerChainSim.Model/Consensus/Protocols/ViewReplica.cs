@@ -8,12 +8,14 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <remarks>
 /// A replica that abandons a view broadcasts a view change. It joins a later view once more than f replicas have moved
-/// on, where f faults are tolerated. It restarts the view timer once a quorum waits for the same leader (Castro and
-/// Liskov, OSDI 1999, sections 4.4 and 4.5.2). The leader of a later view proposes without a client request, because
-/// the client would have repeated it by then.
+/// on, where f faults are tolerated. It restarts the view timer once a quorum has sent view changes for its view
+/// (Castro and Liskov, OSDI 1999, sections 4.4 and 4.5.2). That code is in ViewReplicaChange.cs.
+/// If the committee has a client, the first leader waits for the client's request before it proposes. The leader of a
+/// later view does not wait, because the client would have repeated the request by then.
 /// </remarks>
 public abstract partial class ViewReplica : IConsensusProtocol
 {
+    /// <summary>The id of the view timer, which is the replica's only timer.</summary>
     private const int ViewTimer = 0;
 
     /// <summary>Messages for a later height or view. They are replayed when the replica enters a new view.</summary>
@@ -26,6 +28,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <summary>True if this replica has sent its view change for the current view a second time.</summary>
     private bool _hasRepeatedViewChange;
 
+    /// <summary>True once a quorum of view changes for the current view has restarted the view timer.</summary>
     private bool _sawQuorumOfViewChanges;
 
     /// <summary>True once the client's request has arrived, or from the start if there is no client.</summary>
@@ -103,8 +106,8 @@ public abstract partial class ViewReplica : IConsensusProtocol
     }
 
     /// <summary>
-    /// True if a replica that times out while others are in an earlier view repeats its view change once before it
-    /// moves on, so that they can catch up. This is needed if replicas may begin a height in different views.
+    /// True if a replica waits once for others that are still in an earlier view. On its first timeout it then repeats
+    /// its view change instead of moving on. This is needed if replicas may begin a height in different views.
     /// </summary>
     protected virtual bool RepeatsViewChange => false;
 

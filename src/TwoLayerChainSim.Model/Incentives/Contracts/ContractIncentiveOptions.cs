@@ -26,6 +26,8 @@ public sealed record ContractIncentiveOptions
     [Setting("Local accuracy of the highest type", Kang, 1e-6, 0.999999)]
     public double AccuracyHigh { get; init; } = 0.92;
 
+    // A device needs log(1/accuracy) local iterations per episode. This setting selects the base of the logarithm,
+    // which the paper does not give.
     [Setting("Logarithm in the local iterations log(1/accuracy) of a type", "[P]; not given")]
     public IterationLogarithm Logarithm { get; init; } = PaperDefaults.Logarithm;
 
@@ -37,6 +39,7 @@ public sealed record ContractIncentiveOptions
     [Setting("Budget per episode and device under contract", Kang, 1e-6, 1e9)]
     public double BudgetPerDevice { get; init; } = 100;
 
+    // The publisher's satisfaction is this weight times ln(time limit - time taken), so it prefers fast devices.
     [Setting("Weight of the publisher's satisfaction with short times", Kang, 1e-6, 1e9)]
     public double Satisfaction { get; init; } = PaperDefaults.SatisfactionWeight;
 
@@ -47,6 +50,8 @@ public sealed record ContractIncentiveOptions
     public double EnergyCoefficient { get; init; } = PaperDefaults.EnergyCoefficient;
 
     // The contract's frequencies have no unit and are typically 0.5 to 0.7; this setting converts them to Hz.
+    // If the devices have measured speeds, the default is instead 1.4 times the frequency of the slowest device.
+    // That device can then accept every item, because 0.7 × 1.4 < 1.
     [Setting(
         "CPU frequency per frequency unit of the contract; items of 0.5 to 0.7 then fit devices of 1 to 3 GHz",
         "[P] with measured speeds, 1.4 times that of the slowest device", "1 kHz", "1000 GHz")]

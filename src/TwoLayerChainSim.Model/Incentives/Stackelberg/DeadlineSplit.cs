@@ -14,10 +14,12 @@ internal static class DeadlineSplit
     /// </summary>
     private const double RelativeSlack = 1e-12;
 
-    /// <summary>Returns the optimal durations in minutes, given a minimum duration for each task.</summary>
+    /// <summary>Returns the optimal minutes of training and of mining, given a minimum duration for each.</summary>
+    /// <param name="work">The client's deadline and its work. One GHz minute is a minute of computing at 1 GHz.</param>
     /// <param name="paymentSlope">
     /// Derivative of the total payment with respect to the training time; must be non-increasing.
     /// </param>
+    /// <returns>The client's reply to the prices: the two durations, and the case (<c>Kind</c>) that applies.</returns>
     public static (ReplyKind Kind, double TrainingMinutes, double MiningMinutes) FindBest(
         ClientWork work, double shortestTraining, double shortestMining, Func<double, double> paymentSlope)
     {

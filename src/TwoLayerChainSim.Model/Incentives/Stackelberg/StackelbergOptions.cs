@@ -37,6 +37,7 @@ public sealed record StackelbergOptions
     [Setting("Part of the budget for mining, split evenly among the clients", Wang + " (5 a client)", 0, 1e12)]
     public double MiningBudget { get; init; } = 250;
 
+    // The owner's utility is the model's worth minus this weight times the sum of the clients' minutes and payments.
     [Setting("Weight of a minute and of a unit of money against the value of the model", Wang + " (0.1)", 0, 1e6,
         Name = "xi")]
     public double TimeAndMoneyWeight { get; init; } = 0.1;
@@ -70,6 +71,8 @@ public sealed record StackelbergOptions
     [Setting("Whether to turn away clients that cost more than they add", "[P]", Name = "selective")]
     public bool IsSelective { get; init; } = true;
 
+    // A client that would abstain may be offered a part of its training work, small enough for the budget to cover.
+    // This setting is the smallest such part.
     [Setting("Smallest share to which a client's training may be cut; 1 never cuts", "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;
 

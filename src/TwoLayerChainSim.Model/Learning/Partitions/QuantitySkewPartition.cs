@@ -11,7 +11,12 @@ public sealed partial record QuantitySkewPartition : IDataPartitioner
         When = "learning.partition=quantity-skew")]
     public double Sigma { get; init; } = 0.5;
 
-    /// <inheritdoc/>
+    /// <summary>Assigns samples to devices and returns each device's sample indices.</summary>
+    /// <param name="pool">The indices of the samples that may be used, in random order.</param>
+    /// <param name="total">The number of samples to assign; at least one per device.</param>
+    /// <param name="devices">The number of devices.</param>
+    /// <param name="data">The training set. This partition ignores it, because labels play no role.</param>
+    /// <param name="stream">The random numbers for the sizes.</param>
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
     {

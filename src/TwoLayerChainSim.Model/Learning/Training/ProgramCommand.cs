@@ -37,8 +37,8 @@ public sealed record ProgramFacts(
     internal const double OperationsPerMultiplyAdd = 6;
 
     /// <summary>
-    /// The labels of the program's own data, as training and test sets without images; null if the program trains on
-    /// the simulator's data.
+    /// The training and test sets of the program's own data; null if the program trains on the simulator's data. They
+    /// hold only the labels, because the samples stay in the program and need not be digits.
     /// </summary>
     public DigitData? Data { get; init; }
 
@@ -47,7 +47,7 @@ public sealed record ProgramFacts(
     /// </summary>
     internal bool TrainsFrozenLayers { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The multiply-adds needed to classify one sample, estimated from the cost of training.</summary>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>

@@ -29,7 +29,8 @@ public static class ResourceSplit
     /// <param name="epoch">The time t_T of one epoch.</param>
     /// <param name="block">The time t_B to mine a block.</param>
     /// <param name="gain">
-    /// The ratio x of an epoch's progress to the loss that the epoch adds because local models drift apart.
+    /// The ratio x of two effects of one more epoch: the progress in training, divided by the loss that arises because
+    /// the local models drift apart.
     /// </param>
     public static double BestRounds(double total, double epoch, double block, double gain) =>
         total / Math.Sqrt((block * block) + (epoch * block * gain));

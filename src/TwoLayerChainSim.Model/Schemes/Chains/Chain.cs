@@ -17,15 +17,20 @@ internal sealed record DecisionRequest
     public required ChainLayers Layer { get; init; }
 
     /// <summary>
-    /// False if the block holds no model, only transactions of the chain's other users. Such a block suffers the faults
-    /// of an episode, but that episode's metrics do not count it.
+    /// False if the block holds no model, only transactions of the chain's other users. The episode that is passed with
+    /// such a block determines the active faults. Its metrics do not count the block.
     /// </summary>
     public bool IsChargedToEpisode { get; init; } = true;
 
-    /// <summary>The block's entry in a window of concurrent blocks; null if blocks are decided one at a time.</summary>
+    /// <summary>
+    /// The block's place among the blocks that are decided concurrently; null if blocks are decided one at a time.
+    /// </summary>
     public BlockInFlight? InFlight { get; init; }
 
-    /// <summary>The pipeline of a chained protocol; null if the block gets a consensus run of its own.</summary>
+    /// <summary>
+    /// The pipeline of a protocol that overlaps the voting phases of consecutive blocks (a chained protocol). It is
+    /// null if the block is decided in a separate execution of the protocol.
+    /// </summary>
     public BlockPipeline? Pipeline { get; init; }
 
     /// <summary>An additional audit of the decided block, which returns a problem or null. Optional.</summary>
@@ -189,8 +194,8 @@ internal class Chain(SimulatedWorld world, string name)
     {
         var now = world.Simulator.Now;
 
-        // The scene gives the faults their context, and the blocks with which Byzantine members equivocate (Variant)
-        // or poison the model.
+        // The scene tells the faults when and on which chain they act. It also builds the blocks of Byzantine members:
+        // Variant gives a conflicting block for equivocation, and Poisoned a block with a poisoned model.
         var scene = new CommitteeScene(
             name, request.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + request.Options.LongestWait)
         {
@@ -202,7 +207,8 @@ internal class Chain(SimulatedWorld world, string name)
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene);
 
-        // Wiring rules are network faults. A member also counts as faulty if the run does not wait for its decision.
+        // The wiring's rules are the network faults. A member also counts as faulty if the committee does not wait for
+        // its decision.
         var hasNetworkFaults = wiring.Rules.Count > 0;
         var hasFaultyMembers = wiring.Members.Any(member => member.Fault is not null || !member.IsAwaited);
         return hasNetworkFaults || hasFaultyMembers
@@ -231,6 +237,8 @@ internal class Chain(SimulatedWorld world, string name)
         episode.Traffic.AddMessages(request.Layer, outcome.Messages);
 
         // The processing time is divided between devices and MEC nodes by their shares of the committee.
+        // ProcessingUnits is a MEC node's time per message, in the time unit t. A device takes DeviceProcessing times
+        // as long.
         var deviceCount = wiring.Members.Count(member => member.Node >= world.Options.MecNodes);
         var deviceShare = deviceCount / (double)wiring.Members.Count;
         var processingSeconds = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
@@ -274,7 +282,10 @@ internal class Chain(SimulatedWorld world, string name)
         ? episode.Forwarding[node].Malfunctions
         : IsAttackingDevice(episode, node);
 
-    /// <summary>Checks whether a node number belongs to a malicious device that attacks in this episode.</summary>
+    /// <summary>
+    /// Checks whether a node number belongs to a malicious device that attacks in this episode. A MEC node gives a
+    /// negative device number, which matches no attacker.
+    /// </summary>
     private bool IsAttackingDevice(Episode episode, int node) => episode.Attacks.Strikes(node - world.Options.MecNodes);
 
     /// <summary>Stores and appends a block that was decided by proof of work.</summary>
@@ -285,6 +296,7 @@ internal class Chain(SimulatedWorld world, string name)
     {
         if (block is null)
         {
+            // Tell the audit whether the miners gave up because of repeated forks.
             _audit.KeptForking = episode.Counts.Forks > 0 && world.Options.Chain.ForkPolicy == ForkPolicy.Restart;
             return RecordLoss(episode, relayed);
         }
@@ -296,7 +308,7 @@ internal class Chain(SimulatedWorld world, string name)
     /// <summary>Records that a block was due but not decided.</summary>
     /// <param name="relayed">The entries submitted for the block, which are lost.</param>
     /// <param name="outcome">The outcome of the consensus; null if no committee ran.</param>
-    /// <param name="isOutvoted">True if malicious devices had a vote.</param>
+    /// <param name="isOutvoted">True if malicious devices had a vote, and so may have prevented the decision.</param>
     /// <returns>Always null, so that callers can return it in place of the block.</returns>
     public Block? RecordLoss(
         Episode episode, ImmutableArray<RelayedEntry> relayed, ConsensusOutcome? outcome = null,

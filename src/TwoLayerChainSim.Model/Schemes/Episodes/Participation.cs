@@ -22,7 +22,11 @@ public sealed class Participation
     private readonly int _episode;
     private readonly SimTime _startedAt;
     private readonly double _trainingDeadlineSeconds;
+
+    /// <summary>The terms of every candidate, including those that abstain, by device.</summary>
     private readonly Dictionary<int, DeviceTerms> _terms = [];
+
+    /// <summary>The terms of every candidate again, in the order of the candidates.</summary>
     private IReadOnlyList<DeviceTerms> _agreed = [];
 
     /// <summary>The devices that miss a deadline for training.</summary>
@@ -175,8 +179,9 @@ public sealed class Participation
     public double ProcessingFactor(int device) => MiningFactor(device) * _world.Options.Chain.DeviceProcessing;
 
     /// <summary>
-    /// Returns the factor by which a device mines and processes messages more slowly than at the reference frequency,
-    /// for which the scenario gives those speeds. It is 1 if no consensus frequency was agreed.
+    /// Returns the factor on a device's time to mine and to process messages. The scenario gives those times for a
+    /// reference frequency. The factor is that frequency divided by the agreed consensus frequency, or 1 if none was
+    /// agreed.
     /// </summary>
     public double MiningFactor(int device) =>
         _terms.GetValueOrDefault(device)?.ConsensusHz is { } hz ? _world.Options.Devices.ReferenceFrequencyHz / hz : 1;
@@ -185,7 +190,7 @@ public sealed class Participation
     public double Cycles(double operations) => operations * _world.Options.Devices.CyclesPerOperation;
 
     /// <summary>
-    /// Returns the payment entries for a block. The contract on the chain pays within the same block.
+    /// Returns the payment entries for a block. A smart contract pays for work in the block that records it.
     /// </summary>
     /// <param name="work">The devices' contributions that the block would record.</param>
     public ImmutableArray<Transaction> Payments(EpisodeWork work)
@@ -211,6 +216,8 @@ public sealed class Participation
         IReadOnlyList<Payment> payments = [.. _task.Incentive.Settle(completeWork), .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
+
+        // Unlike the incentive, the report also counts a missed collection as late. It does not count drop-outs.
         var lateCount = _late.Union(MissedCollection).Count(device => !_progressAtDropOut.ContainsKey(device));
         return IncentiveReport.Create(_agreed, payments, lateCount, frequenciesHz) with
         {

@@ -43,7 +43,8 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
     /// <param name="usual">The node's behaviour in this episode, which applies unless the node colludes.</param>
     public IForwarding GetBehaviourAsAuthor(int mec, int episode, IForwarding usual)
     {
-        // A colluding node reverses the result, as a coalition does with the aggregate of a captured committee.
+        // A colluding node flips the sign of the result; strength 1 keeps its magnitude. Colluders that control a
+        // committee do the same to its aggregate. Only the attack that forwards stale updates needs earlier updates.
         var noEarlierUpdates = new Dictionary<int, LocalUpdate>();
         return Colludes(mec)
             ? new MalfunctioningForwarding(

@@ -85,12 +85,15 @@ internal interface ISharedChain
     /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }
 
-    /// <summary>The outcomes so far of the background transactions that arrive singly.</summary>
+    /// <summary>
+    /// The outcomes so far of the background transactions, if they are simulated as single arrivals. Background
+    /// transactions come from the chain's other users and hold no model.
+    /// </summary>
     TransactionCounts Transactions { get; }
 
     /// <summary>
-    /// The chain's busy time so far: the time spent deciding and storing blocks, weighted by the number of blocks in
-    /// progress as a share of those that the chain can decide concurrently.
+    /// The time that the chain has spent deciding and storing blocks so far. If it can decide k blocks concurrently,
+    /// each block's time counts 1/k.
     /// </summary>
     SimDuration BusyTime { get; }
 
@@ -103,12 +106,12 @@ internal interface ISharedChain
 /// <summary>The maximum throughput of a chain.</summary>
 /// <param name="BlocksPerSecond">The maximum block rate.</param>
 /// <param name="Binding">The name of the bottleneck.</param>
-/// <param name="PartsPerBlock">The maximum number of tasks whose models fit into one block.</param>
+/// <param name="PartsPerBlock">The maximum number of tasks whose models (parts) fit into one block.</param>
 public sealed record ChainBound(double BlocksPerSecond, string Binding, int PartsPerBlock);
 
 /// <summary>The usage counters of a chain.</summary>
 /// <param name="Blocks">The number of blocks proposed.</param>
-/// <param name="Parts">The number of parts in those blocks; a part is one task's model with its entries.</param>
+/// <param name="Parts">The number of parts in those blocks. A part is one task's model and transactions.</param>
 /// <param name="Waited">The total time that those parts spent in the chain's queue.</param>
 public readonly record struct ChainUse(long Blocks, long Parts, SimDuration Waited)
 {

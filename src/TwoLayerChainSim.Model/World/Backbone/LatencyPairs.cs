@@ -9,8 +9,8 @@ internal static class LatencyPairs
     /// <param name="columns">The columns of the two places and of the delay.</param>
     /// <param name="cells">The rows of the file.</param>
     /// <param name="scale">
-    /// The converter to round trips in ms. It learns the unit, and whether delays are one-way, from the headings and
-    /// titles that it is given.
+    /// The converter to round trips in ms. It learns the unit, and whether delays are one-way, from the heading of the
+    /// delay column and from free text in the file, such as a title.
     /// </param>
     /// <exception cref="FormatException">A row lacks a place or has no valid delay.</exception>
     public static LatencyTable Read(LatencyColumns columns, LatencyCells cells, LatencyScale scale)
@@ -56,7 +56,8 @@ internal static class LatencyPairs
     }
 
     /// <summary>
-    /// Numbers the places in order of appearance, source before target, so that the column order does not matter.
+    /// Numbers the places in order of appearance. Within a row the source comes before the target, whichever of their
+    /// columns is first in the file.
     /// </summary>
     private static OrderedDictionary<string, int> NumberPlaces(LatencyRow[] rows, LatencyColumns columns)
     {
@@ -99,7 +100,9 @@ internal static class LatencyPairs
         }
     }
 
-    /// <summary>Returns the length in ms of the unit in a row's unit column; null if there is no such entry.</summary>
+    /// <summary>
+    /// Returns the milliseconds per unit that a row names, such as 1000 for "s"; null if the row names no unit.
+    /// </summary>
     private static double? ReadUnitMs(LatencyRow row, int? column)
     {
         var unit = column is null ? "" : row[column.Value];

@@ -30,6 +30,7 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
 
         if (latitudes.Length > 1 || longitudes.Length > 1)
         {
+            // LatencyError.Echo shortens any table text for an error message; it is not specific to latencies.
             var shortenedHeadings =
                 latitudes.Union(longitudes).Order().Select(column => LatencyError.Echo(headings[column]));
             throw new FormatException(

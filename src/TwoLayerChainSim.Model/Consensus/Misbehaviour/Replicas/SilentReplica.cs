@@ -5,8 +5,8 @@ public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
 {
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
-        "silent", "Listens but sends no consensus messages", MisbehaviourEntry.Byzantine,
-        scene => new SilentReplica(scene.Fault.Window))
+        "silent", "Listens but sends no consensus messages", Source: MisbehaviourEntry.Byzantine,
+        Behaviour: scene => new SilentReplica(scene.Fault.Window))
     {
         // The name of this misbehaviour in the command "stress".
         Verb = "silent",
