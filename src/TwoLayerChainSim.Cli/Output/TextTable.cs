@@ -143,8 +143,9 @@ internal static class TextTable
 }
 
 /// <summary>
-/// The rounding of a column's numbers for display. All cells get the same number of decimals, chosen so that the
-/// largest number has four significant digits.
+/// The rounding of a column's numbers for display. All cells get the same number of decimals: enough for four
+/// significant digits of the largest number, but at least 2 and at most 9. Trailing decimals that are zero in every
+/// number are dropped.
 /// </summary>
 internal static class RoundedNumbers
 {
@@ -167,10 +168,7 @@ internal static class RoundedNumbers
         ];
     }
 
-    /// <summary>
-    /// Returns the number of decimals that shows <see cref="SignificantDigits"/> of the largest number. Trailing
-    /// decimals that are zero in every number are dropped.
-    /// </summary>
+    /// <summary>Returns the number of decimals for a column, by the rule in the summary of this class.</summary>
     private static int CountDecimals(double largest, double[] magnitudes)
     {
         var wanted = largest > 0

@@ -36,6 +36,7 @@ internal sealed class ShapleyShares() : Game(
             return null;
         }
 
+        // A client's work is the computation that its training needs, in GHz min (1 GHz min is 6e10 cycles).
         var works = clients.Select(client => client.Training).ToArray();
         var game = new ContributionGame(works, Contribution);
         var shapley = ShapleyValues.Of(game, Orders, new RandomStreams(Seed, replication: 0).Stream("shapley"));
@@ -44,6 +45,7 @@ internal sealed class ShapleyShares() : Game(
         {
             Findings = Summarise(game, shapley),
             Table = table,
+            // The digest is the condensed table for display, not a hash.
             Digest = ClientGroup.MergeEqualRows(table),
             Figures = [PlotShares(works, shapley)],
         };
@@ -101,6 +103,7 @@ internal sealed class ShapleyShares() : Game(
             "Shares of the budget",
             "Share of each client in the budget by its Shapley value, and in the work, with clients in the order of "
                 + "their work.",
+            // The unit "1" marks a number without dimension.
             new FigureAxis("rank", "Client, by work", Unit: "1"),
             new FigureAxis("share", "Share of the budget", Unit: "1"),
             CurveChart.Curve(

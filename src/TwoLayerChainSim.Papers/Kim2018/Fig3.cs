@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// mining delays each block, and fast mining causes forks.
 /// </summary>
 /// <remarks>
-/// Claims are checked under two readings (interpretations): the printed Eq. (9), and Eq. (4) with the block's
-/// propagation in every mining attempt.
+/// In this paper, an epoch is one global round of learning. Claims are checked under two readings (interpretations).
+/// The first is the printed Eq. (9); the model's <c>AsPublished</c> holds the printed formulas. The second is Eq. (4)
+/// with the block's propagation in every mining attempt; the model's own members compute it.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "kim2018/fig3", "Time of an epoch by the block generation rate",
@@ -96,7 +97,7 @@ internal sealed class Fig3() : Reproduction(
             Judge.That(
                 "ten miners", proposedTime <= 1.01 * bestTime,
                 $"{Judge.Text(proposedTime / bestTime)}: {Judge.Text(proposedTime)} s at {Judge.Text(proposed)} Hz, "
-                    + $"{Judge.Text(bestTime)} s at {Judge.Text(best, 5)} Hz"),
+                    + $"{Judge.Text(bestTime)} s at {Judge.Text(best, digits: 5)} Hz"),
             CheckTwoMiners());
 
         Finding CheckTwoMiners()
@@ -115,6 +116,7 @@ internal sealed class Fig3() : Reproduction(
         Judge.Level(
             PropagationReading, Setting.OptimalRateHz, low: 0.1, high: 0.12,
             unstated: "none of the printed formulas gives it with the printed parameters"),
+        // MinimiserOfEpochHz is the true minimum point of Eq. (9), not the rate that Proposition 1 states.
         Judge.Level(
             "as published, Eq. (9)", Setting.AsPublished.MinimiserOfEpochHz, low: 0.1, high: 0.12,
             unstated: "none of the printed formulas gives it"));

@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// per minute of training.
 /// </summary>
 /// <remarks>
-/// Each sweep has two readings (interpretations): first the paper's client strategy, Theorem 3.1, then the
-/// client's exact optimum. ρ is the chip constant, which scales the cost of energy; ψ is the mining work and pm the
-/// price of mining.
+/// A client's reply is the pair of frequencies that it chooses at given prices. Each sweep of the training price has
+/// two readings (interpretations): first the paper's reply, Theorem 3.1, then the client's exact optimum. ρ is the chip
+/// constant, which scales the cost of energy; ψ is the mining work and pm the price of mining.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
     "wang2022/fig6", "CPU frequencies by the unit price of training", $"{WangSetting.Paper}, Fig. 6")
@@ -18,7 +18,7 @@ internal sealed class Fig6() : Reproduction(
     /// <summary>The game's parameters. Default: those of the paper with ψ = 10 GHz min.</summary>
     public WangSetting Setting { get; init; } = new() { Mining = 10 };
 
-    /// <summary>The unit price of mining per min. Default 1; the paper does not state it.</summary>
+    /// <summary>The price pm for one minute of mining. Default 1; the paper does not state it.</summary>
     public double MiningPrice { get; init; } = 1;
 
     /// <summary>
@@ -60,6 +60,7 @@ internal sealed class Fig6() : Reproduction(
                     + $"with which frequencies fit the axis."));
     }
 
+    /// <summary>Returns both readings of the client's replies at 200 evenly spaced training prices up to 10.</summary>
     private Reading<ClientReply>[] Sweep(double chip) => (Setting with { ChipConstant = chip }).Client.Replies(
         WangSetting.Positions(last: 10, count: 200), price => new Prices(price, MiningPrice));
 
@@ -76,6 +77,7 @@ internal sealed class Fig6() : Reproduction(
             readings[0].Curve("mining, Thm 3.1", color: 1, CurveLine.Solid, ClientReplies.MiningGhz),
             readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
+    /// <summary>Checks that the training frequency at the sweep's highest price is between 0 and 5 GHz.</summary>
     private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
         Judge.Level(
             FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, low: 0,

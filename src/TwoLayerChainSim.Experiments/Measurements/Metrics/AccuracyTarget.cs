@@ -107,8 +107,10 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
         }
     }
 
-    /// <summary>Collects the times of some runs of one task.</summary>
-    /// <param name="rows">Rows of the metrics of a target.</param>
+    /// <summary>
+    /// Collects each run's time, separately for the runs that reach the target and those that do not.
+    /// </summary>
+    /// <param name="rows">The rows of the target's metrics. They must all belong to the same task.</param>
     public static TargetTimes FromRows(AccuracyTarget target, IEnumerable<MetricRow> rows)
     {
         var reached = new List<double>();

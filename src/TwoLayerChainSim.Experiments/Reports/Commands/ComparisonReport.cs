@@ -30,6 +30,8 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
         // If building a section fails, TryBuild records it as left out and returns its last argument.
         var optional = new OptionalSections();
         var charts = _charts.Draw(table, mainSummary, fullSummary: summary, optional);
+
+        // Each item of curves is a figure with one curve per scheme. Pareto holds the trade-offs between incentives.
         var curves = charts.Curves;
         var pareto = charts.Pareto;
 
@@ -64,9 +66,11 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
             _charts.Arrange(charts, SchemeScores.Figures(scores, _legend)),
             [.. ranking, .. whatIf.Findings, .. StudyFinding.From("incentives", Importance.Verdict, incentives)])
         {
+            // Exact tables have unrounded values, for CSV and JSON. Digest tables are rounded for display.
             Tables = new OutcomeTables(
                 [.. scoreTables.Exact, .. whatIf.Tables.Exact], [.. scoreTables.Digest, .. whatIf.Tables.Digest]),
             Remarks = [.. StudyFinding.From("malfunction-cost", Importance.Detail, cost)],
+            // Without a headline, the comparisons in pairs are already the answer and are not repeated as details.
             Details = headline.Count > 0 ? pairs : [],
             LeftOut = optional.LeftOut,
         };

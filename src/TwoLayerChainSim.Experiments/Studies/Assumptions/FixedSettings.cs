@@ -10,6 +10,7 @@ internal static class FixedSettings
     /// <summary>The groups. Each reason completes a sentence that starts with "The setting".</summary>
     public static ImmutableArray<(string Reason, string[] Keys)> Groups { get; } =
     [
+        // A "record" here is a stored fact about the input, such as the checksum of the data.
         ("is a label or a record, and changes no result",
         [
             "name", "description", "input-files", "learning.data-name", "learning.data-sha256",
@@ -65,10 +66,12 @@ internal static class FixedSettings
         [
             "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
         ]),
+        // These keys are standard deviations of delays. They are not varied apart from the mean delay.
         ("scales together with its mean",
         [
             "backbone.delay-deviation", "radio.access-deviation", "d2d.delay-deviation",
         ]),
+        // "Acts like" means that varying the named key has the same kind of effect, so only that key is varied.
         ("acts like radio.noise-density", ["radio.bs-noise-figure", "radio.device-noise-figure"]),
         ("acts like consensus.device-processing", ["devices.consensus-cpu"]),
         ("is set by compare.defence", ["aggregation.check"]),

@@ -15,7 +15,8 @@ internal static class SettingText
     public static bool IsNumeric(string key) =>
         ScenarioKeys.Get(key).Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole;
 
-    /// <summary>Formats a number in SI units with the largest unit in which it is at least 1.</summary>
+    /// <summary>Formats a value of a key. A quantity gets the largest unit in which it is at least 1.</summary>
+    /// <param name="number">The value. A quantity must be given in its SI unit, such as seconds or bits.</param>
     /// <param name="digits">The number of significant digits.</param>
     public static string Format(string key, double number, int digits = 3)
     {
@@ -31,7 +32,10 @@ internal static class SettingText
             return $"0 {dimension.SiUnit}";
         }
 
+        // A data size is a whole number of bits.
         number = dimension == Dimension.DataSize ? Math.Ceiling(number) : number;
+
+        // A unit's size is the SI value of 1 of that unit. The length of t is irrelevant, because t is excluded.
         var units = dimension.Units.Where(unit => !UnusedUnits.Contains(unit.Symbol))
             .Select(unit => (unit.Symbol, Size: unit.ToSi("1", timeUnitSeconds: 0)))
             .OrderBy(unit => unit.Size).ToArray();

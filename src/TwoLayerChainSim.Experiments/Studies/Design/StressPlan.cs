@@ -46,6 +46,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
             Axis maliciousDevices = new(MaliciousDevices, ToSingletonLists(_stress.MaliciousDevices));
             return
             [
+                // A shard trial uses one shard drawn at random. A GMUC trial puts all MEC nodes in one committee.
                 .. PlanTrials(TrialCommittees.Shard, misbehaviours, byzantine),
                 .. PlanTrials(TrialCommittees.Gmuc, misbehaviours, byzantine),
 
@@ -57,6 +58,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         }
     }
 
+    /// <summary>Plans a single run per point, because that run performs all trials of the point.</summary>
     private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
         new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Create(committee, point.Settings) }
             .PlanRuns();

@@ -56,12 +56,14 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         }
 
         var votes = RecordVote(message.From, message.Height, message.Value, message.Signature);
+        // Faults is f. Among more than f matching votes, at least one is from a correct replica.
         var isBehind = votes > settings.Faults && message.Height >= height + settings.CheckpointInterval;
         if (isBehind && message.Height > _lastFetchedHeight)
         {
             _lastFetchedHeight = message.Height;
 
-            // Ask every replica that voted for this checkpoint to send the decisions from this replica's height on.
+            // Ask every replica that voted for this checkpoint to send the decisions from this replica's height on. The
+            // request refers to no value, so its digest stays empty.
             for (var replica = 0; replica < settings.Replicas; replica++)
             {
                 if (_latest[replica].Height == message.Height && _latest[replica].State == message.Value)

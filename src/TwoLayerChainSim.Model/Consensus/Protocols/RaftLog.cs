@@ -94,6 +94,7 @@ internal sealed record AppendEntries(
 /// <param name="LagsBehind">Whether the follower lacks decisions that the leader has.</param>
 internal sealed record AppendReply(int Index, bool Success, bool LagsBehind) : IMessageBody
 {
+    /// <summary>Zero, because the fixed-size header of every message covers the fields of this body.</summary>
     public long SizeBits => 0;
 }
 
@@ -101,11 +102,13 @@ internal sealed record AppendReply(int Index, bool Success, bool LagsBehind) : I
 /// <param name="LastIndex">Index of the candidate's last entry; 0 for an empty log.</param>
 internal sealed record VoteRequest(int LastIndex, int LastTerm) : IMessageBody
 {
+    /// <summary>Zero, because the fixed-size header of every message covers the fields of this body.</summary>
     public long SizeBits => 0;
 }
 
 /// <summary>The reply to a <see cref="VoteRequest"/>.</summary>
 internal sealed record VoteReply(bool IsGranted) : IMessageBody
 {
+    /// <summary>Zero, because the fixed-size header of every message covers the fields of this body.</summary>
     public long SizeBits => 0;
 }

@@ -59,6 +59,7 @@ internal class RedundantBft : IConsensusProtocol
 
     public void Start()
     {
+        // With a client, the replica first waits for the client's request or for another replica's PROPAGATE message.
         if (!_settings.HasClient)
         {
             Propagate(height: 0, view: 0);
@@ -95,7 +96,7 @@ internal class RedundantBft : IConsensusProtocol
             _lastTimedOutHeight = MasterHeight;
         }
 
-        // Either timer makes the master abandon its view.
+        // Both timers must make the master abandon its view, so both are passed on as its view timer.
         _instances[Master].TimerExpired(ViewTimer);
     }
 

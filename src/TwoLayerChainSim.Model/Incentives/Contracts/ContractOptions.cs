@@ -7,9 +7,10 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// learning"), Table II.
 /// </summary>
 /// <remarks>
-/// A task publisher offers each type of worker an item: a CPU frequency f and a reward R. A type with local accuracy ε
-/// needs log(1/ε) local iterations per global iteration (one round of federated learning). The paper gives numbers
-/// without units, so any consistent units will do. The source "[P]" marks a choice made by this project.
+/// A type is a class of workers with the same data quality, expressed as a local accuracy ε. Such a worker needs
+/// log(1/ε) local iterations per global iteration (one round of federated learning). A task publisher offers each type
+/// an item: a CPU frequency f and a reward R. The paper gives numbers without units, so any consistent units will do.
+/// The source "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record ContractOptions
 {
@@ -20,6 +21,7 @@ public sealed record ContractOptions
     /// </summary>
     public IReadOnlyList<ContractType> Types { get; init; } = EvenTypes(10);
 
+    // This setting chooses the base of the logarithm in log(1/ε).
     [Setting("Logarithm of the number log(1/epsilon) of local iterations", "[P] the paper does not say")]
     public IterationLogarithm Logarithm { get; init; } = IterationLogarithm.Base10;
 
@@ -132,7 +134,8 @@ public sealed record ContractOptions
                 return ("longest-time", Invariant($"greater than the communication time {CommunicationTime}"));
             }
 
-            // Type 1 is the lowest type, and T_max is the time limit.
+            // The budget must exceed the least budget by more than a rounding error (a relative 1e-9). In the message,
+            // type 1 is the lowest type (index 0), and T_max is the time limit.
             return Budget <= LeastBudget() * (1 + 1e-9)
                 ? ("budget", Invariant($"greater than {LeastBudget():g6}: what type 1 needs to finish by T_max"))
                 : null;

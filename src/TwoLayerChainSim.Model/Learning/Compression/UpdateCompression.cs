@@ -83,6 +83,7 @@ public sealed class UpdateCompression(CompressionOptions options)
     /// </summary>
     private static void Quantise(float[] values, long steps, RandomStream stream)
     {
+        // MaxMagnitude keeps the sign, so the step may be negative. The rounding is unbiased with either sign.
         var step = (double)TensorPrimitives.MaxMagnitude(values) / steps;
         for (var i = 0; i < values.Length; i++)
         {

@@ -16,6 +16,7 @@ public sealed record BlockFlOptions
         "Kim 2020, Sec. IV (50 ms for updates of 5 kbit); [P] longer for updates of 814 kbit", "0 s", "1 h")]
     public SimDuration Wait { get; init; } = SimDuration.FromSeconds(1);
 
+    // "On the longest chain" means that forks are resolved by the longest-chain rule instead of by a new attempt.
     [Setting(
         "One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest "
         + "chain it mines in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]

@@ -22,7 +22,9 @@ public enum SubmissionSolution
 /// The settings of the crowdsensing scheme (Hu et al. 2021), in which edge servers buy sensing data from devices and
 /// train on them.
 /// </summary>
-/// <remarks>The paper gives no sizes or times, so this project chose them.</remarks>
+/// <remarks>
+/// The paper gives no sizes or times, so this project chose them. In a setting's range, t is the scenario's time unit.
+/// </remarks>
 public sealed record CrowdsensingOptions
 {
     /// <summary>

@@ -51,7 +51,10 @@ public sealed record CrowdsensingReport
 /// <param name="Billed">The amount due for the round, W in Hu et al. 2021.</param>
 /// <param name="Paid">The part of that amount that the requestor paid.</param>
 /// <param name="Game">The moves and payoffs of this round of the game.</param>
-/// <param name="Mix">The requestor's mixed strategy for the next round: its probabilities of paying in full.</param>
+/// <param name="Mix">
+/// The requestor's mixed strategy for the next round. It has two probabilities of paying in full: one if the leader
+/// delivers the model, and one if the leader withholds it.
+/// </param>
 /// <param name="LongRun">The long-run payoffs under that strategy; null if they depend on the first move.</param>
 public sealed record SettlementReport(
     Tokens Billed, Tokens Paid, PaymentRound Game, RequestorMix Mix, LongRunPayoffs? LongRun)

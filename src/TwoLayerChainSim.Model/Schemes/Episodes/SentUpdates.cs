@@ -35,8 +35,9 @@ internal static class SentUpdates
                 delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
             }
 
-            // Attacks are scaled to the size of what was learned, not to the noise. So keep the root mean square
-            // (RMS) that the update has after privacy clipping and before the noise is added.
+            // Attacks are scaled to the size of what was learned, not to the noise. So keep the root mean square (RMS)
+            // that the update has after privacy clipping and before the noise is added. Factor returns the multiplier,
+            // at most 1, with which clipping shrinks the update.
             double? clippedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null;
             return LocalUpdate.Of(update.Device, update.Samples, delta) with { LearnedRms = clippedRms };
         }

@@ -25,8 +25,12 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
     public void RecordArrival(LocalUpdate update) => _arrivals.Add((update, _simulator.Now));
 
     /// <summary>Counts the energy of all full devices' validation, and waits until the slowest has finished.</summary>
-    /// <param name="referenceAt">The time at which the devices had a correct reference, or knew there is none.</param>
-    /// <param name="referenceOperations">The arithmetic operations to test that reference or to train one.</param>
+    /// <param name="referenceAt">
+    /// The time at which the devices had an uncorrupted reference from a MEC node, or knew that they would get none.
+    /// </param>
+    /// <param name="referenceOperations">
+    /// The arithmetic operations with which a device tests that reference or, without one, trains its own.
+    /// </param>
     public async Task Finish(SimTime referenceAt, double referenceOperations)
     {
         if (_arrivals.Count == 0)
@@ -48,7 +52,7 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
                 doneAt = SimTime.Max(doneAt, job.ReleasedAt) + SimDuration.FromSeconds(job.Cycles / frequencyHz);
             }
 
-            episode.Energy.Compute(totalCycles, frequencyHz, episode.World.FrequencyHz(device));
+            episode.Energy.Compute(totalCycles, frequencyHz, fullSpeedHz: episode.World.FrequencyHz(device));
             slowest = doneAt > slowest.DoneAt ? (device, doneAt) : slowest;
         }
 

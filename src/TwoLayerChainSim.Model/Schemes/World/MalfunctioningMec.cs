@@ -87,8 +87,9 @@ public sealed class MalfunctioningForwarding(
     {
         if (before.Parameters is null || after.Parameters is null)
         {
-            // Timing-only run: borrow the digest of a placeholder update, which differs for each node and episode.
-            var placeholder = LocalUpdate.StandIn(mec, samples: 0, episode, variant: mec + 1);
+            // Timing-only run: borrow the digest of a placeholder update. The node's number takes the place of a
+            // device's, so the digest differs for each node and episode.
+            var placeholder = LocalUpdate.StandIn(device: mec, samples: 0, episode, variant: mec + 1);
             return after with { Digest = placeholder.Digest };
         }
 
@@ -112,6 +113,7 @@ public sealed class MalfunctioningForwarding(
     /// </param>
     private float[]? Corrupt(float[] delta, float[]? previousDelta, RandomStream stream, double? learnedRms = null)
     {
+        // Update is the attack's function from an honest update to the parameters that are sent instead.
         var tamper = MisbehaviourCatalog.FindAttack(attack).Update!;
 
         // Heard is the update that a lazy device overhears and copies; a MEC node has none.

@@ -25,9 +25,9 @@ public sealed record BackboneOptions
     private const string Feng = "Feng 2022, Simulation setting: N(2t, 1.1t)";
 
     /// <summary>
-    /// The condition under which links have the normally distributed delay. It applies to a full mesh (no file, or a
-    /// list of sites), and to a file's links with an end of unknown position. It never applies with measured round
-    /// trips.
+    /// The condition under which links have the normally distributed delay. That delay applies to a full mesh, which is
+    /// built if there is no file or the file only lists sites. It can also apply to a file's link if the position of
+    /// one of its nodes is unknown. It never applies with measured round trips.
     /// </summary>
     /// <remarks>In such a condition, "or" binds more tightly than "and".</remarks>
     private const string WhenDelayIsNormal =
@@ -56,8 +56,8 @@ public sealed record BackboneOptions
         "[P]", Form = TextForm.Line)]
     public ImmutableArray<string> Regions { get; init; } = [];
 
-    // The built-in matrix holds the measurements of the service cloudping between AWS regions, copied from the
-    // repository libp2p/jvm-libp2p.
+    // The value "none" selects the built-in matrix. It holds the measurements of the service cloudping between AWS
+    // regions, copied from the repository libp2p/jvm-libp2p.
     [Setting(
         "CSV matrix of round-trip times in ms, with place names in its first row and column; none uses the AWS regions",
         "cloudping, by libp2p/jvm-libp2p", Form = TextForm.File, Name = "round-trips")]

@@ -16,7 +16,8 @@ internal sealed class GraphMlErrors(string fileName)
     private const int MaximumErrors = 50;
     private readonly List<string> _errors = [];
 
-    /// <summary>Records an error. Line 0 means the file as a whole.</summary>
+    /// <summary>Records an error, unless <c>MaximumErrors</c> are already recorded.</summary>
+    /// <param name="line">The line of the error, from 1; 0 means the file as a whole.</param>
     public void Add(int line, FormattableString message)
     {
         if (_errors.Count < MaximumErrors)

@@ -157,6 +157,8 @@ public sealed class GraphMlReader
         void Read(XElement data)
         {
             var id = RequireAttribute(data, "key");
+
+            // Add returns true only for a new id, so a missing declaration is supplied only once.
             var isUndeclared = _keyIds.Add(id);
             if (isUndeclared)
             {
@@ -179,6 +181,7 @@ public sealed class GraphMlReader
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
         {
+            // Echo is a general helper that shortens a text for quoting and replaces its control characters.
             var shortenedText = LatencyError.Echo(text.Value.Trim());
             _errors.Add(parent.Line(), $"text '{shortenedText}' where elements are expected");
         }
