@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Papers;
 /// the manual and the program share one record.
 /// </summary>
 /// <remarks>
-/// The page has a heading per figure and a table row per claim. The row's last cell has one entry per reading
-/// (interpretation of the paper), of the form <c>reading: **verdict** (numbers)</c>.
+/// The page has a heading per figure and a table row per claim. The row's last column has one entry per reading
+/// (interpretation of the paper), of the form <c>reading: **verdict** (numbers)</c>. In this file, a run is the
+/// reproduction of one figure, and the record is the page's list of verdicts.
 /// </remarks>
 public sealed class RecordedVerdicts(string page)
 {
@@ -30,13 +31,13 @@ public sealed class RecordedVerdicts(string page)
     {
         var heading = ReproductionPage.Heading(run);
         var start = ReproductionPage.StartOfRow(claim);
-        // Find the claim's row under the figure's heading. What follows its known start is the cell of verdicts.
+        // Find the claim's row under the figure's heading. The verdicts follow the row's known start.
         var section = _lines.SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'));
         var row = section.FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal));
-        var cell = row?[start.Length..].Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
-        // Format this reading with each possible verdict, and take the verdict whose text begins an entry of the cell.
+        var verdictsText = row?[start.Length..].Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
+        // Format this reading with each possible verdict, and take the verdict whose text begins one of the entries.
         return (
-            from entry in cell?.Split(ReproductionPage.LineBreak) ?? []
+            from entry in verdictsText?.Split(ReproductionPage.LineBreak) ?? []
             from verdict in Enum.GetValues<ClaimVerdict>()
             let prefix = ReproductionPage.Verdict(finding with { Verdict = verdict })
             where entry.StartsWith(prefix, StringComparison.Ordinal)

@@ -44,7 +44,7 @@ internal static class TwinsAction
             }
 
             // Broken counts the schedules with a safety violation. AllDecided and SomeDecided count those in which all,
-            // or only some, of the correct replicas decided a block.
+            // or only some, of the correct replicas decided a block. Events counts the simulator's events.
             violations += report.Broken;
             schedules += report.Schedules;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);

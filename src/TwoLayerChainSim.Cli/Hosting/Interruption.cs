@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace TwoLayerChainSim.Cli.Hosting;
 
 /// <summary>
-/// The lifetime of the host: it turns Ctrl-C (SIGINT) and SIGTERM into a shutdown, and remembers the matching exit
-/// code.
+/// The component that tells the .NET generic host when to stop (its <em>lifetime</em>). It turns Ctrl-C (SIGINT) and
+/// SIGTERM into a shutdown, and remembers the matching exit code.
 /// </summary>
 /// <remarks>
 /// It replaces the host's console lifetime, which does not tell the two signals apart. The handler of

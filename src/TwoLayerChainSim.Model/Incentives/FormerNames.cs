@@ -12,7 +12,8 @@ public readonly record struct GroupFare(double SelectionRate, double Income)
     public static implicit operator GroupEarnings(GroupFare value) =>
         new(value.SelectionRate, value.Income);
 
-    // Without these, comparing the two types would be ambiguous.
+    // Each type converts to the other, so comparing a GroupFare with a GroupEarnings would be ambiguous. The next two
+    // operators resolve that: their priority 1 ranks above the default priority 0.
     [OverloadResolutionPriority(1)]
     public static bool operator ==(GroupFare left, GroupEarnings right) => (GroupEarnings)left == right;
 

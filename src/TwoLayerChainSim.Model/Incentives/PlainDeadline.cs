@@ -12,7 +12,7 @@ internal sealed class PlainDeadline(PlainDeadlineOptions options) : IIncentive
         "deadline", "Nobody is paid, and the slowest devices give up at a deadline", "Nishio 2019; [P] baseline",
         context => new PlainDeadline(context.Options.PlainDeadline))
     {
-        Style = new PlotStyle("Plain deadline", PlotStyle.Purple, "12 3", Marker.TriangleDown, IsOpen: true),
+        Style = new PlotStyle("Plain deadline", PlotStyle.Purple, Dash: "12 3", Marker.TriangleDown, IsOpen: true),
     };
 
     /// <inheritdoc/>

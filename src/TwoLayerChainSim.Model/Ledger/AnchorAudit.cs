@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// transaction of the upper chain that holds a lower block's digest. The blocks of a lower chain must be anchored in
 /// order of height and at most once. A block that is never anchored must be reported lost.
 /// </remarks>
-/// <param name="lower">The lower chains, by the number of the node that relays their blocks.</param>
+/// <param name="lower">
+/// The lower chains, by the number of their cell's MEC node. That node sends the anchors of the chain's blocks.
+/// </param>
 internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
 {
     /// <summary>For each node, the height of its last anchored block plus 1; 0 before the first anchor.</summary>

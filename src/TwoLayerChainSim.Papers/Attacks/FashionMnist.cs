@@ -8,11 +8,15 @@ namespace TwoLayerChainSim.Papers.Attacks;
 /// The reproduction of a published experiment that compares robust aggregation rules with FedAvg while some clients
 /// flip labels.
 /// </summary>
-/// <remarks>Runs are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.</remarks>
+/// <remarks>
+/// The arrays of episode reports are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.
+/// </remarks>
 internal sealed class FashionMnist() : Reproduction(
     "attacks/fashion-mnist", "Robust aggregation rules against FedAvg, where clients flip labels",
     "measurements in samuele-lolli/Aggregation-Federated-Learning-Analysis, results/tables (b34cf869)")
 {
+    // The scheme vanilla-plain is federated learning with a central server. Validation samples serve only the quality
+    // check, which is not under test here, so their number is the minimum.
     private const string Scenario = """
         scheme: vanilla-plain
         episodes: 40
@@ -56,7 +60,8 @@ internal sealed class FashionMnist() : Reproduction(
                     Statistic: "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.PairedDifference(rule))),
             ],
-            // Notes on how this simulation differs from the published experiment.
+            // Notes on how this simulation differs from the published experiment. Images describes the training images,
+            // for example "Generated digits".
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
                 + "as there; at most 5 replications.",
             "The robust rules know how many clients flip labels.");

@@ -57,10 +57,11 @@ internal sealed class Fig7() : PaymentFigure(
                 + "mean over replications.",
             HuSetting.Round,
             HuSetting.Cooperation,
-            leaders.SelectMany((leader, i) => (Curve[])
+            // Each point is the simulation of one start. The lowest start is drawn solid, and the highest dotted.
+            leaders.SelectMany((leader, color) => (Curve[])
             [
-                Curve(leader.Name, i, CurveLine.Solid, leader.Plays.Points[0].At, means => means.Cooperation),
-                Curve(leader.Name, i, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
+                Curve(leader.Name, color, CurveLine.Solid, leader.Plays.Points[0].At, means => means.Cooperation),
+                Curve(leader.Name, color, CurveLine.Dotted, leader.Plays.Points[^1].At, means => means.Cooperation),
             ]));
 
     /// <summary>
@@ -105,8 +106,9 @@ internal sealed class Fig7() : PaymentFigure(
             $"of {pairs.Length} pairs with γ ≠ 0 and χ ≥ 1, those that give probabilities",
             Judge.That(
                 Finding.AsPublished, valid == pairs.Length,
+                // The text gives the number of valid pairs and, as an example, the valid range of γ for χ = 2.
                 FormattableString.Invariant(
-                    $"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, 2)}")));
+                    $"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, slope: 2)}")));
     }
 
     /// <summary>
@@ -124,6 +126,7 @@ internal sealed class Fig7() : PaymentFigure(
         return new Claim(
             "Sec. V-C",
             "TFT is another strategy than those proposed",
+            // "The member" is the candidate, a member of the family of ZD strategies.
             "greatest difference of a probability between TFT and the member with the least χ and the greatest "
                 + "φ: above 1e-9",
             Judge.That(Finding.AsPublished, distance > 1e-9, $"{Judge.Text(distance)} at χ = {Judge.Text(minSlope)}"));

@@ -16,6 +16,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 internal sealed class Fig5() : Reproduction(
     "wang2022/fig5", "Unit prices and CPU frequencies by the work of training", $"{WangSetting.Paper}, Fig. 5")
 {
+    /// <summary>The largest training work of a client. One GHz min is one minute of computing at 1 GHz.</summary>
     private const double MaxWorkGhzMinutes = 5;
 
     /// <summary>The game's parameters. Default: those of the paper.</summary>
@@ -25,6 +26,9 @@ internal sealed class Fig5() : Reproduction(
     {
         // Each client has a different training work, so the clients are the points of the x axis.
         var works = WangSetting.Positions(MaxWorkGhzMinutes, Setting.Clients);
+
+        // The leader is the model owner. PublishedComplete is the paper's pricing rule for complete information, where
+        // the owner knows each client's work.
         var (published, exact) = (LeaderRule.PublishedComplete, LeaderRule.Exact);
         Reading<Trade>[] readings =
         [
@@ -74,8 +78,9 @@ internal sealed class Fig5() : Reproduction(
     }
 
     /// <summary>
-    /// Computes the clients' Shapley values. All works are below the default target of 10 GHz min, so a closed form
-    /// applies and the two arguments for random sampling are not used.
+    /// Computes the clients' Shapley values. A set of clients is worth more, the closer its mean work is to a target,
+    /// by default 10 GHz min. All works are below that target, so a closed form applies. The two arguments for random
+    /// sampling are therefore not used.
     /// </summary>
     private static ShapleyValues ComputeShapley(double[] works) =>
         ShapleyValues.Of(new ContributionGame(works, new ContributionOptions()), orders: 2, new RandomStream(0));
@@ -116,7 +121,8 @@ internal sealed class Fig5() : Reproduction(
             "Eqs. (4), (5)",
             "Shapley values tell clients with different work apart",
             "greatest minus least value of 10 clients with works up to 5 GHz min: above 0",
-            CheckSpread("as printed, G the mean over all clients", _ => game.Value(works.Length, works.Sum())),
+            CheckSpread(
+                "as printed, G the mean over all clients", _ => game.Value(size: works.Length, work: works.Sum())),
             CheckSpread("G the mean over the set", game.Value));
 
         // The function gives the value of a set of clients, which is passed as a bit mask.

@@ -69,6 +69,8 @@ internal static class FolderClaim
             {
                 // Check again under the lock, because another run may have used the folder since the first check.
                 RequireUsable(path, location, store);
+
+                // A killed run may have left a half-written journal.
                 store.Delete(Path.Combine(path, TemporaryJournal));
                 return folderLock;
             }

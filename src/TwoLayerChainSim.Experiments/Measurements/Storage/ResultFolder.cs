@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The result folder of a running study. It is safe to use from several threads.</summary>
 /// <remarks>
 /// Each finished run goes into the journal, and is durable when <see cref="Append"/> returns. Every other file is
-/// written completely or not at all. The manifest is written last and marks the folder as finished.
+/// written completely or not at all. The manifest (manifest.json) lists the files with their hashes. It is written last
+/// and marks the folder as finished.
 /// </remarks>
 internal sealed class ResultFolder : IDisposable
 {
@@ -43,10 +44,11 @@ internal sealed class ResultFolder : IDisposable
 
     public string Path { get; }
 
-    /// <summary>
-    /// The plan of the study. If the folder is resumed and another build of the simulator made all its runs, the plan
-    /// has that build's config.yaml.
-    /// </summary>
+    /// <summary>The name, configuration and intended runs of the study.</summary>
+    /// <remarks>
+    /// A resumed folder may already hold all runs, made by another build of the simulator. The plan then has that
+    /// build's config.yaml.
+    /// </remarks>
     public ResultPlan Plan { get; private set; }
 
     /// <summary>
@@ -154,7 +156,10 @@ internal sealed class ResultFolder : IDisposable
             return rows;
         });
 
-    /// <summary>Returns the rows that answers and figures need; see <see cref="LastRows{TRow}"/>.</summary>
+    /// <summary>
+    /// Returns the rows that answers and figures need: those that describe a whole run, and the last ones of each
+    /// series over the episodes. See <see cref="LastRows{TRow}"/>.
+    /// </summary>
     public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
 
     /// <summary>
@@ -162,6 +167,7 @@ internal sealed class ResultFolder : IDisposable
     /// </summary>
     /// <param name="name">Path relative to the folder, with <c>/</c>.</param>
     /// <param name="text">Content, with <c>\n</c> as line end.</param>
+    /// <param name="rows">The number of data rows of a table, for the manifest; null for other files.</param>
     /// <exception cref="ResultFolderException">Writing failed; an earlier file of this name is unchanged.</exception>
     /// <returns>The file as the manifest lists it.</returns>
     public WrittenFile Write(string name, string text, int? rows = null) =>
@@ -251,7 +257,8 @@ internal sealed class ResultFolder : IDisposable
         var earlier = EarlierRun.Read(Path, _store);
         earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
 
-        // A finished folder is left unchanged, unless the plan has no runs at all.
+        // A finished folder is left unchanged. The commands reproduce and game are the exception: they keep no runs in
+        // the journal, so their folder is written again. Their plan has no runs and is not open to further ones.
         if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
         {
             Finished = earlier.Finished;

@@ -25,7 +25,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     };
 
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
-    /// <remarks>The attack suite keeps its variants, and those of the command line become further rows.</remarks>
+    /// <remarks>
+    /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
+    /// line are added after them.
+    /// </remarks>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of an existing or a built-in variant.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
     {
@@ -63,7 +66,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             {
                 diagnostics.Error(
                     origin, key: "", $"found '{TextNode.Printable(text)}'",
-                    $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
+                    allowed: $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
                     Suggestion.FindClosest(
                         text, existing.Value.Variants.Concat(BuiltIn.Value).Select(variant => variant.Name)));
             }
@@ -141,7 +144,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         {
             var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes);
             _variants.Add(variant);
-            _yaml.Add($"{text.Yaml}: {variant.Settings}");
+            _yaml.Add($"{text.Yaml}: {variant.Settings}"); // Settings is the variant's changes as a YAML mapping.
         }
     }
 

@@ -3,18 +3,19 @@ using MathNet.Numerics.LinearAlgebra;
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>
-/// A least-squares fit of scenario constants to measurements, by Gauss-Newton steps on relative errors.
+/// A least-squares fit of scenario constants to measurements, by Gauss-Newton iterations on relative errors.
 /// </summary>
 /// <remarks>
 /// A simulation is only piecewise smooth and each evaluation is costly. Slopes therefore come from large finite
-/// differences. Values are rounded to three significant digits, so the search ends once its steps are smaller than
-/// that. Values stay within the ranges of their keys.
+/// differences. Values are rounded to three significant digits, so the search ends once its moves no longer change
+/// these digits. Values stay within the ranges of their keys.
 /// </remarks>
 /// <param name="errors">
 /// Computes the relative error of each fitted row of the measurements file; NaN for a row without a simulated value.
 /// </param>
 internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> errors)
 {
+    /// <summary>The maximum number of Gauss-Newton iterations.</summary>
     private const int MaxSteps = 20;
     private const int MaxHalvings = 6;
 
@@ -38,13 +39,13 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     public ImmutableArray<FitConstant> Run(ImmutableArray<FitConstant> candidates, bool areNamed)
     {
         var constants = Choose(candidates, areNamed);
-        var steps = 0;
-        for (; steps < MaxSteps && Improve(constants) is { } better; steps++)
+        var iterations = 0;
+        for (; iterations < MaxSteps && Improve(constants) is { } better; iterations++)
         {
             constants = better;
         }
 
-        if (steps == MaxSteps)
+        if (iterations == MaxSteps)
         {
             Remarks.Add(
                 $"The fit was still improving after {MaxSteps} steps; calibrate the calibrated scenario to continue.");
@@ -90,14 +91,15 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     }
 
     /// <summary>
-    /// Takes one Gauss-Newton step, halved until the sum of squares falls. Returns null if it never falls.
+    /// Makes one Gauss-Newton iteration. Its moves are halved until the sum of squares falls. Returns null if the sum
+    /// never falls.
     /// </summary>
     private ImmutableArray<FitConstant>? Improve(ImmutableArray<FitConstant> constants)
     {
         var residuals = ComputeErrors(constants);
 
-        // A slope, a column of the Jacobian, is the change of the errors when a constant rises by one step. Step is
-        // negative near the top of the range, so its sign is removed.
+        // A slope, a column of the Jacobian, is the change of the errors when a constant rises by one finite-difference
+        // step. Step is negative near the top of the range, so its sign is removed.
         var slopes = constants.Select(
             (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)));
         var free = slopes.Where(column => CanMove(constants[column.Index], column.Slope)).ToArray();
@@ -146,6 +148,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         var change =
             (ComputeErrors(constants.SetItem(index, moved)) - ComputeErrors(constants))
                 * (constant.Step / (moved.Value - constant.Value));
+
+        // A row without a simulated value has the error NaN. It counts as not depending on the constant.
         return change.Map(component => double.IsFinite(component) ? component : 0);
     }
 

@@ -9,10 +9,12 @@ internal sealed record TraceSpan(string Words, string Kind, string Resource, Sim
 
 /// <summary>A collector of the spans within a time window, with the causal links between them.</summary>
 /// <remarks>
-/// The simulator records a step for each event. <c>Before</c> links it to the earlier step that determined its time.
-/// The interval between the two is a span, and the later step's cause says what happened in it.
+/// The simulator records a <c>CausalStep</c> for each event. The step's property <c>Before</c> is the earlier step that
+/// determined its time. The interval between the two is a span, and the later step's cause says what happened in it.
 /// </remarks>
-/// <param name="wanted">Node names, such as "device 3". A span must mention one of them; empty to keep all.</param>
+/// <param name="wanted">
+/// Node names, such as "device 3". Only spans that mention one of them are kept. An empty list keeps all spans.
+/// </param>
 internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IReadOnlyCollection<string> wanted)
 {
     /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>

@@ -22,7 +22,7 @@ internal sealed class PlanBudget(int runs)
 /// threads does not affect the result. A run counts against the budget, and is stored in the result folder, only when
 /// it is consumed. A resumed plan reads it from there.
 /// </remarks>
-/// <param name="keys">The key of the first run of each candidate.</param>
+/// <param name="keys">For each candidate, the identifier (<c>RunKey</c>) of its first run.</param>
 /// <param name="make">Executes a run of the candidate with the given index; must be thread-safe.</param>
 /// <param name="threads">The number of parallel runs, at least 1.</param>
 /// <param name="budget">The limit on consumed runs; null for no limit.</param>
@@ -111,7 +111,7 @@ internal sealed class PlanRuns(
             RunKey[] next =
                 [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.WithReplication)];
 
-            // With small: 1, only a single run stays on the calling thread.
+            // Runs are costly, so every batch of more than one run is computed in parallel (small: 1).
             var results = ParallelLoop.Array(
                 next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
             foreach (var made in results.OfType<ReplicationResult>())

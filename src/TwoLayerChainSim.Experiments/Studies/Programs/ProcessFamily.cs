@@ -30,6 +30,7 @@ internal sealed class ProcessFamily : IDisposable
     /// <exception cref="Win32Exception">The process does not start.</exception>
     public ProcessFamily(ProcessStartInfo start)
     {
+        // A file that is not executable is started without setsid, so that Process.Start itself reports the error.
         if (OperatingSystem.IsLinux() && IsExecutable(start.FileName) && Executable.FindOnPath("setsid") is { } setsid)
         {
             // setsid replaces itself with the program, so the process id and the exit code are the program's.

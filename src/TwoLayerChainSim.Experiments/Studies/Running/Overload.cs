@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// transaction checks. Under such a load, queues grow without bound.
 /// </summary>
 /// <remarks>
+/// Background transactions come from other users of the chains, not from the learning tasks.
 /// A point of a study is one combination of settings. Overloaded points are skipped and reported, because finding the
 /// capacity is a normal goal of a study. A study in which every point is overloaded is rejected.
 /// </remarks>

@@ -38,8 +38,8 @@ internal class Pbft : ViewReplica
         ViewChange.Highest(viewChanges);
 
     /// <summary>
-    /// True: replicas may begin a height in different views, so one that is ahead repeats its view change to let the
-    /// others catch up.
+    /// PBFT replicas may begin a height in different views. A replica that is ahead therefore repeats its view change,
+    /// so that the others can catch up.
     /// </summary>
     protected override bool RepeatsViewChange => true;
 
@@ -66,7 +66,9 @@ internal class Pbft : ViewReplica
         _commits.Clear();
     }
 
-    /// <summary>Proposes if this replica leads, at the first height only after a client's request.</summary>
+    /// <summary>
+    /// Proposes if this replica leads. If there is a client, the proposal of the first height waits for its request.
+    /// </summary>
     protected override void BeginHeight() => ProposeIfAsked();
 
     protected override void Propose()

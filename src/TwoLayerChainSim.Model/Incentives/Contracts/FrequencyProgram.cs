@@ -1,6 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>One or more adjacent worker types to which a contract assigns the same CPU frequency.</summary>
+/// <remarks>A worker is a training device. All workers of a type have the same data quality.</remarks>
 /// <param name="First">Number of the first type, from 0.</param>
 /// <param name="Last">Number of the last type.</param>
 public readonly record struct FrequencyBlock(int First, int Last, double Frequency);
@@ -32,8 +33,9 @@ internal sealed class FrequencyProgram
         _cycles = [.. iterations.Select(count => count * options.IterationCycles)];
 
         // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n its number of
-        // local iterations. The second term is the extra reward that keeps higher types from choosing the item of type
-        // n. Erratum: the paper's conference version omits a constant factor (its ψ) from I_{n+1}.
+        // local iterations. The second term is the extra reward that keeps higher types from choosing the offer
+        // (frequency and reward) meant for type n. Erratum: the paper's conference version omits a constant factor (its
+        // ψ) from I_{n+1}.
         _weights = new double[types.Count];
         double higherShare = 0;
         for (var n = types.Count - 1; n >= 0; n--)
@@ -55,9 +57,10 @@ internal sealed class FrequencyProgram
             return (blocks, 0);
         }
 
-        // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget.
+        // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget. The upper end of
+        // the search is only a first guess: Bisection doubles it as often as needed.
         bool ExceedsBudget(double trial) => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget;
-        var (_, multiplier) = Bisection.Of(0, 1, ExceedsBudget);
+        var (_, multiplier) = Bisection.Of(low: 0, high: 1, ExceedsBudget);
         return (SolveBlocks(multiplier, isIroned), multiplier);
     }
 
@@ -107,7 +110,8 @@ internal sealed class FrequencyProgram
         var computingTime = _options.LongestTime - _options.CommunicationTime;
         var cost = 2 * (_options.RewardCost + multiplier) * _options.EnergyCost * _options.EnergyCoefficient
             * _options.IterationCycles * _weights[first..(last + 1)].Sum();
-        // At this frequency the first type of the range would use up the whole time limit.
+        // At this frequency the first type of the range would use up the whole time limit. Bisection doubles the upper
+        // end of the search as often as needed.
         var minimum = _cycles[first] / computingTime;
         var (_, root) = Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0);
         return root;

@@ -20,7 +20,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         "stackelberg", "The publisher prices CPU time; devices choose their frequencies or opt out", "arXiv:2202.10938",
         context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams))
     {
-        Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, "7 2", Marker.Square, IsOpen: false),
+        Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, Dash: "7 2", Marker.Square, IsOpen: false),
     };
 
     private const double CyclesPerGhzMinute = 60e9;
@@ -38,6 +38,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         var jobsWithWork = jobs.Where(job => TotalCycles(job) > 0).ToArray();
         if (jobsWithWork.Length == 0)
         {
+            // There is nothing to price. Each device gets the default terms, which are those without an incentive.
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
@@ -80,6 +81,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         return new DeviceTerms(device)
         {
             Reason = outcome.Reason,
+
+            // A frequency of null leaves the device at its own frequency.
             TrainingHz = reply.TrainingGhz > 0 ? reply.TrainingGhz * 1e9 : null,
             ConsensusHz = reply.MiningGhz > 0 ? reply.MiningGhz * 1e9 : null,
             TrainingShare =

@@ -51,6 +51,8 @@ public sealed record StackelbergIncentiveOptions
         "[P]", 1e-6, 1e9)]
     public double ModelValue { get; init; } = 100;
 
+    // The model's value saturates as the training work grows, and this setting says how fast. Like ModelValue, it has
+    // no effect until a device costs more than it adds.
     [Setting(
         "Number of average devices whose training yields 1 - 1/e of stackelberg.model-value; matters only "
             + "when that does", "[P]",
@@ -63,6 +65,8 @@ public sealed record StackelbergIncentiveOptions
         Wang, "0 s", "24 h")]
     public double DeadlineSeconds { get; init; }
 
+    // The default lies within the default range of device speeds, 1 to 3 GHz. With measured speeds, it is the speed of
+    // the slowest device.
     [Setting("Frequency at which the busiest device just meets the deadline, if stackelberg.deadline is 0 s",
         "[P] within 1 to 3 GHz; with measured speeds, that of the slowest device", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
@@ -86,6 +90,8 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (1)", 0.001, 1000)]
     public double ContributionTarget { get; init; } = 1;
 
+    // A device may train on fewer samples to fit the deadline and the budget. With 1, it uses all its samples or does
+    // not take part.
     [Setting("Smallest share of its samples a device may train on to fit deadline and budget; 1 never cuts",
         "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;

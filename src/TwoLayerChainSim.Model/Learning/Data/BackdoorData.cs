@@ -9,15 +9,16 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </summary>
 /// <remarks>
 /// Trainers name samples by their index in the training set. The extended set therefore has three parts: the original
-/// training images; a stamped copy of each, with its true label; and the <em>probes</em>. A probe is a stamped test
-/// image of a class other than the target, labelled as the target. A model's accuracy on the probes is the success
-/// rate of the backdoor. Nobody trains on probes.
+/// training images; a copy of each, stamped with the trigger but with its true label; and the <em>probes</em>. A probe
+/// is a stamped test image of a class other than the target, labelled as the target. A model's accuracy on the probes
+/// is the success rate of the backdoor. Nobody trains on probes.
 /// </remarks>
 internal sealed class BackdoorData
 {
     private const int ColourChannels = 3;
 
     /// <summary>The latest extension of each data set, which all runs with the same trigger and target share.</summary>
+    /// <remarks>A <c>DigitData</c> holds the training and test images of a data set. They need not be digits.</remarks>
     private static readonly ConditionalWeakTable<DigitData, BackdoorData> Latest = [];
 
     private readonly int _originalCount;

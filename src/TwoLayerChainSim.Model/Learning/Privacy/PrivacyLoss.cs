@@ -117,8 +117,9 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     private double ComputeLogMoment(double tilt) => releases * mechanism.LogMoment(Power(tilt));
 
     /// <summary>
-    /// Converts a tilt to a power k of the likelihood ratio r (with the record over without it), such that E[e^(tilt ·
-    /// loss)] of one release equals E[r^k] over the outputs without the record.
+    /// Converts a tilt to the power k for which E[e^(tilt · loss)] of one release equals E[r^k]. The likelihood ratio r
+    /// is an output's density with the record, divided by its density without the record. E[r^k] is taken over the
+    /// outputs without the record.
     /// </summary>
     /// <remarks>
     /// For an added record, the loss is -ln r, so k = -tilt. For a removed record, the loss is ln r and the outputs
@@ -129,7 +130,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     /// <summary>Returns the tilted loss distribution of one release on the grid, normalised to sum to 1.</summary>
     private Complex[] DiscretiseRelease(double tilt, double step)
     {
-        var noise = mechanism.Noise;
+        var noiseDeviation = mechanism.Noise; // The standard deviation, in multiples of the sensitivity.
         var power = Power(tilt);
         var (from, to) = mechanism.GetIntegrationRange(power);
         var weights = new double[Points];
@@ -140,7 +141,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
             // x is a value of the noise. Its tilted weight is its normal density times (likelihood ratio)^power.
             var x = from + ((to - from) * i / Samples);
             var logRatio = mechanism.LogRatio(x);
-            var weight = Math.Exp((power * logRatio) - (x * x / (2 * noise * noise)) - logMoment);
+            var weight = Math.Exp((power * logRatio) - (x * x / (2 * noiseDeviation * noiseDeviation)) - logMoment);
             if (weight < 1e-30) // negligible
             {
                 continue;

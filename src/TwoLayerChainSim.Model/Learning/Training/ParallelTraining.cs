@@ -13,8 +13,10 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
     /// <summary>The trainers, with their buffers, that no thread is using at the moment.</summary>
     private readonly ConcurrentBag<LocalTraining> _idle = [];
 
-    /// <summary>Trains all devices, starting from the global model unless a task names other parameters.</summary>
-    /// <param name="tasks">One task per device; no two share a random stream or an update buffer.</param>
+    /// <summary>Trains all devices. Each starts from the global model unless its task names other parameters.</summary>
+    /// <param name="tasks">
+    /// One training job per device (not a learning task). No two share a random stream or an update buffer.
+    /// </param>
     /// <returns>One report per task, in the order of the tasks.</returns>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, ReadOnlyMemory<float> globalParameters)
     {
@@ -38,6 +40,7 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
         }
         catch (AggregateException failure)
         {
+            // Rethrow the first failure unwrapped, so that callers can catch it by its own type.
             ExceptionDispatchInfo.Throw(failure.InnerExceptions[0]);
         }
 

@@ -16,9 +16,12 @@ internal sealed class BlockCutter(WorldOptions options)
     /// <summary>The number of queued requests.</summary>
     public int Count => _requests.Count;
 
-    /// <summary>The time for which a block that is not full waits for more requests.</summary>
+    /// <summary>
+    /// The time for which a block that is not full waits for more requests. It is zero if each task has its own chain.
+    /// </summary>
     public SimDuration BatchTime => DoTasksShareChains ? options.Gmuc.BatchTime : SimDuration.Zero;
 
+    /// <summary>True if tasks share chains. The setting <c>load.tasks: 0</c> gives each task its own chains.</summary>
     private bool DoTasksShareChains => options.Load.Tasks > 0;
 
     private int MaxCount => options.Gmuc.MaxRequestsPerBlock;
@@ -76,7 +79,9 @@ internal sealed class BlockCutter(WorldOptions options)
 
 /// <summary>A request for room in a block: a learning task's model, or one transaction of another user.</summary>
 /// <param name="PayloadBits">The size that the request adds to a block.</param>
-/// <param name="Part">The task's model with its entries; null for another user's transaction.</param>
+/// <param name="Part">
+/// The task's next model and the transactions to record with it; null for another user's transaction.
+/// </param>
 internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part);
 
 /// <summary>The requests that go into one block, in order of their arrival.</summary>

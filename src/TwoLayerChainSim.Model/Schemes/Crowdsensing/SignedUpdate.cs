@@ -4,11 +4,13 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>An edge server's model update with a signature over the task, the round and the update's digest.</summary>
-/// <param name="Sender">The ledger's node number of the edge server that the submission claims to come from.</param>
+/// <param name="Sender">
+/// The number under which the ledger knows the edge server that the update claims to come from. The claim may be false.
+/// </param>
 public sealed record SignedUpdate(int Task, int Round, int Sender, LocalUpdate Update, Signature Signature)
 {
     /// <summary>Signs an update.</summary>
-    /// <param name="sender">The ledger's node number of the signing edge server.</param>
+    /// <param name="sender">The number under which the ledger knows the signing edge server.</param>
     public static SignedUpdate Sign(KeyRing keys, int task, int round, int sender, LocalUpdate update) =>
         new(task, round, sender, update, keys.Sign(sender, ComputeSignedDigest(task, round, update.Digest)));
 

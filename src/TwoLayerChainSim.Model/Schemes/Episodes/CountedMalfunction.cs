@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// or a model through it, or by asking whether it works. A scheme that does neither is not affected by it.
 /// </summary>
 /// <param name="activity">The counter of the attacks that really took effect in the run.</param>
-/// <param name="nodesInEpisode">The number of MEC nodes that malfunction in the episode.</param>
+/// <param name="nodesInEpisode">
+/// The number of MEC nodes that malfunction in the episode. The counter keeps the largest number reported to it.
+/// </param>
 internal sealed class CountedMalfunction(IForwarding node, ActivityCounter activity, int nodesInEpisode) : IForwarding
 {
     private bool _isCounted;

@@ -38,7 +38,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
         IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
         // First compute the updates that no other run has begun. Only then wait for those that another run is still
-        // computing. The argument "small" is the list length below which the loop would stay on one thread.
+        // computing. Training is costly, so even a short list is computed in parallel (small: 0).
         var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
         return [.. updates.Select(update => update.Value)];
 
@@ -93,7 +93,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// <param name="Data">The data set that the samples come from.</param>
 /// <param name="Samples">The hash of the device's samples and labels.</param>
 /// <param name="Program">
-/// The model of the user's training program, which identifies that program; null for the built-in training.
+/// The model object that identifies the user's training program; null for the built-in training.
 /// </param>
 /// <param name="IsMalicious">Whether the user's program is told that the device attacks.</param>
 /// <param name="Device">

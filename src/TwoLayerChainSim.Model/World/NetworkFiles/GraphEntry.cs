@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// An entry of a GML or JSON network file. Both formats are trees of keys, each with either a value or child entries.
+/// An entry of a network file in GML (Graph Modelling Language) or JSON. Both formats are trees of keys, each with
+/// either a value or child entries.
 /// </summary>
 /// <param name="Key">The entry's key; empty for an item of a JSON array.</param>
 /// <param name="Line">The line of the file on which the entry begins.</param>

@@ -44,6 +44,7 @@ internal sealed record TextMatrix(
 
         foreach (var label in layout.Labels)
         {
+            // The text is centred vertically on Y. The anchor sets its horizontal alignment.
             canvas.CentredText(label.X, label.Y, label.Text, label.Anchor);
         }
     }
@@ -83,6 +84,7 @@ internal sealed record TextMatrix(
         var columnWidth = (figure.WidthPoints - RightMargin - cellsLeft) / Columns.Length;
         double GetColumnCentre(int column) => cellsLeft + ((column + 0.5) * columnWidth);
 
+        // The chart has no y axis. The title of the figure's y axis serves as the chart's title.
         layout.Labels.Add(new Label(Gap, LineHeight / 2, figure.Y.TitleWithUnit, TextAnchor.Start));
 
         // Column labels alternate between two lines, so that each has the width of two columns. A thin line leads from

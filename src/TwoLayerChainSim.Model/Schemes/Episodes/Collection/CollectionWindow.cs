@@ -119,6 +119,8 @@ internal sealed class CollectionWindow
             if (!HasClosedEarly)
             {
                 onArrived(update);
+
+                // The episode's clock divides its duration into stages. Record that an upload has ended now.
                 _episode.Clock.Finish(Stage.Upload);
                 Resolve(device, hasArrived: true);
             }
@@ -134,6 +136,8 @@ internal sealed class CollectionWindow
 
         // If the run traces the causes of delays, label the wait that ends here.
         _simulator.Causes?.Ended(new Cause("the deadline for updates passed"));
+
+        // Record the end of the stage that the deadline cuts short, so that the wait is counted in that stage.
         var elapsed = _simulator.Now - _openedAt;
         var isAnyoneTraining = _awaited.Any(device => _episode.Participation.TrainingTime(device) > elapsed);
         _episode.Clock.Finish(isAnyoneTraining ? Stage.Train : Stage.Upload);
