@@ -7,8 +7,13 @@ namespace TwoLayerChainSim.Engine;
 [Obsolete("Use ParallelLoop.")]
 public static class Cores
 {
+    /// <summary>Calls <c>ParallelLoop.For</c>. A thread count of -1 means no limit.</summary>
     public static void For(int parts, Action<int> work, int threads = -1) => ParallelLoop.For(parts, work, threads);
 
+    /// <summary>
+    /// Calls <c>ParallelLoop.Array</c>. Arrays up to the length <paramref name="small"/> are computed on the calling
+    /// thread.
+    /// </summary>
     public static T[] Array<T>(int length, Func<int, T> elementAt, int small = 10_000, int threads = -1) =>
         ParallelLoop.Array(length, elementAt, small, threads);
 }

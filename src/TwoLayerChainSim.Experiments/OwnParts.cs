@@ -52,8 +52,9 @@ internal static class OwnParts
             return null;
         }
 
-        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name. There
-        // are no built-in processes, so the last list has only added ones.
+        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name. The last
+        // list holds the processes that the user's program adds to the simulated world. OwnEntries.After appends added
+        // entries to the built-in ones that it is given, and there are no built-in processes.
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,

@@ -5,6 +5,10 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Each has a name, a unit ("1" for none), a description, and a function that reads it from an episode's report. A
 /// metric has its own property if other code refers to it; the others appear only in the lists. In names, "lmuc" stands
 /// for the local chains and "gmuc" for the global chain.
+/// <para>
+/// <c>IsShare</c> marks values in [0, 1]. <c>HasMean</c> adds the mean over a run's episodes to the result files.
+/// <c>Stage</c> is the display name of the stage of an episode whose duration the metric measures.
+/// </para>
 /// </remarks>
 public static class Metrics
 {
@@ -120,6 +124,7 @@ public static class Metrics
     ];
 
     /// <summary>The metrics of the one-off set-up, in schemes with a chain of MEC nodes.</summary>
+    /// <remarks>The set-up is reported like an episode, in which the registration counts as the upload.</remarks>
     public static ImmutableArray<Metric<EpisodeReport>> SetUp { get; } =
     [
         new("setup_delay", "s", "One-off setup time until all devices hold the initial model.",
@@ -157,6 +162,9 @@ public static class Metrics
             report => report.Counts.SelectedMalicious),
         new("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
             report => report.Counts.RejectedMalicious),
+
+        // The next four metrics time the last block of the global chain, or of the only chain. The "first leader" is
+        // the leader of the first view.
         DefineDecisionLatency(
             "decided_first",
             "The first member of the global chain, or of the only chain, decided this long after the proposal of its "
@@ -171,6 +179,8 @@ public static class Metrics
         DefineDecisionLatency(
             "decided_last", "The last member of this chain decided this long after the proposal of its last block.",
             times => times.Last),
+
+        // A client is a user of the chain who requests a block and waits for replies from the members.
         new("client_wait", "s", "Time from a client's request to the last reply that it needs.",
             report => report.Counts.Decided?.Client?.TotalSeconds) { HasMean = true },
         Aggregated,
@@ -180,6 +190,8 @@ public static class Metrics
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
+
+        // These metrics show whose updates are used when an episode does not wait for all devices.
         .. CollectionMetrics.All,
         BackdoorSuccess,
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(

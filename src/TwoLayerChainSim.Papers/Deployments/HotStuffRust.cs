@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// regions, with the 3-chain and the 2-chain commit rule.
 /// </summary>
 /// <remarks>
-/// Each row is simulated with link delays alone, with transaction load, and with a processing time per message that is
-/// fitted to the first row. Times are means over random assignments of the replicas to the regions.
+/// A row is one measured configuration. It is simulated in three ways: with link delays alone, with added transaction
+/// load, and with a processing time per message. That time is fitted to the first row. Simulated times are means over
+/// placements, which are random assignments of the replicas to the regions.
 /// </remarks>
 internal sealed class HotStuffRust() : Reproduction(
     "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS",
@@ -41,6 +42,8 @@ internal sealed class HotStuffRust() : Reproduction(
                 row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, rateBitsPerSecond: 10e9))
             {
                 ProcessingMicroseconds = processingMicroseconds,
+
+                // Place the replicas at random. All outgoing messages of a replica share one network port.
                 Order = SiteRule.Random,
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
@@ -59,6 +62,8 @@ internal sealed class HotStuffRust() : Reproduction(
                 (MeasuredTime.LinksOnly, SimulateMs(row, processingMicroseconds: 0)),
                 ("links and transactions", SimulateMs(row, processingMicroseconds: 0, row.Rate)),
             ];
+
+            // The first row was used for the fit, so its result would be no prediction.
             if (row != Rows[0])
             {
                 simulated.Add((MeasuredTime.Predicted, SimulateMs(row, fittedMicroseconds)));

@@ -48,7 +48,8 @@ internal sealed record RunKey
         Replication = replication;
         Seed = seed;
 
-        // The id is a 64-bit hash of all members, as 16 hexadecimal digits.
+        // The id starts as a 64-bit hash of the arguments, in 16 hexadecimal digits. Setting Configuration adds a
+        // prefix.
         var hash = StableHash.Combine(StableHash.Of(scenario), StableHash.Of(scheme));
         foreach (var (key, value) in swept)
         {

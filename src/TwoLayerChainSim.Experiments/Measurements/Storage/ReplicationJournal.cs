@@ -11,8 +11,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record KeptRun(ReplicationResult Result, long Start, int Length);
 
 /// <summary>
-/// The format of journal.ndjson, which keeps finished runs until the manifest is written, so that a study can be
-/// resumed.
+/// The format of journal.ndjson, which keeps finished runs so that a study can be resumed. The journal is needed until
+/// manifest.json, the last file of a complete result folder, is written.
 /// </summary>
 /// <remarks>
 /// Each line is a JSON object: first a <see cref="JournalHead"/>, then one <see cref="JournalLine"/> per run. A line
@@ -125,7 +125,7 @@ internal static class ReplicationJournal
                 Configuration = line.Configuration,
             };
 
-        // A censored run has no measurements, only the reason for that.
+        // A censored run is one that failed or was skipped. It has no measurements, only the reason.
         var result = line.CensoredBecause is { } reason
             ? ReplicationResult.Censored(run, reason)
             : ReplicationResult.Finished(run,
@@ -164,6 +164,7 @@ internal sealed record JournalLine(
     IReadOnlyList<ChainVerdict> Ledgers, int Captured, string Remark, ImmutableArray<double> Delays,
     RunActivity? Activity = null);
 
+/// <summary>The stored form of a <c>Measurement</c>. The episode is null for a value of the whole run.</summary>
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);
 
 /// <summary>

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The tables that a command prints, in two versions.</summary>
 /// <param name="Exact">Tables for programs (CSV and JSON), with unrounded values.</param>
-/// <param name="Digest">Tables for readers, with labels and rounded values.</param>
+/// <param name="Digest">Tables for people, with labels and rounded values. Here a digest is a summary, no hash.</param>
 internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, ImmutableArray<ResultTable> Digest)
 {
     /// <summary>
@@ -107,12 +107,19 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         from point in curve.Points
         select (Figure: figure, Curve: curve, Point: point));
 
+    /// <summary>Builds the table of one figure, in a layout that suits the figure's form.</summary>
+    /// <remarks>
+    /// <c>EstimateWords</c> says what the numbers are, such as a mean with its interval. <c>hasCounts</c> would add a
+    /// column with the number of replications.
+    /// </remarks>
     private static ResultTable BuildDigest(Figure figure) => figure.Form switch
     {
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Stacks => CurveTable.Build(
             figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}", hasCounts: false),
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
+
+        // A heat map: each curve is a row, and its Place is the row's value on the vertical axis.
         FigureForm.Cells => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}",
@@ -123,6 +130,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
                     row => row.At(x)?.Estimate.Mean)),
             ],
             figure.Curves),
+
+        // Lines and bars: one row per x value and one column per curve.
         _ => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}",
@@ -142,6 +151,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         [
             new("task", row => row.Task),
             new("episode", row => row.Episode),
+
+            // A column's name ends with the metric's unit. The unit "1" means dimensionless and is left out.
             .. metrics.Select(metric => new Column<(string Task, int Episode)>(
                 metric.Unit == "1" ? metric.Name : $"{metric.Name}_{metric.Unit}",
                 row => means.GetMean(row.Task, row.Episode, metric))),

@@ -50,11 +50,13 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
-        // Start from the defaults and assign each written field in place. Select, the selection of victims, is
-        // changed too, so each fault needs its own.
+        // Start from the defaults. Set then overwrites properties in place, including those of Select (the selection of
+        // victims). Each fault therefore gets a new, empty Select.
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
         var writtenSettings =
             FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path));
+
+        // The default length of the time unit t, 0.1 s.
         var defaultTimeUnit = DelayDistribution.UsualUnit;
         foreach (var setting in writtenSettings)
         {

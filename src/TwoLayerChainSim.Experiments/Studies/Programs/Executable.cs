@@ -22,6 +22,7 @@ internal static class Executable
             return File.Exists(path) ? path : null;
         }
 
+        // For Python, try the given name first and then the other one. The repeated name does no harm.
         string[] names = PythonNames.Contains(word) ? [word, .. PythonNames] : [word];
         return names.Select(FindOnPath).FirstOrDefault(path => path is not null);
     }

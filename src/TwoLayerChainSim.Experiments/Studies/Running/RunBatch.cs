@@ -148,11 +148,14 @@ internal sealed class RunBatch
         return ReplicationResult.Finished(
             planned.Key, [.. setUp, .. Measurement.Collect(reports), .. timesToAccuracy, .. loadMetrics]) with
         {
+            // The counts of the attacks and defences that acted in this run.
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
 
             // The consensus decisions in which a malicious coalition got its own proposal accepted.
             Captured = reports.Sum(report => report.Counts.Captured),
+
+            // Each remark is empty unless it applies. The first says that the model's parameters diverged.
             Remark = Divergence.CreateRemark(run)
                 + DescribeIncentive(planned.Key.Replication, reports)
                 + DescribeMissingMovement(run.World),
@@ -219,6 +222,7 @@ internal sealed class RunBatch
             return string.Empty;
         }
 
+        // The clause says when a device first moves in the trace file: never, or only after this run has ended.
         var firstMoveClause = firstMove is null
             ? "in movement.trace-file nobody does"
             : FormattableString.Invariant(

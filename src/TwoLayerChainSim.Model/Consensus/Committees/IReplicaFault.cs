@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
 /// A misbehaviour of a replica. It decorates the replica's state machine, its context, or both, so that protocols need
-/// no code for faults.
+/// no code for faults. Through the context, a replica sends messages, sets timers and announces decisions.
 /// </summary>
 public interface IReplicaFault
 {
@@ -11,6 +11,7 @@ public interface IReplicaFault
 }
 
 /// <summary>The components from which a replica's state machine is built.</summary>
+/// <param name="Application">The layer above the protocol, which creates and validates proposals.</param>
 /// <param name="Simulator">The simulator, for faults that begin or end at a given time.</param>
 public sealed record ReplicaParts(
     CommitteeProtocol Protocol, ReplicaSettings Settings, IReplicaContext Context, IReplicaApplication Application,

@@ -25,7 +25,9 @@ public sealed class FaultScene(
     /// <summary>Number of members of the committee.</summary>
     public int Members => _members.Length;
 
-    /// <summary>The ledger, episode and time of the committee's run.</summary>
+    /// <summary>
+    /// The ledger, episode and time of the consensus run, which is the committee's attempt at one decision.
+    /// </summary>
     public CommitteeScene Committee { get; } = committee;
 
     /// <summary>The Byzantine replicas of the committee.</summary>
@@ -74,7 +76,9 @@ public sealed class FaultScene(
     [Obsolete("Use MakeByzantine.")]
     public void Betray() => MakeByzantine();
 
-    /// <summary>Stops the run from waiting for the decisions of some replicas, from a given time on.</summary>
+    /// <summary>
+    /// Stops the consensus run from waiting for the decisions of some replicas, from a given time on.
+    /// </summary>
     public void GiveUp(IEnumerable<int> replicas, SimTime from)
     {
         foreach (var replica in replicas)
@@ -115,7 +119,7 @@ public sealed class FaultScene(
             return (from, receiver) => Replicas.Contains(from) || Replicas.Contains(receiver);
         }
 
-        // Each link has a fixed random number and is affected if that is below the fraction. Part 0 instead of the
+        // Each link has a fixed random number and is affected if that is below the fraction. Passing 0 instead of the
         // episode number makes these numbers, and thus the affected links, the same in every episode.
         var linkDraws = CreateDraws("fault-links:", part: 0);
         return (from, receiver) => linkDraws.OfLink(from, receiver) < Fault.Select.Fraction;
@@ -132,11 +136,13 @@ public sealed class FaultScene(
     }
 }
 
-/// <summary>The circumstances of one committee run that faults depend on.</summary>
+/// <summary>
+/// The circumstances that faults depend on in a consensus run, a committee's attempt at one decision.
+/// </summary>
 /// <param name="Ledger">The name of the committee's chain.</param>
 /// <param name="Layer">The chain's layer; a single chain counts as global.</param>
-/// <param name="Now">The start time of the run.</param>
-/// <param name="LatestEnd">The time by which the run is abandoned if it does not decide.</param>
+/// <param name="Now">The start time of the consensus run.</param>
+/// <param name="LatestEnd">The time by which the consensus run is abandoned if it does not decide.</param>
 public sealed record CommitteeScene(
     string Ledger, ChainLayers Layer, int Episode, SimTime EpisodeStart, SimTime Now, SimTime LatestEnd)
 {
@@ -164,9 +170,9 @@ public sealed record CommitteeScene(
 /// <summary>The random draws of a network fault: every ordered pair of nodes has its own stream.</summary>
 /// <param name="purpose">Name of the streams; each fault of a scenario has another one.</param>
 /// <param name="nodes">
-/// Stable numbers of the nodes by replica index; a client, which is not among them, has number -1.
+/// Stable numbers of the nodes by replica index. A client, who requests a block but is no replica, has number -1.
 /// </param>
-/// <param name="part">Number of the run, e.g. the episode, so that each run has its own draws.</param>
+/// <param name="part">A number, such as the episode, that selects an independent set of draws.</param>
 public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyList<int> nodes, long part = 0)
 {
     /// <summary>

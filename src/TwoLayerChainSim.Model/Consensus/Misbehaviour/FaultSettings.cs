@@ -27,7 +27,8 @@ public sealed record FaultSpec
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;
 
-    // A scenario gives either episodes (from-episode, to-episode) or the times of the window (start, stop).
+    // A scenario limits a fault either by episodes (from-episode, to-episode) or by the times of the window (start,
+    // stop). The two defaults below span the whole allowed range of episodes.
     [Setting("First episode of the fault; replaces start", "[P]", 1, 100_000, Name = "from-episode")]
     public int FirstEpisode { get; init; } = 1;
 
@@ -44,9 +45,11 @@ public sealed record FaultSpec
     [Setting("How many times slower a device is", "[P]", 1, 1_000_000)]
     public double Factor { get; init; } = 1;
 
+    // A coalition is the group of colluding Byzantine replicas of one committee.
     [Setting("How strongly a coalition poisons an aggregate", "[P]", 0, 1_000_000)]
     public double Strength { get; init; } = 1;
 
+    // Each kind defines its own forms; "mutant", for example, has eight. They are unrelated to a study's variants.
     [Setting("Which form of the misbehaviour, if the kind has several", "[P]", 0, 7)]
     public int Variant { get; init; }
 
@@ -134,6 +137,7 @@ public sealed record FaultSelection
     /// <summary>
     /// Chooses the candidates with the lowest draws and the listed ones. Returns a flag per candidate.
     /// </summary>
+    /// <param name="candidates">The number of candidates.</param>
     /// <param name="idOf">Returns a candidate's id, which must not change when other candidates are added.</param>
     /// <param name="draw">Returns the draw for an id, e.g. a random number in [0, 1).</param>
     public bool[] Choose(int candidates, Func<int, long> idOf, Func<long, double> draw)
@@ -158,7 +162,7 @@ public sealed record FaultWindow(
         "When it begins, counted from the start of the run", "[P]", "0 s", "1000000 h", Unit = "s")] SimTime Start,
     [property: Setting("When it ends", "[P]", "0 s", "1000000 h", Name = "stop")] SimTime End)
 {
-    /// <summary>The end time of a permanent fault: a million hours, which no run reaches.</summary>
+    /// <summary>The end time of a permanent fault: a million hours in nanoseconds, which no run reaches.</summary>
     public static SimTime Never { get; } = new(3_600_000_000_000_000_000);
 
     /// <summary>The window that covers the whole run.</summary>

@@ -34,10 +34,10 @@ public sealed record MisbehaviourEntry(
     /// <summary>The allowed targets; the first is the default target. Default: all targets except links.</summary>
     public ImmutableArray<FaultTarget> Targets { get; init; } = AnyValidators;
 
-    /// <summary>Names of the required parameters. Default none.</summary>
+    /// <summary>Names of the fields that a scenario must give for this fault, such as "delay". Default none.</summary>
     public ImmutableArray<string> Needs { get; init; } = [];
 
-    /// <summary>Names of the optional parameters. Default none.</summary>
+    /// <summary>Names of the fields that a scenario may give for this fault, such as "pause". Default none.</summary>
     public ImmutableArray<string> Takes { get; init; } = [];
 
     /// <summary>
@@ -47,7 +47,8 @@ public sealed record MisbehaviourEntry(
     public bool Lies { get; init; }
 
     /// <summary>
-    /// True if the fault is active for the whole of each episode that begins within its window. Default false.
+    /// True if the fault is active for the whole of each episode that begins within the fault's time window. Default
+    /// false.
     /// </summary>
     public bool LastsEpisodes { get; init; }
 

@@ -15,11 +15,15 @@ public sealed record ReputationTrialOptions
     internal const int CompromisedPublishers = 5;
 
     /// <summary>
-    /// Minimum probability that a worker's packet arrives; each worker's probability is uniform up to 1.
+    /// Minimum probability that a worker's packet arrives. Each worker's probability is drawn uniformly between this
+    /// value and 1.
     /// </summary>
     internal const double SuccessProbabilityMin = 0.8;
 
-    /// <summary>Probability that the quality check rejects the update of a low-quality worker. Assumed.</summary>
+    /// <summary>
+    /// Probability that the quality check rejects the update of a low-quality worker. The value is this project's
+    /// assumption.
+    /// </summary>
     private const double LowQualityRejection = 0.5;
 
     /// <summary>
@@ -48,13 +52,15 @@ public sealed record ReputationTrialOptions
     public double FlipProbability { get; init; } = 0.8;
 
     /// <summary>
-    /// Probability that the quality check rejects the update of an honest worker, [0, 1]. Assumed: 0.02.
+    /// Probability that the quality check rejects the update of an honest worker, [0, 1]. The default, 0.02, is this
+    /// project's assumption.
     /// </summary>
     public double HonestRejection { get; init; } = 0.02;
 
     /// <summary>
-    /// Reputation below which a worker is given no tasks, [0, 1]; 0 selects every worker. An unknown worker has 0.5.
-    /// Deviation: the paper starts unreliable workers at 0.49, which would exclude them from the beginning.
+    /// Reputation below which a worker is given no tasks, [0, 1]; 0 selects every worker. Every worker starts with the
+    /// reputation 0.5. The paper instead starts unreliable workers at 0.49, which would exclude them from the
+    /// beginning.
     /// </summary>
     public double SelectionThreshold { get; init; } = 0.5;
 

@@ -6,13 +6,15 @@ public enum ShapleyMethod
     /// <summary>A formula, see <see cref="ShapleyClosedForm"/>.</summary>
     ClosedForm,
 
-    /// <summary>All sets, see <see cref="ShapleyEnumeration"/>.</summary>
+    /// <summary>An enumeration of all sets of clients, see <see cref="ShapleyEnumeration"/>.</summary>
     Enumeration,
 
-    /// <summary>Counts of sets by size and sum, see <see cref="ShapleyBySubsetSums"/>.</summary>
+    /// <summary>
+    /// Counting the sets of clients by their size and total work, see <see cref="ShapleyBySubsetSums"/>.
+    /// </summary>
     SubsetSums,
 
-    /// <summary>Random orders, see <see cref="ShapleySampling"/>.</summary>
+    /// <summary>An estimate from random orders in which the clients join, see <see cref="ShapleySampling"/>.</summary>
     Sampling,
 }
 
@@ -57,8 +59,8 @@ public sealed record ShapleyValues(
     /// shares if no value is positive.
     /// </summary>
     /// <remarks>
-    /// Deviation: Eq. (6) of Wang et al. 2022 (arXiv:2202.10938) divides the raw value by the value of all clients
-    /// together, which gives negative payments and shares that need not sum to 1.
+    /// This deviates from Eq. (6) of Wang et al. 2022 (arXiv:2202.10938), which divides the raw value by the value of
+    /// all clients together. That gives negative payments and shares that need not sum to 1.
     /// </remarks>
     public IReadOnlyList<double> Shares
     {
@@ -75,8 +77,9 @@ public sealed record ShapleyValues(
     /// </summary>
     private static ShapleyValues FromExactValues(ContributionGame game, double[] values, ShapleyMethod method)
     {
-        // The rounding error scales with the largest number in the computation. The closed forms without squares only
-        // add up amounts of work. All other methods handle values of sets, which are at most game.Ceiling.
+        // The rounding error scales with the largest number in the computation. A closed form only adds up amounts of
+        // work, unless the game values a set by its squared distance from the target (the reading Squared). All other
+        // cases handle values of sets, which are at most game.Ceiling.
         var addsOnlyWork = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
         var rounding = 1e-12 * (addsOnlyWork ? game.Works.Max() : game.Ceiling);
         double[] cleaned = [.. values.Select(value => Math.Abs(value) > rounding ? value : 0)];

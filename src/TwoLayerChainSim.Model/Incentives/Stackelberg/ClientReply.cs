@@ -14,7 +14,8 @@ public enum ReplyKind
     ShortestTraining,
 
     /// <summary>
-    /// The marginal gains of training time and mining time are equal, or a capped payment is just reached.
+    /// The best split of the deadline lies between its two extremes. There, another minute of training gains as much as
+    /// another minute of mining, or one of the two payments just reaches its upper limit.
     /// </summary>
     Interior,
 
@@ -51,7 +52,8 @@ public enum ReplyKind
 /// Payments less the cost of energy, Eq. (1), in money; at least 0 (to rounding) when the client takes part.
 /// </param>
 /// <remarks>
-/// When the client takes no part all amounts are 0, except under Theorem 3.1, whose infeasible solution is kept.
+/// When the client takes no part, all amounts are 0. The exception is a reply computed by the paper's Theorem 3.1,
+/// which may keep the amounts of its infeasible solution.
 /// </remarks>
 public readonly record struct ClientReply(
     ReplyKind Kind, double TrainingMinutes, double MiningMinutes, double TrainingGhz, double MiningGhz,
@@ -65,7 +67,7 @@ public readonly record struct ClientReply(
 
     internal static ClientReply Decline(ReplyKind kind) => new(kind, 0, 0, 0, 0, 0, 0, 0);
 
-    /// <summary>Creates a reply in which each task is paid its price times its duration.</summary>
+    /// <summary>Creates a reply that pays training and mining by price times duration, with no upper limit.</summary>
     internal static ClientReply Uncapped(
         ReplyKind kind, ClientWork work, Prices prices, double trainingMinutes, double miningMinutes) =>
         Paid(
@@ -73,6 +75,7 @@ public readonly record struct ClientReply(
             prices.MiningPerMinute * miningMinutes);
 
     /// <summary>Creates a reply from durations and payments, and derives the frequencies and the utility.</summary>
+    /// <param name="work">The client's amounts of work. One GHz minute is one minute of computing at 1 GHz.</param>
     public static ClientReply Paid(
         ReplyKind kind, ClientWork work, double trainingMinutes, double miningMinutes, double trainingPaid,
         double miningPaid) =>

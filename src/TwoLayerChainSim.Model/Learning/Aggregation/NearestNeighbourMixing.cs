@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, int> countMalicious) : IAggregationRule
 {
     /// <summary>
-    /// Returns the cost of mixing in passes, each one multiply-add per parameter of each update. Comparing all pairs
-    /// takes (n - 1) / 2 passes, and the n means of n - f updates take n - f.
+    /// Returns the cost of mixing, in passes. A pass is one multiply-add for each parameter of each update. Comparing
+    /// all pairs of updates takes (n - 1) / 2 passes. Computing n means of n - f updates each takes n - f passes.
     /// </summary>
     public static double CountPasses(int updates, int malicious) => ((updates - 1) / 2.0) + updates - malicious;
 
@@ -61,6 +61,8 @@ internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, in
             var nearest = Enumerable.Range(0, updates.Length)
                 .OrderBy(other => other == index ? -1 : distances[index, other])
                 .Take(size);
+
+            // List the neighbours in their original order, so that equal neighbourhoods give exactly equal means.
             neighbourhoods[update.Device] = [.. nearest.Order().Select(other => updates[other])];
         }
 

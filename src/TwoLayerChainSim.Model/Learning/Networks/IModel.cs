@@ -60,7 +60,9 @@ public interface IModelWorkspace
     /// <summary>Counts the correct classifications of a batch and sums its loss.</summary>
     /// <param name="inputs">Features of the batch, row major.</param>
     /// <param name="labels">One label per sample; their number is the batch size.</param>
-    /// <param name="correct">Per-class counters, incremented for each correct sample; empty to skip them.</param>
+    /// <param name="correct">
+    /// One counter per class. Each correctly classified sample increments that of its label. Empty to skip counting.
+    /// </param>
     BatchScore Score(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
         Span<int> correct = default);

@@ -110,6 +110,8 @@ public static class GaussianMechanism
     /// </summary>
     internal static double FindSmallest(Func<double, bool> isEnough)
     {
+        // Double a small first guess until it is enough. If nothing up to SearchLimit is enough, the result is the last
+        // guess.
         var (low, high) = (0.0, 1e-3);
         while (!isEnough(high) && high < SearchLimit)
         {

@@ -11,7 +11,8 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
 {
     /// <summary>
     /// True if a broadcast is sent in cyclic order of replica index, starting after the sender. Leaders rotate in that
-    /// order, so the next leader gets the block early. Default false: in the order of the list of receivers.
+    /// order, so the next leader gets the block early. If false (the default), the copies are sent in the order in
+    /// which the receivers are listed.
     /// </summary>
     public bool IsNextFirst { get; init; }
 

@@ -37,17 +37,18 @@ public static class EpisodeTransfers
         var world = episode.World;
         if (world.HasIndependentCells)
         {
-            // Fast path: simulate this one cell in advance on a separate event calendar (RunApart), then wait until its
-            // last upload ends.
+            // Fast path: nothing outside the cell can affect these uploads. Simulate them in advance on a separate
+            // event calendar (RunApart), then wait until the last one ends. LastAt is null if there are no uploads.
             episode.Traffic.UplinkBits += devices.Length * sizeBits;
             var uploaders =
                 devices.Select((device, i) => new Uploader(i, device, Training: SimDuration.Zero, Sends: true));
             var uploads = new CellUploads(world, cell, [.. uploaders], sizeBits);
-            world.Simulator.RunApart(1, (_, simulator) => uploads.Begin(simulator), threads: 1);
+            world.Simulator.RunApart(parts: 1, begin: (_, simulator) => uploads.Begin(simulator), threads: 1);
             await world.Simulator.Until(uploads.LastAt ?? world.Simulator.Now);
             return;
         }
 
+        // The countdown ends when every upload has reported to it. It ignores the token.
         var pendingUploads = new Countdown(world.Simulator, devices.Length);
         foreach (var device in devices)
         {

@@ -47,6 +47,8 @@ public static class SiteLayout
             .. nodes.Select((node, cell) =>
             {
                 var at = positions[node]!.Value;
+
+                // The first cell at a position gets the centre of the grid, and each later one the next hexagon.
                 var earlierCellsHere = nodes.Take(cell).Count(earlier => positions[earlier] == at);
                 var offset = HexagonalGrid.Centre(earlierCellsHere, cellRadiusMetres);
                 return new Cell(cell, new Position(at.XMetres + offset.XMetres, at.YMetres + offset.YMetres), node);

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="Direction">
 /// 1 if directed from the lower to the higher node number, -1 for the reverse, 0 if undirected.
 /// </param>
+/// <param name="Line">The line of the file that declares the edge, for error messages.</param>
 internal sealed record FileLink(int From, int To, int Direction, int Line)
 {
     public double? Rate { get; init; }
@@ -48,6 +49,9 @@ internal static class DirectedEdges
             edge => partners.TryGetValue(edge, out var back) ? Join(edge, back, errors) : edge);
     }
 
+    /// <summary>
+    /// Merges an edge with its reverse. Latency and loss are averaged; two different rates are reported as an error.
+    /// </summary>
     private static FileLink Join(FileLink there, FileLink back, GraphMlErrors errors)
     {
         if (there.Rate is { } rate && back.Rate is { } other && rate != other)

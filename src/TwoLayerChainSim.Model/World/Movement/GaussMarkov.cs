@@ -12,10 +12,10 @@ internal static class GaussMarkov
     public static IEnumerable<Waypoint> Walk(
         Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {
-        // The speed has a Rayleigh distribution, whose mean is √(π/2) times the deviation of a component.
+        // The speed has a Rayleigh distribution, whose mean is √(π/2) times the standard deviation of a component.
         var deviation = options.SpeedMetresPerSecond / Math.Sqrt(Math.PI / 2);
 
-        // This much fresh noise per step keeps the deviation of a component constant.
+        // This much fresh noise per step keeps the standard deviation of a component constant.
         var noiseDeviation = deviation * Math.Sqrt(1 - (options.Memory * options.Memory));
         var eastVelocity = deviation * stream.NextNormal();
         var northVelocity = deviation * stream.NextNormal();

@@ -22,6 +22,7 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
     {
         get
         {
+            // A negative end, -1 - c, stands for the base station of cell c and thus for MEC node c.
             if (From < 0)
             {
                 var sendingMecNode = -1 - From;
@@ -83,7 +84,10 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         }
     }
 
-    /// <summary>Returns the minimum over the receivers of the mean signal-to-noise ratio.</summary>
+    /// <summary>
+    /// Returns the minimum over the receivers of the mean signal-to-noise ratio. <see cref="MeanWorstSnr"/> takes the
+    /// minimum first and the mean afterwards.
+    /// </summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     public double WorstMeanSnr(double bandwidthHz)
     {
@@ -118,6 +122,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     /// fading gain).
     /// </summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
+    /// <param name="block">The number of the coherence block.</param>
     public double WorstSnr(double bandwidthHz, long block)
     {
         if (Links.Length == 1)
@@ -140,7 +145,8 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         return worst;
     }
 
-    /// <summary>Returns the minimum power gain among the receivers during a coherence block.</summary>
+    /// <summary>Returns the minimum fading gain, a factor on the mean received power, among the receivers.</summary>
+    /// <param name="block">The number of the coherence block (a period of constant fading gain).</param>
     public double WorstGain(long block)
     {
         var worst = double.PositiveInfinity;

@@ -26,7 +26,7 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
     private Estimate EstimateShare(int count)
     {
         var interval = Proportion.Compute(count, Trials);
-        return new Estimate(Trials, (double)count / Trials, null, interval.Low, interval.High);
+        return new Estimate(Trials, (double)count / Trials, StandardDeviation: null, interval.Low, interval.High);
     }
 }
 
@@ -42,12 +42,13 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
 internal sealed record StressResults(
     IReadOnlyList<FailurePoint> Failures, IReadOnlyList<SummaryRow> Accuracies, IReadOnlyList<SummaryRow> Aimed)
 {
+    /// <summary>The legend that the figures use. The default is that of a study without variants.</summary>
     public Legend Legend { get; init; } = Legend.OfSchemes;
 
     public static StressResults From(IReadOnlyList<SummaryRow> summary)
     {
         // Group the rows by the point of the sweep. For committee trials, the scheme column holds the kind of
-        // committee.
+        // committee. The column StressPlan.Taken holds the number of nodes that a targeted attack controls.
         var points = summary.GroupBy(row => (
             row.Scheme,
             Misbehaviour: row.GetSweptValue(StressPlan.Misbehaviours),
@@ -71,6 +72,8 @@ internal sealed record StressResults(
                 NoProgress = (int)means[TrialMetrics.NoProgress]!.Value,
                 Captured = (int)means[TrialMetrics.Captured]!.Value,
                 Diverged = (int)means[TrialMetrics.Diverged]!.Value,
+
+                // The exact probability that a randomly drawn committee has enough Byzantine members to fail.
                 ClosedForm = means.GetValueOrDefault(TrialMetrics.ClosedForm),
                 Size = (int?)means.GetValueOrDefault(TrialMetrics.Size),
                 Tolerated = (int?)means.GetValueOrDefault(TrialMetrics.Tolerated),
@@ -88,6 +91,7 @@ internal sealed record StressResults(
             Accuracies: [.. finalAccuracies.Where(row => !IsTargeted(row))],
             Aimed: [.. finalAccuracies.Where(IsTargeted)]);
 
+        // The first task is named "0". A row that names no task counts too.
         static bool IsAccuracyOfFirstTask(SummaryRow row) =>
             row.Metric == Metrics.Accuracy && (row.Task is "" or "0") && row.Estimate.Mean is not null;
 
