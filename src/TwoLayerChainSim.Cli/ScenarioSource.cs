@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Cli;
 /// <summary>The reader of a command's scenario: the scenario file plus the overrides from the options.</summary>
 internal static class ScenarioSource
 {
-    /// <summary>The maximum value that <c>--quick</c> allows for each scenario key.</summary>
+    /// <summary>
+    /// The scenario keys that the option <c>--quick</c> lowers to shorten a study, with their maxima.
+    /// </summary>
     private static readonly (string Key, int Maximum)[] QuickLimits =
         [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 

@@ -42,12 +42,14 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         Enqueue(delay, priority, callback, token: 0);
 
     /// <summary>Calls <paramref name="handler"/> after <paramref name="delay"/>, with no allocation.</summary>
+    /// <param name="token">A number that is passed to the handler, so that it can tell its events apart.</param>
     public void After(SimDuration delay, IEventHandler handler, long token, int priority = 0) =>
         Enqueue(delay, priority, handler, token);
 
     /// <summary>
     /// Calls <paramref name="handler"/> after a delay. If <see cref="Causes"/> is set, the delay is attributed to
-    /// <paramref name="cause"/>, and what-if changes may lengthen or shorten it.
+    /// <paramref name="cause"/>. A what-if change, here a factor on the durations of one resource's activities, may
+    /// then lengthen or shorten the delay.
     /// </summary>
     /// <param name="cause">The activity that takes the time.</param>
     public void After(SimDuration delay, Cause cause, IEventHandler handler, long token)
@@ -92,6 +94,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
             await completion;
         }
 
+        // If causes are recorded, note which completion came second to last. It limits the time that a faster last
+        // activity could have saved.
         Completion.RecordRunnerUp(completions);
     }
 
@@ -137,6 +141,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     /// Runs independent parts of a model to completion, each on its own built-in calendar that starts now. Small
     /// calendars fit in the processor cache, and the parts can run in parallel.
     /// </summary>
+    /// <remarks>A part here is a piece of the simulated model, such as the uploads of one cell.</remarks>
     /// <param name="parts">Number of parts.</param>
     /// <param name="begin">Schedules the first events of the part with a given index.</param>
     /// <param name="threads">Maximum number of concurrent parts, at least 1; it does not affect results.</param>

@@ -15,11 +15,15 @@ internal static class TrainingRuns
     /// <summary>Maximum number of replications, because training is slow.</summary>
     private const int MaxReplications = 5;
 
+    /// <summary>The x axis, which counts episodes. The unit "1" marks a dimensionless number.</summary>
     private static readonly FigureAxis Round = new("round", "Round", Unit: "1");
 
     public static FigureAxis Accuracy { get; } = FigureAxis.Of(Metrics.Accuracy, "Test accuracy");
 
-    /// <summary>Parses a scenario and applies the seed, images and overrides of the settings.</summary>
+    /// <summary>
+    /// Parses a scenario and applies the user's seed, folder of training images and overrides from
+    /// <paramref name="settings"/>.
+    /// </summary>
     /// <param name="file">The scenario's name in error messages.</param>
     /// <param name="changes">
     /// Overrides, each as <c>key=value</c>, applied before those of the settings. The last value of a key wins.
@@ -33,7 +37,8 @@ internal static class TrainingRuns
             .Select(change => change.Split('=', 2))
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
-        // Use the user's images, if any. The third argument is the origin that error messages name.
+
+        // Use the user's images, if any; "idx" reads them from files. "--data" is the origin that error messages name.
         ScenarioOverride[] images = settings.Data is null
             ? []
             :

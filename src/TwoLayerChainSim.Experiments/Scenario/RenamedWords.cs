@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </param>
 internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 
-/// <summary>A value of a key whose meaning has narrowed, with the value that has its former meaning.</summary>
+/// <summary>
+/// A value whose meaning has narrowed. In old files it is replaced by a value that keeps the former meaning.
+/// </summary>
 /// <param name="Old">The value as an earlier version wrote it.</param>
 /// <param name="Value">The value that has the same meaning today.</param>
 /// <param name="Before">
@@ -45,8 +47,9 @@ internal static class RenamedWords
     /// <summary>The values that must be translated when an old result's config.yaml is read.</summary>
     internal static ImmutableArray<RefinedValue> Refined { get; } =
     [
-        // safe-and-live used to include stalls caused by malicious devices, now called outvoted. The unrelated key
-        // sweep.axes was added at the same time, and serves only to date the file.
+        // The verdict safe-and-live used to include runs in which a decision failed while malicious devices had a vote.
+        // Such runs now get the verdict outvoted. The unrelated key sweep.axes was added at the same time, and serves
+        // only to date the file.
         new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", Before: "sweep.axes"),
     ];
 

@@ -93,7 +93,8 @@ internal sealed class ResolvedScenario
         var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
         var section = "";
 
-        // Variants, what-ifs and compare.edge (another environment) all derive other scenarios from this one.
+        // Variants and what-ifs derive other scenarios from this one. So does the key compare.edge if it names an
+        // environment to use in place of the paper's (HasEdge).
         var compare = Settings.Compare;
         var hasVariants = !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
         foreach (var (key, value, origin) in Portable)

@@ -32,6 +32,8 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     public static string CreateId(string name, IReadOnlyCollection<Variant> earlier)
     {
         var stem = NonAlphanumeric().Replace(name.ToLowerInvariant(), "-").Trim('-');
+
+        // An empty stem also reads as a missing value. It becomes "variant", without the hyphen.
         stem = NonTextValue().IsMatch(stem) ? $"variant-{stem}".TrimEnd('-') : stem;
 
         var id = stem;

@@ -29,6 +29,7 @@ public enum PartitionKind
     [Choice("Log-normal sizes", "[P]")]
     QuantitySkew,
 
+    // An owner is the origin of a sample in the data set, such as the writer of a handwritten character.
     [Choice("Each device has the samples of one owner, as learning.program names them", "Caldas 2018 (LEAF)")]
     Natural,
 }
@@ -61,6 +62,7 @@ public enum LearningMode
 /// <remarks>
 /// An episode is one round of federated learning. A user's <see cref="Program"/> can replace the built-in model. The
 /// source "[P]" marks a choice of this project.
+/// <c>[Section]</c> without a name puts the settings of a nested record into this record's own scenario section.
 /// </remarks>
 public sealed record LearningOptions
 {
@@ -71,6 +73,7 @@ public sealed record LearningOptions
         When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
 
+    // The value "none" is for a folder that holds only one data set.
     [Setting(
         "Which set to use if the folder has several, such as EMNIST's digits or mnist; none if there is only one",
         "Cohen 2017",

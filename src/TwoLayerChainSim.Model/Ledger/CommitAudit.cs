@@ -1,9 +1,11 @@
 namespace TwoLayerChainSim.Model.Ledger;
 
-/// <summary>
-/// The checks on a block when it is appended: its committee's certificate, the Merkle proof of one entry (transaction),
-/// and that it records exactly once each entry that was relayed, i.e. submitted, for it.
-/// </summary>
+/// <summary>The checks on a block when it is appended to a chain.</summary>
+/// <remarks>
+/// An entry is a transaction. A relayed entry is one that was submitted for recording in the block. There are three
+/// checks: the committee's certificate must be valid, the Merkle proof of one entry must hold, and the block must
+/// record each relayed entry exactly once.
+/// </remarks>
 internal static class CommitAudit
 {
     /// <summary>Returns the first violation in a newly appended block, or null.</summary>
@@ -73,8 +75,8 @@ internal static class CommitAudit
     }
 
     /// <summary>
-    /// Returns true if the block's relayed entries equal the submitted ones, in the same order, and their senders
-    /// strictly ascend, which rules out duplicates. This fast path avoids a hash set for blocks with a million entries.
+    /// Returns true if the block records exactly the relayed entries, in the same order, and their senders strictly
+    /// ascend, which rules out duplicates. This fast path avoids a hash set for blocks with a million entries.
     /// </summary>
     private static bool AreSortedAndEqual(
         ImmutableArray<Transaction> entries, IReadOnlyCollection<RelayedEntry> relayed)

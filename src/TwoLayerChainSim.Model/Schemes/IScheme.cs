@@ -11,7 +11,8 @@ public interface IScheme
     GlobalModel Model { get; }
 
     /// <summary>
-    /// The scheme's ledgers, each with the committees that certified its blocks and the audit kept during the run.
+    /// The scheme's ledgers. Each comes with the committees that certified its blocks, and with a record of the safety
+    /// violations and failed decisions during the run.
     /// </summary>
     IReadOnlyList<CertifiedChain> Chains { get; }
 

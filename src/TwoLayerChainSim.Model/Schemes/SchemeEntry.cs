@@ -63,7 +63,7 @@ public sealed record SchemeEntry(
 /// One kind of committee in a scheme. It is used to warn of faults that would hit no node, and to estimate a study's
 /// computing time.
 /// </summary>
-/// <param name="Layer">The layer on which it decides. A scheme's only chain counts as global.</param>
+/// <param name="Layer">The blockchain layer on which it decides. A scheme's only chain counts as global.</param>
 /// <param name="Consensus">The scenario key that names its protocol.</param>
 /// <param name="Members">The kinds of node that are members.</param>
 public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params ImmutableArray<FaultTarget> Members)
@@ -81,6 +81,7 @@ public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params Imm
     internal static CommitteeOf CreateForShards(string consensus) =>
         new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
         {
+            // ChainSize is the minimum number of members of a chain in the global layer.
             Sizes = plan => (plan.World.Tasks, plan.World.ChainSize),
         };
 }

@@ -19,6 +19,7 @@ internal static class Csv
     };
 
     /// <summary>Streams the header and the rows as UTF-8.</summary>
+    /// <param name="text">The stream that receives the CSV text; it is left open.</param>
     /// <param name="rows">The rows, each with as many cells as there are columns.</param>
     /// <returns>The number of rows.</returns>
     public static int Write(Stream text, IReadOnlyList<Column> columns, IEnumerable<IEnumerable<ResultCell>> rows)
@@ -46,6 +47,7 @@ internal static class Csv
     /// Yields the rows unchanged and writes each one to the stream as it passes, so that one pass can both write and
     /// process them. The CSV text is complete only after the caller has enumerated all rows.
     /// </summary>
+    /// <param name="text">The stream that receives the CSV text; it is left open.</param>
     /// <param name="written">A callback that receives the number of rows at the end.</param>
     public static IEnumerable<TRow> Tee<TRow>(
         Stream text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows, Action<int> written)

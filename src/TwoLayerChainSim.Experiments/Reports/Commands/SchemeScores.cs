@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>A scheme's accuracy, episode delay and time to a target accuracy, all from the same runs.</summary>
 /// <param name="Panel">
-/// The learning task and the swept values under which the schemes are compared, as text; empty if nothing varies.
+/// The conditions under which the schemes are compared, as text: the values of the keys that the study varies, and the
+/// learning task. It is empty if nothing varies. Each panel gets a figure of its own.
 /// </param>
 /// <param name="Accuracy">The accuracy after the last episode.</param>
 /// <param name="Delay">The median delay of all episodes, in seconds.</param>
@@ -112,7 +113,7 @@ internal static class SchemeScores
         [
             new("Scheme", score => score.Label),
 
-            // The headers read "Scheme of", above cells such as "FLchain" and "task 1".
+            // The panel's column has the header "of", so that a row reads as "FLchain" of "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
@@ -133,7 +134,9 @@ internal static class SchemeScores
             string[] schemes =
                 [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
                     .OrderBy(legend.Rank)];
-            // FigureRows adds the panel to the file name and the title if there are several panels.
+
+            // FigureRows only names the figure here: it adds the panel to the file name and the title if there are
+            // several panels. Any target's time metric will do, and no varied key is on the x axis.
             var naming = new FigureRows(AccuracyTarget.Create(1).Time, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
@@ -144,6 +147,8 @@ internal static class SchemeScores
                         + "per scheme and accuracy. Whiskers are the shortest and the longest run. A scheme without a "
                         + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
+
+                // The unit "1" marks a dimensionless axis.
                 X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
                 Y = FigureAxis.Of(AccuracyTarget.Create(1).Time, "Time to the accuracy"),

@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>
 /// The first half of the script adds the PNG button. It draws the figure's SVG file, which is the first download link,
 /// on a canvas at four times its size. The second half adds one toggle button per curve if a figure has at least two;
-/// a curve's SVG elements have the attribute <c>data-curve</c>. The page is fully readable without the script. The
-/// script avoids less-than signs (hence <c>2 &gt; names.length</c>) and ampersands, so that the page is also
-/// well-formed XML.
+/// a curve's SVG elements (<c>parts</c>) have the attribute <c>data-curve</c>. The page is fully readable without the
+/// script. The script avoids less-than signs (hence <c>2 &gt; names.length</c>) and ampersands, so that the page is
+/// also well-formed XML.
 /// </remarks>
 internal static class ReportScript
 {

@@ -19,7 +19,10 @@ internal enum Affects
 /// <summary>The direction in which a numeric setting makes episodes longer.</summary>
 internal enum SlowerWhen
 {
-    /// <summary>The direction depends on the scenario, or the setting is a design choice.</summary>
+    /// <summary>
+    /// The direction depends on the scenario, or the setting is a design choice rather than a fact about the
+    /// deployment.
+    /// </summary>
     Unknown,
 
     Lower,
@@ -44,7 +47,10 @@ internal sealed record Assumption(string Key, string Reason)
     /// <summary>Alternatives as fixed values, in scenario syntax.</summary>
     public ImmutableArray<string> Values { get; init; } = [];
 
-    /// <summary>A key that is scaled by the same factor, such as the deviation of a mean; null for none.</summary>
+    /// <summary>
+    /// A key that is scaled by the same factor; null for none. For example, a standard deviation is scaled with its
+    /// mean.
+    /// </summary>
     public string? Companion { get; init; }
 
     public Affects Affects { get; init; } = Affects.Delay;
@@ -85,7 +91,10 @@ internal sealed record Assumption(string Key, string Reason)
             .DistinctBy(alternative => alternative.Value);
     }
 
-    /// <summary>Creates the alternative with a number in SI units, rounded for display.</summary>
+    /// <summary>
+    /// Creates the alternative for a number in SI units. The number is rounded to three significant digits, and the
+    /// alternative both shows and applies the rounded value.
+    /// </summary>
     public Alternative CreateAlternative(ResolvedScenario scenario, double number)
     {
         var value = SettingText.Format(Key, number);

@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>Bounded searches for the folders that may hold a user's source files.</summary>
+/// <summary>
+/// Searches for the folders that may hold the source files of a user's training program, such as the Python modules
+/// that it imports. The searches are limited in depth and in the number of folders.
+/// </summary>
 internal static class SourceFolders
 {
     private const int MaximumDepth = 4;

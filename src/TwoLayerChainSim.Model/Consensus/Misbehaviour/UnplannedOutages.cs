@@ -1,9 +1,12 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>The outages of MEC nodes that processes cause during a run, in addition to the scenario's faults.</summary>
+/// <summary>
+/// The outages of MEC nodes that simulated processes cause by calling <c>SimulatedWorld.TakeDown</c>. They add to the
+/// scenario's faults.
+/// </summary>
 /// <remarks>
-/// An outage covers the episodes that start after its beginning, up to and including its end. Beginning or ending an
-/// outage therefore never changes the answer for an episode that has started, even at the same instant.
+/// An outage covers each episode that starts after the outage begins and no later than it ends. Beginning or ending an
+/// outage therefore never changes whether a node is down in an episode that has started, even at the same instant.
 /// </remarks>
 internal sealed class UnplannedOutages
 {

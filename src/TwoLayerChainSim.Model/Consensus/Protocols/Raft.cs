@@ -34,7 +34,10 @@ internal partial class Raft : IConsensusProtocol
     private readonly RaftLog _log = new();
     private readonly List<ConsensusMessage> _outOfOrder = [];
 
-    /// <summary>True once the client's request has arrived, or from the start if there is no client.</summary>
+    /// <summary>
+    /// True once the client's request has arrived, or from the start if there is no client. The client is an optional
+    /// node outside the committee that asks for a decision.
+    /// </summary>
     private bool _hasRequest;
 
     /// <summary>True once this replica's log is known to match that of the current term's leader.</summary>
@@ -148,7 +151,7 @@ internal partial class Raft : IConsensusProtocol
         {
             // Send a stale leader the decisions that it has missed. It cannot wait for a new leader to do so, because
             // replicas that have decided all heights elect none.
-            _decisions.SendFrom(message.Height, message.From);
+            _decisions.SendFrom(height: message.Height, receiver: message.From);
             SendAppendReply(message.From, index: 0, isMatch: false, leaderHeight: 0);
         }
         else if (!IsLeader && message.Body is AppendEntries body)
@@ -198,7 +201,7 @@ internal partial class Raft : IConsensusProtocol
             SendAppendReply(message.From, matchIndex, isMatch: true, message.Height);
 
             // If this replica has decided more heights than the leader, send those decisions.
-            _decisions.SendFrom(message.Height, message.From);
+            _decisions.SendFrom(height: message.Height, receiver: message.From);
         }
 
         ProcessBufferedEntries();
@@ -260,7 +263,10 @@ internal partial class Raft : IConsensusProtocol
     private ulong SignVote(Proposal pending) =>
         _settings.Signer.Sign(VoteSigner.Statement(VotePhase.Commit, Height, Term, pending.Value));
 
-    /// <summary>Announces a decision. A leader continues with the next height or tells its followers.</summary>
+    /// <summary>
+    /// Announces a decision. A leader then proposes the next value if it may. Otherwise it votes for the pending value,
+    /// if there is one, and updates its followers.
+    /// </summary>
     private void Decide(Decision decision)
     {
         _decisions.Add(decision);

@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>
-/// The view change, which replaces a failed leader. A height is the index of a decision, and f is the number of
-/// tolerated faults. A view is open once its leader has proposed.
+/// The replacement of a failed leader. A view change is the signed message with which a replica announces that it has
+/// moved to a later view. A height is the index of a decision, and f is the number of tolerated faults. A view is open
+/// once its leader has proposed.
 /// </content>
 public abstract partial class ViewReplica
 {
@@ -37,7 +38,8 @@ public abstract partial class ViewReplica
     /// <summary>Abandons the view after a timeout, unless other replicas first need time to catch up.</summary>
     private void OnViewTimer()
     {
-        // More than f replicas include a correct one.
+        // CountBelow counts the replicas whose latest view change is for an earlier view. If there are more than f, at
+        // least one of them is correct.
         var isAheadOfCorrectReplica = !IsOpen && _viewChanges.CountBelow(View) > Settings.Faults;
         if (RepeatsViewChange && isAheadOfCorrectReplica && !_hasRepeatedViewChange)
         {
@@ -57,7 +59,7 @@ public abstract partial class ViewReplica
     private void RepeatViewChange()
     {
         _hasRepeatedViewChange = true;
-        var failedViews = View - StartView;
+        var failedViews = View - StartView; // StartView is the view in which this height began.
         Context.SetTimer(ViewTimer, Settings.Timeout(failedViews + 1));
         Context.Broadcast(ToMessage(_viewChanges.GetLatest(Settings.Index)!));
     }

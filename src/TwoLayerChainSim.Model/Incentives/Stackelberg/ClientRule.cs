@@ -6,6 +6,10 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The rule by which a client, the follower of the Stackelberg game, responds to prices: it chooses its CPU frequencies
 /// or takes no part. The source "[P]" marks a rule of this project.
 /// </summary>
+/// <remarks>
+/// A client's two tasks are training and mining. Problem 1 and Theorem 3.1 are those of Wang et al. 2022; see
+/// <c>ClientStrategy</c>.
+/// </remarks>
 public enum ClientRule
 {
     [Choice("Best frequencies, neither task at a loss: Problem 1", "[P] numerical optimum")]
@@ -14,6 +18,7 @@ public enum ClientRule
     [Choice("Theorem 3.1", "arXiv:2202.10938")]
     Published,
 
+    // "Ir" stands for individual rationality: a client takes part only if it makes no loss.
     [Choice("Best frequencies, no loss in both tasks together", "[P]")]
     JointIr,
 
@@ -26,6 +31,7 @@ public enum ClientRule
 /// Equations refer to Wang et al. 2022 (arXiv:2202.10938). A client trains and then mines within a deadline. It is paid
 /// per minute of each task and pays for its energy, which costs more at higher frequencies. Problem 1 is to maximise
 /// its utility, Eq. (1), with no loss in training, Eq. (8), or in mining, Eq. (9).
+/// Work is measured in GHz minutes, the product of a frequency and a duration.
 /// </remarks>
 public static class ClientStrategy
 {
@@ -68,8 +74,10 @@ public static class ClientStrategy
     /// </summary>
     private static ClientReply ReplyWithJointRationality(ClientWork work, Prices prices)
     {
-        var reply = MaximiseUtility(
-            work, prices, work.TrainingGhzMinutes / work.FrequencyMaxGhz, work.MiningGhzMinutes / work.FrequencyMaxGhz);
+        // Only the maximum frequency limits how short each task can be.
+        var shortestTraining = work.TrainingGhzMinutes / work.FrequencyMaxGhz;
+        var shortestMining = work.MiningGhzMinutes / work.FrequencyMaxGhz;
+        var reply = MaximiseUtility(work, prices, shortestTraining, shortestMining);
         return IsLoss(reply.Utility, reply.Payment) ? ClientReply.Decline(ReplyKind.AtALoss) : reply;
     }
 
@@ -110,6 +118,7 @@ public static class ClientStrategy
     /// </remarks>
     private static ClientReply ReplyByTheorem(ClientWork work, Prices prices)
     {
+        // A minute at q GHz costs ChipConstant × q³ in energy. The client trains at the q where this equals the price.
         var training = work.TrainingGhzMinutes == 0
             ? 0
             : work.TrainingGhzMinutes * Math.Cbrt(work.ChipConstant / prices.TrainingPerMinute);

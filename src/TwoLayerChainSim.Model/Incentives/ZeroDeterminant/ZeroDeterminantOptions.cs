@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// The leader's zero-determinant strategy in the repeated payment game (Hu et al. 2021, Theorem IV.2).
 /// </summary>
 /// <remarks>
+/// The players are the leader, which finalises a model, and the requestor, which pays for it.
 /// Let x and y be the payoffs of the leader and the requestor for the outcomes cc, cd, dc and dd (the leader's move
 /// first; c is cooperate, d is defect). Against any requestor, the strategy forces the long-run means onto the line
 /// mean(x) - x_cc = χ (mean(y) - y_cc). χ (chi) is the slope; φ (phi, the paper's γ) scales the probabilities. The
@@ -11,6 +12,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// </remarks>
 public sealed record ZeroDeterminantOptions
 {
+    // The attribute's range starts at 0. The method Objection enforces the true minimum, which depends on the payoffs.
     [Setting("Slope of the line that the zero-determinant strategy enforces, at least 1",
         "Hu 2021, Theorem IV.2; [P] value", 0, 1e6, Name = "chi")]
     public double Slope { get; init; } = 2;
@@ -77,6 +79,6 @@ public sealed record ZeroDeterminantOptions
         var (x, y) = (game.Leader, game.Requestor);
         double Term(PaymentOutcome outcome) => x[outcome] - x.Cc - (slope * (y[outcome] - y.Cc));
         return new PerOutcome(
-            0, Term(PaymentOutcome.Cd), Term(PaymentOutcome.Dc), Term(PaymentOutcome.Dd));
+            Cc: 0, Cd: Term(PaymentOutcome.Cd), Dc: Term(PaymentOutcome.Dc), Dd: Term(PaymentOutcome.Dd));
     }
 }

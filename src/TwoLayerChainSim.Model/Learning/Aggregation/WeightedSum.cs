@@ -13,19 +13,19 @@ internal static class WeightedSum
     /// <param name="updates">The updates, in the order in which they are summed.</param>
     public static void Compute(ImmutableArray<ModelUpdate> updates, double[] factors, Span<float> sum)
     {
-        Span<double> sums = stackalloc double[BlockSize];
+        Span<double> blockSums = stackalloc double[BlockSize];
         for (var start = 0; start < sum.Length; start += BlockSize)
         {
             var count = Math.Min(BlockSize, sum.Length - start);
-            sums.Clear();
+            blockSums.Clear();
             for (var i = 0; i < factors.Length; i++)
             {
-                AddScaled(updates[i].Delta.Span.Slice(start, count), factors[i], sums);
+                AddScaled(updates[i].Delta.Span.Slice(start, count), factors[i], blockSums);
             }
 
             for (var j = 0; j < count; j++)
             {
-                sum[start + j] = (float)sums[j];
+                sum[start + j] = (float)blockSums[j];
             }
         }
     }

@@ -19,8 +19,8 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     private readonly byte[] _labels = new byte[options.BatchSize];
     private int[] _order = [];
 
-    /// <summary>Trains from the global model on a shard.</summary>
-    /// <param name="shard">The device's part of the data, with the labels to learn; at least one sample.</param>
+    /// <summary>Trains from the global model on a training shard, which is one device's samples.</summary>
+    /// <param name="shard">The samples, with the labels to learn; at least one sample.</param>
     /// <param name="stream">Source of the sample order; each epoch has a fresh order.</param>
     /// <param name="update">Receives the update: local minus global parameters.</param>
     public TrainingReport Train(

@@ -4,7 +4,10 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>Collects the knowledge that informed attackers have in one episode with real training.</summary>
-/// <remarks>The knowledge is an assumption about the attackers. Getting it takes no simulated time.</remarks>
+/// <remarks>
+/// An informed attacker knows the updates of other devices before it sends its own. This knowledge is an assumption
+/// about the attackers. Getting it takes no simulated time.
+/// </remarks>
 /// <param name="model">The global model from which the updates start.</param>
 /// <param name="updates">The updates of all devices of the task, before any attack on them.</param>
 /// <param name="isAttacker">Returns whether a device attacks in this episode.</param>
@@ -32,6 +35,8 @@ internal sealed class AttackerIntelligence(
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
+
+            // The quality check "reference" accepts an update within these limits, relative to the reference update.
             MinimumCosine = quality.ReferenceThreshold,
             MaximumNormRatio = quality.NormBound,
         };

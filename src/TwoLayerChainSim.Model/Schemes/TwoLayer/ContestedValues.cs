@@ -40,9 +40,13 @@ internal sealed class ContestedValues(long sizeBits)
     public IReplicaApplication Correct => new FixedApplication(_correct, [_correct.Value, _alternative.Value]);
 
     /// <summary>
-    /// The context for the faults, which gives Byzantine members the alternative (<c>Variant</c>) and the poisoned
-    /// value. A trial has no chain name, episode or times, so those are left empty.
+    /// The circumstances that the trial's faults depend on. They give Byzantine members the alternative value (the
+    /// property <c>Variant</c>) and the poisoned value.
     /// </summary>
+    /// <remarks>
+    /// A trial has no chain name, episode or times, so those are left empty. Its layer is <c>All</c>, so that a fault
+    /// of either blockchain layer applies.
+    /// </remarks>
     public CommitteeScene Scene => new(
         Ledger: "", ChainLayers.All, Episode: 0, EpisodeStart: default, Now: default, LatestEnd: default)
     {

@@ -12,6 +12,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>
 /// A cell, its base station and its MEC node share one number. Ledgers use node numbers that cover both MEC nodes and
 /// devices; see <see cref="NodeOfMec"/> and <see cref="NodeOfDevice"/>.
+/// A sybil identity is an extra device that a malicious physical device (its <c>SybilOwner</c>) pretends to be.
+/// <c>IsMeasured</c> is true in every environment but the paper's; such a world models more costs and limits.
+/// A device's <c>StableId</c> keys its random streams, and stays the same when other cells get more devices.
 /// </remarks>
 public sealed class SimulatedWorld
 {
@@ -39,7 +42,7 @@ public sealed class SimulatedWorld
         var isMalicious = options.Attacks.DrawMalicious(topology.PhysicalDeviceCount, streams);
         Topology = SybilIdentities.Add(topology, isMalicious, options.Attacks);
         _reachMetres = options.HasCellsAtSites
-            ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres
+            ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.
             : double.PositiveInfinity;
         _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
         DevicePositions = new DevicePositions(
@@ -50,6 +53,7 @@ public sealed class SimulatedWorld
         Checkers = new EntryCheckers(simulator, options);
         Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions)
         {
+            // Receptions records the time that each device spends receiving.
             Receptions = options.IsMeasured ? new ReceptionTimes(simulator, Topology.Devices.Length) : null,
         };
         Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
@@ -57,6 +61,8 @@ public sealed class SimulatedWorld
             LimitsReceiving = options.IsMeasured,
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
+
+        // If Load.Tasks is 0, each shard has its own task and its own MEC nodes, so nothing is shared.
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
         _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new KeyRing(streams.Key("signing-keys"));
@@ -64,7 +70,7 @@ public sealed class SimulatedWorld
         // Attackers, faults and processor speeds.
         IsMalicious = [.. Topology.Devices.Select(device => isMalicious[device.SybilOwner ?? device.Id])];
         MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
-        var plan = new FaultPlan(
+        var plan = new FaultPlan( // Votes() returns the fault that makes malicious validators collude, if any.
             [.. options.Faults.Faults, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
         Faults =
             new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
@@ -353,6 +359,7 @@ public sealed class SimulatedWorld
     private bool AreInReach(int cell, int other) =>
         Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
 
+    /// <summary>Checks whether a device in a task's cells belongs to it. Only shared cells have other tasks.</summary>
     private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
     /// <summary>Draws whether a device is offline for an episode (churn).</summary>

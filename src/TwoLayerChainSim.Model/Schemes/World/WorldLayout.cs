@@ -14,13 +14,15 @@ internal static class WorldLayout
         var tasksByCell = FederatedTask.TasksOfCells(options);
         int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
         var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
+
+        // Cells lie either on a grid or at sites, which are the geographic positions of backbone nodes.
         if (!options.HasCellsAtSites)
         {
             return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
         }
 
-        var sites = options.Sites.In(graph, options.MecNodes, streams);
-        var cells = SiteLayout.CreateCells(graph, sites, options.Placement.CellRadiusMetres);
+        var backboneNodeByMec = options.Sites.In(graph, options.MecNodes, streams);
+        var cells = SiteLayout.CreateCells(graph, backboneNodeByMec, options.Placement.CellRadiusMetres);
         if (options.DeviceList is not { } list)
         {
             return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
@@ -34,7 +36,8 @@ internal static class WorldLayout
     /// <param name="tasksByCell">For each cell, the tasks that have devices there.</param>
     public static ImmutableArray<int> AssignTasks(Topology topology, ImmutableArray<ImmutableArray<int>> tasksByCell)
     {
-        // A sybil identity belongs to the task of the physical device that holds it.
+        // A sybil identity is an extra device that a malicious physical device (its SybilOwner) pretends to be. It
+        // belongs to the task of that physical device.
         int[] physicalDevicesByCell = [.. topology.Cells.Select(
             cell => topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null))];
         return [.. topology.Devices.Select(device => FindTask(topology.GetPhysicalDevice(device.Id)))];

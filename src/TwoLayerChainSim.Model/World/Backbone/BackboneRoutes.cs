@@ -20,7 +20,7 @@ public enum RouteMetric
 /// <remarks>
 /// Among routes of equal cost, the one with fewer links wins. If they are still tied, each route's link indices are
 /// sorted in descending order, and the lexicographically smaller list wins. This rule ignores the direction of travel,
-/// so a route is the same in both directions, and every part of a route is the route between that part's ends.
+/// so a route is the same in both directions, and a route contains the route between any two of its nodes.
 /// </remarks>
 public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = RouteMetric.Delay)
 {
@@ -30,7 +30,11 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     private static readonly Comparer<int[]> ByHighestLink =
         Comparer<int[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
     private readonly long[] _costs = [.. graph.Links.Select(link => ComputeCost(link, metric))];
-    /// <summary>For each destination, the next link of every node; null until needed.</summary>
+
+    /// <summary>
+    /// The shortest-route tree of each destination; null until needed. A tree holds each node's next link towards the
+    /// destination.
+    /// </summary>
     private readonly int[]?[] _trees = new int[]?[graph.Nodes.Length];
     private long? _minimumCost;
 

@@ -14,6 +14,7 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
     /// <summary>For each member, the time per bit when it has the channel to itself.</summary>
     private readonly double[] _aloneSecondsPerBit =
     [
+        // With no transmitters listed, nothing interferes and ownLabel has no effect.
         .. Enumerable.Range(0, group.Members.Length)
             .Select(member => SecondsPerBit(group, member, bandwidthHz, members: [], labels: [], ownLabel: 0)),
     ];

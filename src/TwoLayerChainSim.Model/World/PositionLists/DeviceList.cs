@@ -30,10 +30,10 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
     /// <returns>The devices in the order of their cells, and within a cell in the order of the file.</returns>
     public ImmutableArray<Device> AssignToNearestCells(BackboneGraph graph, IReadOnlyList<Cell> cells)
     {
-        var project = SiteLayout.CreateProjection(graph);
+        var toMapPosition = SiteLayout.CreateProjection(graph);
         var byCell =
             from listed in Devices
-            let position = project(listed.Location)
+            let position = toMapPosition(listed.Location)
             group (Listed: listed, Position: position)
                 by cells.MinBy(cell => cell.BaseStation.DistanceMetres(position))!.Id;
         var devices = ImmutableArray.CreateBuilder<Device>(Devices.Length);
@@ -59,12 +59,14 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
         var rowById = new Dictionary<string, PositionRow>();
         foreach (var row in table.Rows)
         {
+            // The cells of a row are its CSV fields, not radio cells.
             if (row.GetCell(idColumn) is not { } id || rowById.TryAdd(id, row))
             {
                 yield return row;
             }
             else if (!row.Cells.SequenceEqual(rowById[id].Cells))
             {
+                // Echo shortens a text for quoting in an error message.
                 var shortenedId = LatencyError.Echo(id);
                 throw table.CreateError(
                     row.Line,

@@ -46,6 +46,7 @@ internal sealed class SpeedColumns(PositionTable table)
     {
         foreach (var (index, headingUnit) in _columns)
         {
+            // A cell is a field of the table. IsMissing, shared with latency tables, detects a field without a value.
             if (row.GetCell(index) is not { } cell || LatencyCells.IsMissing(cell))
             {
                 continue;
@@ -54,6 +55,8 @@ internal sealed class SpeedColumns(PositionTable table)
             // A unit after the number takes precedence over the heading's.
             var numberLength = cell.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
             var unit = numberLength < cell.Length ? KeepLetters(cell[numberLength..]) : headingUnit;
+
+            // Echo shortens a text for quoting in an error message.
             var shortenedHeading = LatencyError.Echo(table.Headings[index]);
             var shortenedCell = LatencyError.Echo(cell);
             var found = $"{shortenedHeading} is '{shortenedCell}'";

@@ -13,6 +13,9 @@ internal static class OverviewFigure
     public const string Id = "overview";
 
     /// <summary>Combines four figures.</summary>
+    /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>
+    /// <param name="paperDelay">The episode delay under the paper's conditions.</param>
+    /// <param name="accuracyByTime">The accuracy over simulated time in the measured environment.</param>
     /// <param name="delay">
     /// The delay in the measured environment: the time that a blockchain adds to plain federated learning, or the whole
     /// episode delay if the study has no design without a blockchain.
@@ -22,6 +25,8 @@ internal static class OverviewFigure
         Figure paperAccuracy, Figure paperDelay, Figure accuracyByTime, Figure delay, ScenarioSettings measured)
     {
         var environment = measured.Environment;
+
+        // A defence is the quality check of updates. The schemes all use one check, each use their own, or use none.
         var defence = measured.Compare.Defence switch
         {
             CompareDefence.Same => "same defence",

@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// The auxiliary messages of one replica in a DAG protocol: echoes, and the recovery of missing blocks.
 /// </summary>
 /// <remarks>
+/// In each round, a replica may add a block to a directed acyclic graph (DAG); the replica is that block's author.
+/// A leader block is the block of a round's leader. <c>BlockGraph.Held</c> lists all blocks that this replica has.
 /// An echo is a signed acknowledgement of a block; enough echoes certify the block. To recover blocks, a replica sends
 /// an <see cref="Inventory"/> of the blocks that it has, and the receiver relays the missing blocks and echoes.
 /// </remarks>
@@ -44,6 +46,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
 
         if (!_isHoldingEchoesBack || block.Round == 0)
         {
+            // Signed statements use the phase Prepare for echoes, and the phase Commit for votes.
             var signature = _signer.Sign(VoteSigner.Statement(VotePhase.Prepare, height, block.Round, block.Id));
             _graph.GetEchoes(block.Round, block.Id).Add(_signer.Replica, block.Id, signature);
             var echo = new ConsensusMessage(MessageKind.Echo, height, block.Round, block.Id, signature);
@@ -88,6 +91,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// </summary>
     public bool Receive(in ConsensusMessage message)
     {
+        // In an echo or a certificate of echoes, View holds the block's round and Value holds the block's id.
         switch (message.Body)
         {
             case Inventory inventory:
