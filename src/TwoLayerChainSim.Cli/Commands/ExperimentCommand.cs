@@ -59,10 +59,13 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
             Preparation.Create(experiment.Scenario, experiment.Runs);
             var plan = experiment.Plan;
             var format = parsed.GetValue(SharedOptions.Format)!;
+
+            // If the runs are large, the suffix states how much memory the largest one needs.
             TableWriter.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
             return ExitCodes.Done;
         }
 
+        // Tell the user which external training programs the scenarios are about to execute.
         ProgramNotice.Write([experiment.Scenario, .. experiment.Runs.Select(run => run.Scenario)]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
@@ -72,6 +75,8 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
         }
 
         OutcomeWriter.Print(outcome, parsed);
+
+        // A study that runs without failure may still have another outcome than its scenario expects.
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
     }
 }

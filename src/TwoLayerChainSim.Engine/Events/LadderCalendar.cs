@@ -12,11 +12,16 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="start">The initial time. Default 0.</param>
 public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
 {
+    /// <summary>The largest number of pending events for which the heap alone is used.</summary>
     private const int HeapOnlyUpTo = 512;
     private const int EventsPerBucket = 16;
     private const int MinimumBuckets = 64;
     private const int MaximumBuckets = 1 << 17;
+
+    /// <summary>The number of event times that are sampled from the far list to choose the bucket width.</summary>
     private const int SampleSize = 128;
+
+    /// <summary>The slot number that marks an empty list or the end of a list.</summary>
     private const int None = -1;
 
     private readonly EventHeap _near = new();
@@ -261,6 +266,10 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         }
     }
 
+    /// <summary>
+    /// A stored event. <c>Target</c> handles the event and receives <c>Token</c>. <c>Time</c> is in nanoseconds.
+    /// <c>Order</c> breaks ties between equal times; see <c>PackOrder</c>. <c>Next</c> is the next slot in its list.
+    /// </summary>
     private struct Entry
     {
         public object? Target;

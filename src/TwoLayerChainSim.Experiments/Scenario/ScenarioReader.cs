@@ -61,12 +61,13 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        // A result's config.yaml names the revision of the simulation model that wrote it; a handwritten file has none.
+        // A result's config.yaml tells which revision of the simulation model wrote it. The first release is revision
+        // 0. For a handwritten file the revision is null.
         var storedRevision = ModelRevision.Find(text);
         if (storedRevision > 0)
         {
-            // Keys that were added since then get the values that reproduce that revision. A file of revision 0, the
-            // first release, gets them later, from ScenarioDefaults.
+            // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
+            // ScenarioDefaults supplies these values in a later step.
             binder.BindFormerValues(storedRevision.Value, file);
         }
 

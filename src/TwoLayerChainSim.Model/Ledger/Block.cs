@@ -99,6 +99,10 @@ public sealed record Block(
             : "the Merkle root does not match the transactions";
     }
 
+    /// <summary>
+    /// Returns the height and the previous digest that the block after <paramref name="previous"/> must have. The first
+    /// block has height 0 and an all-zero previous digest.
+    /// </summary>
     private static (long Height, Digest PreviousDigest) GetLinkAfter(Block? previous) =>
         previous is null ? (0L, default) : (previous.Header.Height + 1, previous.Header.ComputeDigest());
 }

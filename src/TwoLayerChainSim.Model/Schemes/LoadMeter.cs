@@ -46,8 +46,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         if (_warmedUpTasks == tasks)
         {
             _delays.Add(world.Simulator.Now - episode.StartedAt);
-            _updates += episode.Counts.Aggregated;
-            _submittedModels += episode.Counts.Parts;
+            _updates += episode.Counts.Aggregated; // The updates that went into the aggregate.
+            _submittedModels += episode.Counts.Parts; // A "part" is a task's model, submitted as a part of a block.
             _crossingBits += episode.Traffic.CrossingBits;
         }
         else if (episode.Number == _warmUpEpisodes)
@@ -95,11 +95,17 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Parts = _submittedModels,
             CrossingBits = _crossingBits,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
+
+            // Other users' transactions are counted only if they arrive one by one and go into the chains' blocks.
             Transactions = world.HasSingleTransactions && nodes.Chains.Count > 0
                 ? end.Transactions.Subtract(start?.Transactions ?? default)
                 : null,
             ChainCount = nodes.Chains.Count,
+
+            // For each kind of resource, the utilisation of the busiest one.
             Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
+
+            // The sum of the chains' utilisations is the mean number of busy chains.
             ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
 
             // A chain is captured if it has more Byzantine members than it tolerates.

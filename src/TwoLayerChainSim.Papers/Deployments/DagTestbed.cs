@@ -89,10 +89,12 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
 
         public IEnumerable<double> LatenciesMs()
         {
-            // The content of the blocks does not matter: every node proposes the same empty one.
+            // The content of the blocks does not matter: all nodes propose one empty block with an arbitrary digest.
             var application = new AgreedProposal(new Proposal(Digest.Of([1]), SizeBits: 0));
             CommitteeMember[] members =
                 [.. Enumerable.Range(0, testbed.Nodes).Select(node => new CommitteeMember(node, application))];
+
+            // ViewsMax only has to let the run finish. Three rounds count as one view, so this limit is never reached.
             CommitteeRun.Start(
                 _simulator, new CommitteeOptions { ProcessingTime = SimDuration.Zero, ViewsMax = CountedRounds },
                 new CommitteeWiring(members, new DelayTransport(this), new KeyRing(seed: 1))
@@ -102,6 +104,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
                     Protocol = DagReplica.CreateProtocol(testbed.Rules, messages: _ => 0) with { Create = CreateNode },
                 });
             _simulator.Run();
+
+            // In each measured round every node creates one block, and every node must order each of these blocks.
             Require.That(
                 _ordered.Count == CountedRounds * testbed.Nodes * testbed.Nodes, "not every node ordered every block");
             return _ordered.Select(entry =>

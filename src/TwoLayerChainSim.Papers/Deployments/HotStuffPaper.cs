@@ -43,11 +43,12 @@ internal sealed class HotStuffPaper() : Reproduction(
                 BlockBits = TransactionsPerBlock * DigestBits,
                 Port = PortSharing.Shared,
             };
-            return (deployment.Decide(settings.Streams(0)).Last.TotalSeconds * 1e3) + linkMs;
+            var decisionTimes = deployment.Decide(settings.Streams(replication: 0));
+            return (decisionTimes.Last.TotalSeconds * 1e3) + linkMs;
         }
 
-        // Fit the processing time so that the latency grows from 4 to 128 replicas as measured. Then choose the
-        // constant overhead so that the latency of 4 replicas matches.
+        // Fit the processing time, between 0 and 1000 µs, so that the latency grows from 4 to 128 replicas as measured.
+        // Then choose the constant overhead so that the latency of 4 replicas matches.
         var (first, last) = (DelayedRows[0], DelayedRows[^1]);
         double SimulateGrowthMs(double processingMicroseconds) =>
             SimulateMs(last.Replicas, DelayedLinkMs, processingMicroseconds)
@@ -70,6 +71,7 @@ internal sealed class HotStuffPaper() : Reproduction(
                 $"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
         }
 
+        // Judge.Text formats a number with four significant digits.
         int[] otherSizes = [8, 32, 64];
         var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(PredictMs(replicas, DelayedLinkMs))} ms");
         return MeasuredTime.CreateResult(
@@ -101,7 +103,7 @@ internal sealed class HotStuffPaper() : Reproduction(
     private static BackboneGraph CreateNetwork(int replicas, double linkMs)
     {
         var millisecond = SimDuration.FromMilliseconds(1);
-        var constantDelay = new DelayDistribution(new NormalDistribution(linkMs, sigma: 0), millisecond);
+        var constantDelay = new DelayDistribution(new NormalDistribution(linkMs, sigma: 0), Unit: millisecond);
         return BackboneGraph.FullMesh(
             replicas, new BackboneOptions { RateBitsPerSecond = 9.6e9, Delay = constantDelay });
     }

@@ -28,13 +28,13 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
             [.. Enumerable.Range(0, Miners).Select(miner => streams.Stream("queue-mining", miner))]);
         var race = new PowRace(simulator, miners);
         var arrivals = streams.Stream("update-arrivals");
-        var served = 0;
+        var measuredCount = 0;
         var totalSeconds = 0.0;
 
         // Generate updates.
         simulator.Spawn(async () =>
         {
-            for (var number = 0; served < MeasuredUpdates; number++)
+            for (var number = 0; measuredCount < MeasuredUpdates; number++)
             {
                 await simulator.Delay(SimDuration.FromSeconds(arrivals.NextExponential() / ArrivalsHz));
                 queue.Enter((number, simulator.Now));
@@ -44,7 +44,7 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
         // Mine one full block after another, and measure the updates after the warm-up.
         simulator.Spawn(async () =>
         {
-            while (served < MeasuredUpdates)
+            while (measuredCount < MeasuredUpdates)
             {
                 // Take waits for a full block of updates. The race starts all miners now and ends when one finds the
                 // block. Leave then removes the updates from the queue.
@@ -55,7 +55,7 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
                     block.Where(update => update.Number is >= WarmUpUpdates and < WarmUpUpdates + MeasuredUpdates);
                 foreach (var (_, arrived) in measured)
                 {
-                    served++;
+                    measuredCount++;
                     totalSeconds += (simulator.Now - arrived).TotalSeconds;
                 }
             }

@@ -14,9 +14,9 @@ internal static class RandomPlay
 {
     private const int MaxDraws = 100_000;
 
-    /// <summary>
-    /// Draws a client's frequencies until both tasks fit the deadline; optionally caps the payments at the bounds.
-    /// </summary>
+    /// <summary>Draws a client's CPU frequencies until training and mining together fit the deadline.</summary>
+    /// <param name="bounds">The upper bounds on the payments for training and for mining.</param>
+    /// <param name="isCapped">True to limit the payments to these bounds.</param>
     public static ClientReply DrawReply(
         ClientWork work, Prices prices, PaymentBounds bounds, bool isCapped, RandomStream draws)
     {
@@ -66,9 +66,9 @@ internal static class RandomPlay
         throw new InvalidOperationException("no prices suit a client");
     }
 
-    private static double DrawFrequency(ClientWork work, double taskGhzMinutes, double price, RandomStream draws)
+    private static double DrawFrequency(ClientWork work, double ghzMinutes, double price, RandomStream draws)
     {
-        var slowest = taskGhzMinutes / work.DeadlineMinutes;
+        var slowest = ghzMinutes / work.DeadlineMinutes;
         // A minute at frequency q costs ChipConstant × q³ in energy, which must not exceed the price per minute.
         var fastest = Math.Cbrt(price / work.ChipConstant);
         return slowest + (draws.NextOpenDouble() * (fastest - slowest));

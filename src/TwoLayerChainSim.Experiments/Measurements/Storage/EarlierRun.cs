@@ -92,8 +92,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     {
         const int prefixLength = 1 << 16;
         using var file = store.Open(path);
-        var begin = new byte[prefixLength];
-        return begin[..file.ReadAtLeast(begin, prefixLength, throwOnEndOfStream: false)];
+        var buffer = new byte[prefixLength];
+        return buffer[..file.ReadAtLeast(buffer, prefixLength, throwOnEndOfStream: false)];
     }
 
     /// <summary>
@@ -101,7 +101,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     /// </summary>
     /// <param name="errorPrefix">The beginning of the error message.</param>
     /// <param name="objection">
-    /// Called if the journal does not record its build. It returns the reason against adding runs, or null.
+    /// Called only if the journal does not record its build. It returns null to allow adding runs anyway. Otherwise it
+    /// returns the reason for refusing, which ends the error message.
     /// </param>
     /// <exception cref="ResultFolderException">Another build made the journal's runs.</exception>
     public void RequireSameBuild(ToolBuild build, string errorPrefix, Func<string?> objection)

@@ -10,12 +10,15 @@ internal sealed record Manifest
 {
     public const string FileName = "manifest.json";
 
+    /// <summary>The version of this file's format.</summary>
     public int SchemaVersion { get; init; } = 1;
 
     public string Tool { get; init; } = "TwoLayerChainSim";
 
+    /// <summary>The version of the simulator that wrote the folder.</summary>
     public required string Version { get; init; }
 
+    /// <summary>The name of the scenario.</summary>
     public required string Scenario { get; init; }
 
     /// <summary><c>complete</c>, or <c>interrupted</c> if the user stopped the study.</summary>
@@ -28,6 +31,7 @@ internal sealed record Manifest
 
     public required string ConfigSha256 { get; init; }
 
+    /// <summary>The name of the data set; empty if no model is trained.</summary>
     public required string DataSet { get; init; }
 
     public required string DataSetSha256 { get; init; }
@@ -43,6 +47,7 @@ internal sealed record Manifest
     /// <summary>The planned runs that have no measurements.</summary>
     public required IReadOnlyList<CensoredRun> CensoredRuns { get; init; }
 
+    /// <summary>The outcomes of the claims that the study tested, the most important first.</summary>
     public required IReadOnlyList<Verdict> Verdicts { get; init; }
 
     public required IReadOnlyList<string> Notes { get; init; }

@@ -53,7 +53,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.Choice => ParseChoice(key, text),
             KeyKind.Name when key.IsChoice(text.Value) => CreateWord(text.Value),
 
-            // A name key with choices, such as a key that selects a site, also takes names in any alphabet.
+            // Some keys accept either a fixed word (handled above) or the name of a thing, such as a site. Such a name
+            // may be in any alphabet, so it is parsed as free text.
             KeyKind.Name when !key.Choices.IsEmpty && text.Value.Length > 0 => ParseText(key, text),
             KeyKind.Name => NameRule.IsName(text.Value) ? Quoted(text.Value) : Reject(key, text),
             KeyKind.Text => ParseText(key, text),
@@ -166,6 +167,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseText(ScenarioKey key, TextNode node)
     {
+        // A setting may forbid particular words. Objection then returns the reason, and otherwise null.
         var reason = key.Objection(node.Value);
         return reason is null && FreeText().IsMatch(node.Value) ? Quoted(node.Value) : Reject(key, node, reason);
     }
@@ -225,6 +227,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         var yaml = $"[{string.Join(", ", words.Select(word => Quoted(word).Yaml))}]";
         return new ScenarioValue(yaml, Text: "", Number: 0, [.. words])
         {
+            // Relative paths in the command line refer to this folder.
             Folder = words.Length > 0 ? Path.GetFullPath(folder ?? ".") : "",
         };
     }
@@ -276,7 +279,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             var recordedItem = $"{sha256} {node.Value}";
             if (found is null && (File.Exists(path) || InputFiles.IsChanged(scenarioFolder, recordedItem)))
             {
-                // The file exists with other content. The message tells the user how to accept the changed file.
+                // The file exists, but its hash differs from the recorded one. The message says that emptying the list
+                // input-files makes the simulator accept ("take") the changed file.
                 return Reject(
                     key, node, $"its content is not that of {InputFiles.Key}; --set {InputFiles.Key}=[] takes it");
             }

@@ -22,11 +22,16 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedMismatches = [];
+
+    /// <summary>The hashes by which the result identifies its programs, so that a changed one is rejected.</summary>
     private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
 
-    /// <summary>The last unique number given to a run that uses a program's own aggregation rule.</summary>
+    /// <summary>
+    /// The number of runs so far that aggregate by a program's own rule. Such a run reserves a process of the program,
+    /// and takes the next value of this counter as its unique number.
+    /// </summary>
     private int _aggregatingRuns;
 
     /// <param name="cancellation">Kills all processes at once.</param>
@@ -172,6 +177,7 @@ internal sealed class LearningPrograms : IDisposable
         var rule = scenario[RuleKey];
         if (facts.Aggregates && rule.Value.Text != rule.Key.Default)
         {
+            // "A program without aggregate" means a program that defines no aggregation function.
             throw CreateError(
                 scenario,
                 RuleKey,
@@ -182,6 +188,7 @@ internal sealed class LearningPrograms : IDisposable
         var expectsOwnData = scenario.Settings.World.Learning.Data == ImageOrigin.Program;
         if (expectsOwnData && facts.Data is null)
         {
+            // In "found program", "program" is the value of the key learning.data.
             var problem = $"found program, but '{facts.Command}' has no data of its own";
             throw CreateError(scenario, DataKey, problem, allowed: "generated, idx");
         }
@@ -243,12 +250,15 @@ internal sealed class LearningPrograms : IDisposable
         var timeout = TimeSpan.FromSeconds(learning.ProgramTimeout.TotalSeconds);
         var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation)
         {
+            // The number of devices that a process is told to expect if several runs share it.
             TypicalDevices = scenario.Settings.World.MecNodes * scenario.Settings.World.DevicesPerMec,
         };
         ProgramFacts facts;
         try
         {
             using var stopOnCancellation = _cancellation.Register(program.Stop);
+
+            // "hello" is the program's description of itself. Complete runs the self-check.
             facts = program.Introduce((process, hello) => ProgramIntroduction.Complete(scenario, process, hello));
         }
         catch (ProgramException exception)

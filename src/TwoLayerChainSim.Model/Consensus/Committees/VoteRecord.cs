@@ -25,7 +25,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     private SimTime? _proposed;
 
     /// <summary>
-    /// Indices of the replicas blamed for a failed run. Empty until <see cref="AssignBlame"/> is called.
+    /// Indices of the replicas blamed for the missing decision. Empty until <see cref="AssignBlame"/> is called.
     /// </summary>
     public ImmutableArray<int> Blamed { get; private set; } = [];
 
@@ -47,7 +47,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
         }
     }
 
-    /// <summary>Sets <see cref="Blamed"/> after a run without a decision.</summary>
+    /// <summary>Sets <see cref="Blamed"/> after the committee has failed to decide.</summary>
     /// <remarks>
     /// If votes are broadcast and the value was proposed in time, every voter that did not support it is blamed.
     /// Otherwise only leaders are blamed: those that proposed another value, and the first leader if it did not support
@@ -76,14 +76,17 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
                 return;
             }
 
+            // body.Vote is the digest that votes for this proposal will carry.
             _supportingDigests.Add(body.Vote);
             _proposed ??= now;
             _supporters.Add(message.From);
             return;
         }
 
-        // Raft's followers do not validate the leader's entries, so any AppendEntries message counts as support.
+        // Kind.Vote() returns the voting phase of a message, or null if the message is not a vote.
         var isSupportingVote = message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value);
+
+        // Raft's followers do not validate the leader's entries, so any AppendEntries message counts as support.
         if (isSupportingVote || message.Kind == MessageKind.AppendEntries)
         {
             _supporters.Add(message.From);

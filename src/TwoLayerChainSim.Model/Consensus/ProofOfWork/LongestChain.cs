@@ -184,7 +184,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// </summary>
     private void ScheduleNextBlock(int miner, SimTime from)
     {
-        // Drawn also for a miner that never finds a block, so that the draws of others do not depend on it.
+        // A miner with a rate of 0 draws too, so starting always takes one number from each miner's stream.
         var work = miners.Streams[miner].NextExponential();
         if (miners.RatesHz[miner] > 0)
         {
@@ -241,7 +241,7 @@ internal sealed class MinedBlock(MinedBlock? parent, int miner, SimTime found, I
     /// <summary>Number of miners that have the block, including the one that found it.</summary>
     public int Holders { get; internal set; } = 1;
 
-    /// <summary>True if the block was withheld and will never be sent.</summary>
+    /// <summary>True if a selfish miner withheld the block and then gave it up, so it will never be sent.</summary>
     public bool IsAbandoned { get; internal set; }
 
     /// <summary>Returns this block and its ancestors, newest first, without the genesis block.</summary>

@@ -43,7 +43,8 @@ internal class DecisionFollower : IConsensusProtocol
     {
         _fetchAttempts++;
 
-        // A follower has no view of its own, so the view field carries the number of the attempt.
+        // A follower has no view of its own, so the view field carries the number of the attempt. A fetch refers to no
+        // value, so that field stays empty.
         _context.Multicast(
             _committee,
             new ConsensusMessage(MessageKind.Fetch, _decisions.Height, View: _fetchAttempts, Value: default));
@@ -58,7 +59,7 @@ internal class DecisionFollower : IConsensusProtocol
         if (message.Kind == MessageKind.Request)
         {
             // Forward the client's request to the committee's first leader.
-            _context.Send(_settings.LeaderOf(0), message);
+            _context.Send(_settings.LeaderOf(view: 0), message);
         }
         else if (message.Kind == MessageKind.Decision && message.Height > _decisions.Height)
         {
@@ -67,7 +68,7 @@ internal class DecisionFollower : IConsensusProtocol
         else if (!_decisions.IsDone && VerifyDecision(message) is { } decision)
         {
             _decisions.Add(decision);
-            _deferred.MarkDue();
+            _deferred.MarkDue(); // The height has advanced, so Receive replays the deferred decisions.
             _fetchAttempts = 0;
             UpdateTimer();
         }

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// Exhaustive check of a contract, a menu with one item (CPU frequency and reward) for each type of worker.
 /// </summary>
 /// <remarks>
+/// A worker is a training device. All workers of one type have the same data quality; a higher type has better data.
 /// The conditions are those of Kang et al. 2019. Individual rationality (IR), Eq. (18): no type loses by its own item.
 /// Incentive compatibility (IC), Eq. (19): no type gains by another item. Frequencies and rewards do not decrease with
 /// the type, and the budget and the time limit T_max are kept.
@@ -25,14 +26,18 @@ public static class ContractCheck
         for (var n = 0; n < items.Count; n++)
         {
             var ownUtility = options.WorkerUtility(n, items[n]);
-            var time = options.Time(n, items[n].Frequency);
-            // The time of one local iteration. Both it and the whole global iteration must fit the time limit.
-            var iteration = options.IterationCycles / items[n].Frequency;
+
+            // A global iteration consists of the worker's local iterations of training and the sending of its update.
+            // Both a global iteration and a single local one must fit the time limit.
+            var globalTime = options.Time(n, items[n].Frequency);
+            var localTime = options.IterationCycles / items[n].Frequency;
             Check(ownUtility >= -tolerance, $"IR: type {n + 1} would lose {-ownUtility:g6}");
-            Check(time < options.LongestTime, $"type {n + 1} would need {time:g6}, T_max is {options.LongestTime}");
             Check(
-                iteration <= options.LongestTime * (1 + RelativeTolerance),
-                $"a local iteration of type {n + 1} would take {iteration:g6}, T_max is {options.LongestTime}");
+                globalTime < options.LongestTime,
+                $"type {n + 1} would need {globalTime:g6}, T_max is {options.LongestTime}");
+            Check(
+                localTime <= options.LongestTime * (1 + RelativeTolerance),
+                $"a local iteration of type {n + 1} would take {localTime:g6}, T_max is {options.LongestTime}");
             var (frequency, reward) = items[n];
             var isInOrder = n == 0
                 || (frequency >= items[n - 1].Frequency && reward >= items[n - 1].Reward - tolerance);

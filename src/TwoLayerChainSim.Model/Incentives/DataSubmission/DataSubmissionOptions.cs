@@ -15,6 +15,8 @@ public sealed record DataSubmissionOptions
     [Setting("Reward R of an edge server for processing a sensing datum", Hu, 0, 1e6)]
     public double Reward { get; init; } = 10;
 
+    // The server's extra reward is alpha × θ + beta, where θ is PrivacyLeakage. The crowdsensing scheme draws a
+    // separate θ for each device, uniformly from [0, 1].
     [Setting("Slope alpha of the server's extra reward for leaking a datum; leakage is uniform in [0, 1] over devices",
         Hu, 0, 1e6)]
     public double LeakageSlope { get; init; } = 3;
@@ -40,6 +42,7 @@ public sealed record DataSubmissionOptions
         "Hu 2021, Fig. 3 (0 to 225)", 0, 1e6)]
     public double LossPerValue { get; init; } = 4;
 
+    // A datum is submitted with the probability epsilon × value / MaxValue + (1 - epsilon) × profit / MaxProfit.
     [Setting("Weight epsilon of the value in the probability that a datum is submitted", "Hu 2021, Fig. 3", 0, 1)]
     public double ValueWeight { get; init; } = 0.9;
 

@@ -2,6 +2,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 
 /// <summary>The stationary distribution and mean payoffs of the repeated payment game, in closed form.</summary>
 /// <remarks>
+/// The game is played by the leader, which finalises a model, and the requestor, which pays for it (Hu et al. 2021).
 /// In each round the leader cooperates (c) or defects (d), and then the requestor does; outcome cd is a cooperating
 /// leader and a defecting requestor. The leader's strategy p gives its probability of cooperating after each outcome.
 /// The requestor's mix gives its probability of cooperating after the leader's c (q1) and after its d (q2).
@@ -46,7 +47,7 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
 
         // The payoff is P m_c + (1 - P) m_d, where P is the leader's probability of c, and m_c and m_d are the
         // requestor's mean payoffs after c and d. Raising q1 changes m_c directly, and P through "stays". Raising q2
-        // changes m_d directly, and P through "returns".
+        // changes m_d directly, and P through "returns". Below, cooperation is P and payoffGap is m_c - m_d.
         var payoffGap = (q1 * payoffs.Cc) + ((1 - q1) * payoffs.Cd) - (q2 * payoffs.Dc) - ((1 - q2) * payoffs.Dd);
         var derivativeByStays = returns / (denominator * denominator);
         var derivativeByReturns = (1 - stays) / (denominator * denominator);

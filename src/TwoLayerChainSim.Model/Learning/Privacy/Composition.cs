@@ -15,8 +15,8 @@ public static class Composition
     /// <param name="epsilon">Epsilon of each release, above 0.</param>
     /// <param name="delta">Delta of each release, in [0, 1).</param>
     /// <param name="releases">At least 1.</param>
-    /// <param name="total">The allowed delta of all releases together.</param>
-    /// <returns>Null if the deltas of the releases alone exceed <paramref name="total"/>.</returns>
+    /// <param name="total">The limit on the total delta, which is the delta of all releases together.</param>
+    /// <returns>The total epsilon; null if even the smallest total delta exceeds <paramref name="total"/>.</returns>
     public static double? Epsilon(double epsilon, double delta, int releases, double total)
     {
         // The theorem gives one guarantee for each i: a total epsilon of (releases - 2i) · epsilon, with a delta that

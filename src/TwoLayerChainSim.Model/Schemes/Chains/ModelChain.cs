@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>
-/// A task submits its next model, with the entries that go with it, as a <see cref="ModelPart"/>. Such parts wait in a
-/// <see cref="BlockCutter"/>, which groups them into blocks. The committee then decides on each block.
+/// A "part" (<see cref="ModelPart"/>) is one task's share of a block: its next model and the accompanying entries.
+/// Parts wait in a <see cref="BlockCutter"/>, which groups them into blocks. The committee then decides on each block.
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
@@ -20,15 +20,12 @@ internal sealed class ModelChain : Chain, ISharedChain
     private readonly BlockCutter _cutter;
 
     /// <summary>
-    /// The source of transactions of the chain's other users, which queue for blocks together with the parts. Null if
-    /// the scenario has none, or has batches that the members exchange outside the blocks.
+    /// The source of other users' (background) transactions, which queue for blocks together with the parts. It is null
+    /// if there are none. It is also null if they come in batches, which the members exchange outside the blocks.
     /// </summary>
     private readonly TransactionStream? _transactions;
 
-    /// <summary>
-    /// The feeder of a chained (pipelined) protocol, such as chained HotStuff; null if each block gets a consensus run
-    /// of its own.
-    /// </summary>
+    /// <summary>The feeder of a chained (pipelined) protocol; null if each block is decided separately.</summary>
     private readonly BlockPipeline? _pipeline;
 
     /// <summary>The maximum number of blocks that are decided concurrently.</summary>
@@ -62,8 +59,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
-        var fullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
-        _blocksInFlight = new BlocksInFlight(world.Simulator, _window, fullLoad);
+        var blocksAtFullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
+        _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
         _cutter = new BlockCutter(world.Options);
         _transactions = world.HasSingleTransactions ? new TransactionStream(world, name, _cutter, Submit) : null;
@@ -74,8 +71,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             _fixedLeader = Math.Max(0, _backboneNodes.IndexOf(leader));
         }
 
-        var isNextFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
-        _transport = ChainTransports.CreateBackbone(world, nodes, isNextFirst);
+        var sendsToNextLeaderFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
+        _transport = ChainTransports.CreateBackbone(world, nodes, sendsToNextLeaderFirst);
         world.Shared?.Add(this);
     }
 
@@ -183,7 +180,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         var episode = parts.IsEmpty ? _backgroundEpisode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
         var block = await Decide(episode, BeginTurn(cut, inFlight));
-        var isOrphaned = !await inFlight.WaitForTurn();
+        var isOrphaned = !await inFlight.WaitForTurn(); // Waits until all earlier blocks are appended or lost.
         if (block is not null)
         {
             foreach (var (part, entries) in SplitEntries(block, parts))
@@ -192,8 +189,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             }
         }
 
-        _blocksInFlight.End(inFlight);
-        inFlight.End(block);
+        _blocksInFlight.End(inFlight); // Frees the block's place in the window.
+        inFlight.End(block); // Records the result and lets the following block proceed.
         if (_awaitedByNextLeader == inFlight)
         {
             _awaitedByNextLeader = null;
@@ -283,6 +280,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
                 leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
+
+            // The entries that nodes submitted. The audit compares the decided block with them.
             Relayed = Concatenate([.. parts.Select(part => part.Content.Relayed)]),
             StoredAt = Nodes,
         };
@@ -386,7 +385,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             return null;
         }
 
-        // By default the client waits for f + 1 replies, where f is the number of tolerated faults.
+        // If chain.Replies is 0, the client waits for f + 1 replies, where f is the number of tolerated faults.
         var clientNode = World.Topology.Backbone.Find(chain.Client)!.Value;
         var delays = World.Streams.Stream("client", Nodes[0], turn);
         return new ChainClient(

@@ -10,7 +10,8 @@ internal sealed class LeaderInbox(
     Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
     /// <summary>
-    /// The leader's processor. Its name is the text that describes its delays in an explanation of the run.
+    /// The leader's processor. An explanation of the run's delays quotes the two texts: the first names the activity,
+    /// and the second (<c>With</c>) names the resource that it occupies.
     /// </summary>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));

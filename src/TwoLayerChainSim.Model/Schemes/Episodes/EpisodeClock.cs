@@ -34,7 +34,7 @@ public enum Stage
 /// <summary>The clock that divides an episode's duration into stages.</summary>
 /// <remarks>
 /// Cells pass through the stages at different times. A stage is therefore counted from the moment when the last cell
-/// finished the earlier stages until the last cell finishes this one. So the parts add up to the episode's length.
+/// finished the earlier stages until the last cell finishes this one. So the durations add up to the episode's length.
 /// </remarks>
 public sealed class EpisodeClock(Simulator simulator)
 {

@@ -153,6 +153,10 @@ internal sealed class LatencyCells
         return (rows, csv.Separator);
     }
 
+    /// <summary>
+    /// Returns true if the text contains a comma, a semicolon, a tab or a vertical bar. Lines that begin with "# " are
+    /// comments, so their punctuation does not count.
+    /// </summary>
     private static bool HasSeparator(string text)
     {
         foreach (var line in text.AsSpan().EnumerateLines())

@@ -11,8 +11,8 @@ public class DevicePositions
     private readonly Simulator? _simulator;
 
     /// <summary>
-    /// True if even stationary devices may be closer than the minimum distances: their positions come from the user's
-    /// list of devices, or sybil identities share the position of their owner.
+    /// True if even stationary devices may be closer than the minimum distances. This holds for listed devices, whose
+    /// positions come from the user's list. It also holds for sybils, the fake identities at their owner's position.
     /// </summary>
     private readonly bool _mayBeTooClose;
 
@@ -46,6 +46,8 @@ public class DevicePositions
         _simulator = simulator;
         _topology = topology;
         _placement = placement;
+
+        // A sybil follows the path of its owner, the physical device behind it.
         _tracks = options.Moves
             ? [.. topology.Devices.Select(device => new Track(Walk(topology.GetPhysicalDevice(device.Id))))]
             : [];
@@ -76,16 +78,16 @@ public class DevicePositions
 
     /// <summary>Returns the current distance in metres from a device to a base station.</summary>
     /// <remarks>
-    /// For moving and listed devices it is clamped to the minimum placement distance, below which path-loss models are
-    /// invalid.
+    /// If devices move, come from the user's list or include sybils, the result is at least the minimum placement
+    /// distance. Path-loss models are invalid below that distance.
     /// </remarks>
     public double ToStation(int device, int cell) =>
         ClampDistance(
             _placement.MinDistanceMetres, GetCurrentPosition(device).DistanceMetres(_topology.Cells[cell].BaseStation));
 
     /// <summary>
-    /// Returns the current distance in metres between two devices; for moving and listed devices at least the minimum
-    /// spacing.
+    /// Returns the current distance in metres between two devices. If devices move, come from the user's list or
+    /// include sybils, the result is at least the minimum spacing.
     /// </summary>
     public double Between(int device, int other) =>
         ClampDistance(
@@ -118,6 +120,9 @@ public class DevicePositions
             : RandomWaypoint.Walk(area, options, stream, origin);
     }
 
+    /// <summary>
+    /// Returns a device's position now. For stationary devices the time is ignored, and there may be no simulator.
+    /// </summary>
     private Position GetCurrentPosition(int device) => At(device, AreFixed ? default : _simulator!.Now);
 
     private double ClampDistance(double minimumMetres, double metres) =>

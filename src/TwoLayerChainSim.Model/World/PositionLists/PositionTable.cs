@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A row of a <see cref="PositionTable"/>.</summary>
 /// <param name="Line">The line in the file, from 1.</param>
+/// <param name="Cells">The texts of the row's table cells. In this file, "cell" does not mean a radio cell.</param>
 internal sealed record PositionRow(int Line, GeoLocation Location, string[] Cells)
 {
     /// <summary>Returns the text of a cell; null if the cell is empty or the column is null.</summary>
@@ -154,6 +155,8 @@ internal sealed class PositionTable
         }
 
         var (latitude, longitude) = _columns.GetTexts(cells);
+
+        // Lists of positions accept the same words for a missing value as latency files, such as "NA".
         if (LatencyCells.IsMissing(latitude) && LatencyCells.IsMissing(longitude))
         {
             return null;
@@ -164,10 +167,13 @@ internal sealed class PositionTable
             ParseDegrees(longitude, positiveSide: 'E', negativeSide: 'W'));
         if (location.IsValid)
         {
-            return location == default ? null : location;
+            var isZeroZero = location == default;
+            return isZeroZero ? null : location;
         }
 
         var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
+
+        // Echo shortens a cell's text and replaces its control characters, so that a message can quote it.
         var shortenedLatitude = LatencyError.Echo(latitude);
         var shortenedLongitude = LatencyError.Echo(longitude);
         throw CreateError(

@@ -10,9 +10,9 @@ namespace TwoLayerChainSim.Model.World;
 /// <remarks>
 /// Rates are recomputed in one event whenever the set of active senders changes and, with block fading, when a
 /// coherence block (a period of constant gain) ends. They are constant in between, so completion times are exact to the
-/// nanosecond. A long transfer skips hundreds of blocks at once (see <see cref="FadingSum"/>). An idle channel has no
-/// events. Transmit power does not depend on the share, and propagation within a cell is neglected. The optional
-/// <see cref="Simulator.Causes"/> records which event caused which, to explain delays.
+/// nanosecond. A long transfer skips hundreds of coherence blocks at once (see <see cref="FadingSum"/>). An idle
+/// channel has no events. Transmit power does not depend on the share, and propagation within a cell is neglected. The
+/// optional <see cref="Simulator.Causes"/> records which event caused which, to explain delays.
 /// </remarks>
 /// <param name="listener">Notified when the channel becomes busy or idle.</param>
 /// <param name="sent">Called with the sender and the airtime of each completed transfer.</param>
@@ -43,7 +43,9 @@ public sealed class RadioChannel(
     /// <summary>The earliest time at which a current transmission ends or changes its rate.</summary>
     private SimTime _nextChange = SimTime.MaxValue;
 
-    /// <summary>Called with the path and the airtime of each completed transfer. Optional.</summary>
+    /// <summary>
+    /// An optional callback for each completed transfer. It gets the path (the links to the receivers) and the airtime.
+    /// </summary>
     internal Action<RadioPath, SimDuration>? Received { get; init; }
 
     /// <summary>Number of senders that are sending now.</summary>
@@ -194,7 +196,7 @@ public sealed class RadioChannel(
 
     /// <summary>
     /// Replaces each ended transmission by the next of its queue, or removes it if the queue is empty. Retries
-    /// transmissions whose outage has ended.
+    /// transmissions whose outage has ended. An outage is a wait of one coherence time because the gain is too low.
     /// </summary>
     private void AdvanceQueues()
     {
@@ -251,7 +253,7 @@ public sealed class RadioChannel(
     {
         var transfer = _waiting.Dequeue(queue);
 
-        // The factor by which a what-if run stretches the transfers on this link; otherwise 1.
+        // To explain a delay, a run may scale the duration of the transfers on this path. Otherwise the factor is 1.
         var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
         var hadToWait = previousEnd is not null && transfer.RequestedBy!.At < simulator.Now;
         return new Transmission(queue, transfer, options, simulator.Now, slowness)

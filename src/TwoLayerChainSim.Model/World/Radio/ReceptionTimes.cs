@@ -5,6 +5,8 @@ namespace TwoLayerChainSim.Model.World;
 internal sealed class ReceptionTimes(Simulator simulator, int devices)
 {
     private readonly SimDuration[] _totals = new SimDuration[devices];
+
+    /// <summary>For each device, the time at which its latest reception ended.</summary>
     private readonly SimTime[] _lastEnds = new SimTime[devices];
 
     /// <summary>Counts a transfer to devices that ends now.</summary>
@@ -12,7 +14,7 @@ internal sealed class ReceptionTimes(Simulator simulator, int devices)
     {
         foreach (var link in path.Links)
         {
-            // Only the part after the device's previous reception is new.
+            // Count only the airtime after the end of the device's previous reception.
             var sinceLastEnd = simulator.Now - _lastEnds[link.To];
             _totals[link.To] += airtime < sinceLastEnd ? airtime : sinceLastEnd;
             _lastEnds[link.To] = simulator.Now;

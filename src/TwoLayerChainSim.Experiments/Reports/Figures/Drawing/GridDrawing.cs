@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <summary>
 /// The renderer of a figure with <see cref="Figure.Subplots"/>: line charts in a grid, with one legend.
 /// </summary>
-/// <remarks>Lengths are points.</remarks>
+/// <remarks>All lengths are in typographic points (1/72 inch).</remarks>
 internal static class GridDrawing
 {
     /// <summary>The number of subplots in a row.</summary>
@@ -42,7 +42,11 @@ internal static class GridDrawing
 
             // The empty name ends the previous curve's group, so that hiding that curve keeps the title and the axes.
             canvas.BeginGroup(string.Empty);
+
+            // The title is indented by 2 points and placed 1.4 font sizes below the top of the subplot.
             canvas.Text(left + 2, top + (1.4 * FigureText.Size), subplot.Title, TextAnchor.Start);
+
+            // PlotFrame.Below is the height reserved for the tick labels and the title of the x axis.
             var frame = new PlotFrame(
                 (subplot.X, FigureTicks.ChooseX(subplot)),
                 (subplot.Y, FigureTicks.ChooseY(subplot)),
