@@ -14,7 +14,10 @@ internal static class DataOption
 
     private const int BarWidth = 20;
 
-    /// <summary>Returns the folder that a value of the option stands for. It downloads nothing.</summary>
+    /// <summary>
+    /// Returns this machine's copy of the data set that a value names. Returns the value unchanged if it names no data
+    /// set or if there is no copy. It downloads nothing.
+    /// </summary>
     public static string? GetFolder(string? value) =>
         FindDataSet(value) is { } dataSet ? DataFolders.FromEnvironment().FindCopy(dataSet) ?? value : value;
 
@@ -22,6 +25,7 @@ internal static class DataOption
     /// <exception cref="InputException">The download failed.</exception>
     public static async Task DownloadIfMissingAsync(ParseResult parsed, CancellationToken cancellation)
     {
+        // An action that ignores parse errors, such as --help, replaces the command. No data is needed then.
         var isHelp = parsed.Action is { ClearsParseErrors: true };
         if (isHelp || FindDataSet(parsed.GetValue(SharedOptions.Data)) is not { } dataSet)
         {

@@ -9,7 +9,10 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
-/// <summary>Builds the verdict of a study; returns null if the results allow none.</summary>
+/// <summary>
+/// Builds the conclusion of a study, which is its direct answer to the user's question. Returns null if the results
+/// allow none.
+/// </summary>
 /// <param name="table">The rows of metrics.csv.</param>
 /// <param name="figures">The figures of the report.</param>
 /// <param name="blockchains">The ids of the schemes or variants whose runs kept a ledger.</param>
@@ -65,7 +68,7 @@ internal sealed record Experiment
     /// <summary>The function that builds the figures and the answer.</summary>
     internal ContentBuilder BuildContent { get; private init; } = ComparisonReport.BuildPlain;
 
-    /// <summary>The function that builds the verdict; null if <see cref="BuildContent"/> supplies it.</summary>
+    /// <summary>The function that builds the conclusion; null if <see cref="BuildContent"/> supplies it.</summary>
     internal ConclusionBuilder? Conclude { get; private init; }
 
     /// <summary>A collector of the means that <see cref="BuildTables"/> needs; null if it needs none.</summary>
@@ -106,6 +109,9 @@ internal sealed record Experiment
     public static Experiment CreateComparison(ResolvedScenario scenario)
     {
         var compare = scenario.Settings.Compare;
+
+        // The key compare.edge can name a measured edge network as a second environment beside the paper's. HasEdge is
+        // true if it does, and MoveToEdge returns the scenario in that environment.
         var secondEnvironment = compare.HasEdge ? Comparison.MoveToEdge(scenario)["environment"].Value.Text : null;
         var runs = Comparison.PlanRuns(scenario);
         var report = new ComparisonReport(compare, secondEnvironment, runs);
@@ -150,6 +156,7 @@ internal sealed record Experiment
     /// </summary>
     public static Experiment CreateStress(ResolvedScenario scenario)
     {
+        // Apply the setting compare.defence, by which all compared schemes can get the same quality check.
         var defended = StressDefence.Apply(scenario);
         var legend = CreateLegend(scenario);
         if (scenario.Settings.Stress.Suite != SuiteVersion.None)
@@ -211,7 +218,10 @@ internal sealed record Experiment
         Runs = programs.Introduce(Runs),
     };
 
-    /// <summary>Returns a copy with another base scenario, whose configuration hash goes into the run ids.</summary>
+    /// <summary>
+    /// Returns a copy with another base scenario. The hash of that scenario's settings (<c>Configuration</c>) becomes
+    /// the prefix of the run ids.
+    /// </summary>
     internal Experiment WithScenario(ResolvedScenario scenario) => this with
     {
         Scenario = scenario,
@@ -224,9 +234,11 @@ internal sealed record Experiment
     {
         var tables =
             OutcomeTables.BuildEpisodeTables(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
+
+        // Each table has two versions: "exact" for JSON and CSV, and "digest", a summary for the terminal (not a hash).
         if (settings.Replications == 1)
         {
-            // JSON and CSV (exact) list all ledgers; the terminal (digest) lists only those with problems.
+            // The exact version lists all ledgers. The terminal lists only those with problems.
             tables = tables.Append(exact: ledgers.Table, digest: ledgers.Failed);
         }
 
@@ -241,11 +253,14 @@ internal sealed record Experiment
     /// <summary>Returns the given axes or else the scenario's, followed by an axis for its variants, if any.</summary>
     private static ImmutableArray<Axis> ResolveSweepAxes(ResolvedScenario scenario, ImmutableArray<Axis> given)
     {
+        // RequireVariable throws for the seed and the number of replications, which no axis may vary.
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         if (Axis.FromVariants(scenario) is { } variants)
         {
             if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
             {
+                // A figure has one curve per scheme or one per variant, so a sweep cannot vary both. The message shows
+                // the option that removes the variants.
                 var clearVariants = "--set \"" + Variant.Key + "={}\"";
                 throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
                     + $"or the variants by {clearVariants}");

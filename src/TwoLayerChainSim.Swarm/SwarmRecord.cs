@@ -26,9 +26,10 @@ internal enum DelayShape
 /// The complete description of one fault-injection scenario. The same record always gives the same run.
 /// </summary>
 /// <remarks>
-/// Every random draw is a function of <see cref="Seed"/> and of its subject (a replica, or a link and a message's
-/// sequence number), so removing one part of the record does not change the others. Times are in whole microseconds.
-/// The attribute <c>Between</c> gives a field's allowed range in files.
+/// Every random draw depends only on <see cref="Seed"/> and on the replica or message that it concerns. A message is
+/// identified by its link and its sequence number. Removing one fault from the record therefore does not change the
+/// draws of the others. Times are in whole microseconds. The attribute <c>Between</c> gives a field's allowed range in
+/// files.
 /// </remarks>
 internal sealed record SwarmRecord
 {
@@ -70,7 +71,10 @@ internal sealed record SwarmRecord
     [Between(1, 1000)]
     public int SlowFactor { get; init; } = 1;
 
-    /// <summary>The index of the first replica of the second cluster; 0 (the default) for a single cluster.</summary>
+    /// <summary>
+    /// The index that splits the replicas into two clusters: those below it, and all others. Messages between the
+    /// clusters take <see cref="ClusterDelayUs"/> longer. The default 0 gives a single cluster.
+    /// </summary>
     [Between(0, 1000)]
     public int ClusterSplit { get; init; }
 
@@ -78,8 +82,8 @@ internal sealed record SwarmRecord
     public long ClusterDelayUs { get; init; }
 
     /// <summary>
-    /// The delay factor for messages to a replica with a lower index, which makes links asymmetric; from 1 to 1000.
-    /// Default 1.
+    /// The factor on the delay of a message whose receiver has a lower index than its sender, from 1 to 1000. It makes
+    /// links asymmetric. The default 1 has no effect.
     /// </summary>
     [Between(1, 1000)]
     public int BackFactor { get; init; } = 1;
@@ -201,6 +205,7 @@ internal static class SwarmRecordRules
             yield return "at least one replica must be correct";
         }
 
+        // Every fault that is not Byzantine is a crash. The message below calls a temporary crash an outage.
         var temporaryCrashes = record.Faults.Where(fault => !fault.IsByzantine && !fault.IsPermanentCrash);
         if (temporaryCrashes.Any(crash => crash.StopUs < crash.StartUs))
         {
@@ -215,6 +220,7 @@ internal static class SwarmRecordRules
 
         if (messageFaults.DistinctBy(fault => (fault.From, fault.To, fault.Number)).Count() < messageFaults.Length)
         {
+            // "Decisions" is the record's field for explicit message faults; it does not mean consensus decisions.
             yield return "two decisions about one message";
         }
 

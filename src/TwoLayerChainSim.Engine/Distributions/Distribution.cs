@@ -33,13 +33,14 @@ public sealed record DelayDistribution(Distribution Distribution, SimDuration Un
     /// <summary>The default time unit of scenarios, called t: 0.1 s.</summary>
     public static SimDuration UsualUnit { get; } = SimDuration.FromMilliseconds(100);
 
-    /// <summary>No delay at all.</summary>
-    public static DelayDistribution None { get; } = new(new NormalDistribution(0, 0), new SimDuration(Nanoseconds: 1));
+    /// <summary>A delay that is always 0. Its unit is arbitrary.</summary>
+    public static DelayDistribution None { get; } =
+        new(new NormalDistribution(mu: 0, sigma: 0), new SimDuration(Nanoseconds: 1));
 
     /// <summary>Mean in seconds.</summary>
     public double MeanSeconds => Distribution.Mean * Unit.TotalSeconds;
 
-    /// <summary>Draws a delay, rounded to the nearest nanosecond and never negative.</summary>
+    /// <summary>Draws a delay, rounded to the nearest nanosecond. A negative draw throws an exception.</summary>
     public SimDuration Sample(RandomStream stream)
     {
         var delay = SimDuration.FromSeconds(Distribution.Sample(stream) * Unit.TotalSeconds);

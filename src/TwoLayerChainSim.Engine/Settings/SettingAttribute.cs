@@ -39,7 +39,10 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// <summary>The unit in which the default is shown; null for the unit that gives the shortest text.</summary>
     public string? Unit { get; init; }
 
-    /// <summary>The word that stands for null in an optional integer setting.</summary>
+    /// <summary>
+    /// The word that a user writes to set an optional integer setting to null. The default, <c>all</c>, suits a count
+    /// for which null means no limit.
+    /// </summary>
     public string Unset { get; init; } = "all";
 
     /// <summary>
@@ -48,9 +51,12 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string? Before { get; init; }
 
     /// <summary>
-    /// The revision of the simulation model that added the setting; the first revision is 0. Stored results of earlier
-    /// revisions lack the setting and get the value <see cref="Before"/>. Default 1.
+    /// The revision of the simulation model that added the setting. Stored results of earlier revisions lack the
+    /// setting and get the value <see cref="Before"/>.
     /// </summary>
+    /// <remarks>
+    /// Revisions count from 0, so the default 1 is the earliest revision that can have added a setting.
+    /// </remarks>
     public int SinceRevision { get; init; } = 1;
 
     /// <summary>
@@ -69,7 +75,10 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// <summary>The allowed words. An enum setting takes them from its members instead.</summary>
     public virtual ImmutableArray<KeyChoice> Choices => [];
 
-    /// <summary>Returns the reason why a known word is not allowed for this setting; null if there is none.</summary>
+    /// <summary>
+    /// Returns the reason why this setting rejects a word, such as a protocol that it cannot select; null if there is
+    /// no such reason.
+    /// </summary>
     public virtual string? Objection(string word) => null;
 }
 

@@ -25,7 +25,10 @@ public interface IReplicaContext
     /// <summary>Number of timers of a replica.</summary>
     const int Timers = 4;
 
-    /// <summary>Sends to one replica, or to the client.</summary>
+    /// <summary>
+    /// Sends to one replica, or to the client. The client is an optional node outside the committee that requests a
+    /// decision and waits for the replies.
+    /// </summary>
     /// <param name="receiver">Index of the receiver; the number of replicas stands for the client.</param>
     void Send(int receiver, in ConsensusMessage message);
 
@@ -70,8 +73,12 @@ public interface IReplicaApplication
 }
 
 /// <summary>
-/// A context that forwards every call to another context. A fault overrides the calls that it changes.
+/// A context that forwards its calls to another context. A fault overrides the calls that it changes.
 /// </summary>
+/// <remarks>
+/// <c>Multicast</c> is not forwarded as one call. It keeps the interface's default, which calls <c>Send</c> for each
+/// receiver.
+/// </remarks>
 public abstract class ReplicaContextDecorator(IReplicaContext inner) : IReplicaContext
 {
     /// <summary>The context to which calls are forwarded.</summary>

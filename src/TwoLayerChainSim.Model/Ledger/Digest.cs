@@ -55,7 +55,7 @@ public readonly record struct Digest
     internal static Digest HashParameters(ReadOnlySpan<float> parameters)
     {
         var hash = XxHash128.HashToUInt128(MemoryMarshal.AsBytes(parameters));
-        return new Digest((ulong)(hash >> 64), (ulong)(hash & ulong.MaxValue), 0, 0);
+        return new Digest(first: (ulong)(hash >> 64), second: (ulong)(hash & ulong.MaxValue), third: 0, fourth: 0);
     }
 
     /// <summary>Writes the 32 bytes.</summary>

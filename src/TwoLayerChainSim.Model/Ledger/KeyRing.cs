@@ -67,13 +67,13 @@ public readonly record struct Signature(Digest Value)
 }
 
 /// <summary>The nodes that may certify blocks, and the number of signatures required.</summary>
-/// <param name="Members">Stable numbers of the nodes, each once.</param>
+/// <param name="Members">The node numbers, each once. They are ledger-wide ids, not replica indices.</param>
 /// <param name="Quorum">Number of signatures required, at least 1.</param>
 public sealed record Committee(ImmutableArray<int> Members, int Quorum);
 
 /// <summary>The signatures of a quorum on one digest.</summary>
 /// <param name="Value">The signed digest, that of a block header.</param>
-/// <param name="Signers">Stable numbers of the signers, strictly ascending.</param>
+/// <param name="Signers">The node numbers of the signers, strictly ascending.</param>
 public sealed record QuorumCertificate(Digest Value, ImmutableArray<int> Signers, ImmutableArray<Signature> Signatures)
 {
     /// <summary>The transmitted size of the signatures in bits.</summary>

@@ -12,8 +12,9 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// many tasks share the MEC nodes.
 /// </summary>
 /// <remarks>
-/// The global chain is split either by area into a given number of shards, or into one chain per task. Delays
-/// are measured under two readings: with only the delays that the paper states, and with all delays.
+/// The global chain is split either by area into a given number of shards, or into one chain per task. An area is a
+/// group of MEC nodes with consecutive numbers. A "reading" is an interpretation of the paper. There are two: one
+/// simulates only the delays that the paper states, and the other simulates all delays.
 /// </remarks>
 internal sealed class Shards() : FengFigure("shards", "Delay of an episode by the number of shards", "task sharding")
 {
@@ -26,7 +27,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
     private const int Members = 4;
 
     /// <summary>
-    /// The knee is the smallest number of shards whose delay is within this factor of the best delay.
+    /// The factor that defines the knee of a delay curve, beyond which more shards gain little. The knee is the
+    /// smallest number of shards whose delay is at most this factor times the lowest delay.
     /// </summary>
     private const double KneeFactor = 1.1;
 
@@ -50,7 +52,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                     // Result tables show only the number of MEC nodes for this combined axis.
                     Column = new Axis(NodesKey, [$"{nodes}"]),
                 },
-                // Chains by area with each number of shards, and finally one chain per task.
+                // Chains by area with each number of shards. The last value, "task+1", gives each task its own chain
+                // and leaves the number of shards at its default of 1.
                 new Axis(
                     $"{ChainsKey}+{ShardsKey}",
                     [.. ListShardCounts(nodes).Select(shards => $"area+{shards}"), "task+1"]),
@@ -59,6 +62,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
         var table =
             RunBatch.Measure(
                 scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).PlanRuns())], settings.Threads);
+
+        // The metric load_delay is the mean duration of an episode over all tasks, after the warm-up.
         var delay = MetricCatalog.Find("load_delay");
         // A panel holds one curve of the episode delay against the number of shards. There is one panel per reading,
         // number of MEC nodes and kind of chains.
@@ -71,6 +76,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                        "Mean delay of an episode against the number of shards into which the MEC nodes are divided, "
                            + $"for several numbers of MEC nodes. {reading.Explanation} Bands are 95 % intervals of the "
                            + "mean over replications.",
+                       // The unit "1" marks a dimensionless number.
                        new FigureAxis("shards", "Shards", Unit: "1", IsLogarithmic: true),
                        FigureAxis.Of(delay, "Delay of an episode") with { IsLogarithmic = true },
                        MecNodes.Select((nodes, i) => CurveChart.Curve(
@@ -95,7 +101,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                     [.. MecNodes.Select(CheckSafety)]),
             ],
             // Notes shown with the results. Only the second of the two episodes is measured. There is one task per four
-            // MEC nodes, and blocks contain the model updates themselves.
+            // MEC nodes. Each task has devices in 3 cells, as shared-chains.yaml sets. Blocks contain the model updates
+            // themselves.
             $"{CountTimingRuns(settings)} replications of an episode of each task after the first. Tasks share the "
                 + $"MEC nodes: there is one for {Members} of them, with devices in 3 cells. A block repeats the "
                 + "updates, as the paper says.",
@@ -118,6 +125,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                 PairedComparison.Compute(GetValuesAtFirstPoint(areas), GetValuesAtFirstPoint(tasks)).Difference;
             var oneChainDelay = Judge.Text(points[0].Y, digits: 3);
             var taskChainsDelay = Judge.Text(tasks.Curve.Points[0].Y, digits: 3);
+
+            // The claim holds if the whole 95 % interval of the saving is above 0.
             var finding = Judge.Positive(
                 $"{reading.Name}, {nodes} MEC nodes", saving, $"{oneChainDelay} minus {taskChainsDelay}:");
             var knee = points.First(point => point.Y <= KneeFactor * points.Min(other => other.Y));

@@ -25,10 +25,11 @@ internal sealed record RunActivity(
     IReadOnlyList<string> Checks,
     int Aggregations)
 {
-    /// <summary>Adds up the counts of all learning tasks of a run that has ended.</summary>
+    /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
     public static RunActivity Count(SchemeRun run)
     {
-        // Tasks may share one counter, and Distinct keeps it from being counted twice.
+        // Both real and timing-only learning tasks count activity. Tasks may share one counter, and Distinct keeps it
+        // from being counted twice.
         var learningTasks = run.Tasks.Select(entry => entry.Task.Learning).OfType<ICountsActivity>();
         ActivityCounter[] counters = [.. learningTasks.Select(task => task.Activity).Distinct()];
 
@@ -47,6 +48,7 @@ internal sealed record RunActivity(
             Attackers: CountDevices(counter => counter.Attackers),
             LabelTamperers: readsLabels ? CountDevices(counter => counter.LabelTamperers) : 0,
             UpdateFalsifiers: CountDevices(counter => counter.UpdateFalsifiers),
+            // Each counter holds its largest number in one episode, so the counters are not added up.
             MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
             Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],
             Aggregations: counters.Sum(counter => counter.Aggregations));

@@ -13,6 +13,8 @@ internal static class FolderCheck
     public static IReadOnlyList<string> FindProblems(string folder, out int files)
     {
         var store = new DiskStore();
+
+        // EarlierRun is the state in which a command left the folder. Finished is null unless that command finished.
         if (EarlierRun.Read(folder, store)?.Finished is not { } manifest)
         {
             throw new ResultFolderException(

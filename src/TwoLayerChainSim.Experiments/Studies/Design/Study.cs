@@ -12,8 +12,8 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     public double Work => Size.Seconds;
 
     /// <summary>
-    /// The consensus trials to execute instead of a scheme; null for an ordinary run. A trial, used by the command
-    /// <c>stress</c>, simulates a single decision of a committee.
+    /// The description of the consensus trials to execute instead of a scheme; null for an ordinary run. Each trial
+    /// simulates a single decision of a committee. The command <c>stress</c> uses them.
     /// </summary>
     public TrialPoint? Trials { get; init; }
 
@@ -73,6 +73,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             throw new InputException(errors);
         }
 
+        // SweptLabels turns axis values into labels for result tables. All points share it, to keep the labels unique.
         var labels = new SweptLabels();
         ImmutableArray<PlannedRun> runs =
             [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates, labels))];
@@ -117,6 +118,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     private ScenarioReadResult ResolvePoint(ImmutableArray<int> coordinates)
     {
         var values = new List<ScenarioOverride>();
+
+        // Each pair holds an axis (First) and the index of the point's value on it.
         var axesWithoutVariants = Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty);
         foreach (var (axis, index) in axesWithoutVariants)
         {
@@ -132,7 +135,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             var message = "this study varies the key itself; "
                 + $"remove it from the variant '{variant!.Name}', or sweep another key";
             return new ScenarioReadResult(
-                null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key.Path, message)]);
+                Scenario: null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key.Path, message)]);
         }
 
         return Base.WithChanges(changes, values);
@@ -145,7 +148,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
 
-        // The result column "scheme" holds the kind of committee for trials, and the id for a variant.
+        // The result column "scheme" normally names the scheme. For consensus trials it names the kind of committee.
+        // For a variant it holds the variant's id.
         var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))

@@ -17,7 +17,9 @@ internal enum PlanVerdict
     /// <summary>The runs are inconclusive.</summary>
     Open,
 
-    /// <summary>The candidate is more expensive than the answer. plan.csv uses this name.</summary>
+    /// <summary>
+    /// The candidate is more expensive than the answer. plan.csv shows this verdict as <c>dearer</c>.
+    /// </summary>
     Dearer,
 
     /// <summary>The candidate was excluded without a run, for example because its chains are unsafe.</summary>
@@ -50,8 +52,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     public string Reason { get; init; } = string.Empty;
 
     /// <summary>
-    /// The number, size and capacity limit (<c>Bound</c>) of the candidate's slowest chains; null unless its learning
-    /// tasks share chains.
+    /// The group of chains with the lowest maximum block rate: the number of chains, the members of each, and a chain's
+    /// maximum throughput (<c>Bound</c>). Null unless the candidate's learning tasks share chains.
     /// </summary>
     public (int Chains, int Members, ChainBound Bound)? Bound { get; init; }
 
@@ -67,7 +69,10 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The results of the finished runs.</summary>
     public IReadOnlyCollection<PlanSample> Samples { get; init; } = [];
 
-    /// <summary>The sequential tests against the targets; null if the candidate was left out.</summary>
+    /// <summary>
+    /// The statistical test of whether the candidate meets the targets, which is updated after each run; null if the
+    /// candidate was left out.
+    /// </summary>
     public Trial? Trial { get; init; }
 
     /// <summary>
@@ -134,8 +139,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
             return Overloaded;
         }
 
-        // Bets holds one test per target, and Worst is the index of the most clearly missed target. A mean score of 0
-        // or less means that the runs are nowhere near that target.
+        // Each run gets a score of at most 1 for each target; higher is better. Bets holds one test of these scores per
+        // target, and Worst is the index of the most clearly missed target. A mean score of 0 or less is far from the
+        // target: for example, the mean delay is at least twice its limit.
         var isFarFromTarget = Trial!.Bets[Trial.Worst].Mean <= 0;
         return isFarFromTarget ? Impossible : null;
     }

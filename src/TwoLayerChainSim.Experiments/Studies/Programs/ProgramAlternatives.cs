@@ -12,8 +12,8 @@ internal static class ProgramAlternatives
     private static readonly string[] AxisKeys = ["sweep.axes", "plan.vary", "map.x", "map.y"];
 
     /// <summary>
-    /// Returns one copy of the scenario for each alternative program, with that program set, whichever command (such as
-    /// sweep or plan) would use it. Invalid scenarios are left out.
+    /// Returns one copy of the scenario for each alternative program, with that program set. The list covers the
+    /// alternatives of all commands, such as sweep and plan. Invalid scenarios are left out.
     /// </summary>
     public static IEnumerable<ResolvedScenario> List(ResolvedScenario scenario)
     {
@@ -26,7 +26,7 @@ internal static class ProgramAlternatives
     }
 
     /// <summary>Returns one copy of the scenario for each value of each axis that varies the program.</summary>
-    /// <remarks>An axis may change several keys together; each value then has one part per key.</remarks>
+    /// <remarks>An axis may change several keys together. Each of its values is then split into one per key.</remarks>
     /// <param name="key">The scenario key that holds the axes, such as <c>plan.vary</c>.</param>
     public static IEnumerable<ResolvedScenario> ListAxisValues(ResolvedScenario scenario, string key) =>
         from axis in ParseProgramAxes(scenario, key)
@@ -37,7 +37,9 @@ internal static class ProgramAlternatives
         where changed is not null
         select changed;
 
-    /// <summary>Returns whether a variant, a what-if or an axis gave a key of a run's scenario its value.</summary>
+    /// <summary>
+    /// Returns true if the key's value in a run's scenario comes from a variant, a what-if or an axis.
+    /// </summary>
     public static bool SetsKey(ResolvedScenario scenario, string key)
     {
         // The origin says where a value was written. A value from an axis has the source "--axis" (the command line),

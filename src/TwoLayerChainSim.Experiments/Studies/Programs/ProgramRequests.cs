@@ -8,11 +8,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The requests that one process of a learning program answers, encoded as frames.</summary>
+/// <summary>
+/// The requests to a learning program, which is a user's program that trains in place of the built-in model. Each
+/// request goes to one operating-system process of that program.
+/// </summary>
 /// <remarks>
-/// A frame is one message: a letter for its kind, and a body. docs/write-your-own.md lists the kinds and their bodies.
-/// Each request first sends the images and the model if the process does not hold them yet. Every method throws
-/// <see cref="ProgramException"/> if the process fails to answer.
+/// Requests and answers are frames. A frame is one message: a letter for its kind, and a body. docs/write-your-own.md
+/// lists the kinds and their bodies. Each request first sends the images and the model if the process does not hold
+/// them yet. Every method throws <see cref="ProgramException"/> if the process fails to answer.
 /// </remarks>
 /// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
@@ -75,7 +78,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     }
 
     /// <summary>Returns the global model that the program's own aggregation rule computes.</summary>
-    /// <param name="round">The run, the task within the run, and the episode.</param>
+    /// <param name="round">The numbers of the run, of the learning task within the run, and of the episode.</param>
     public float[] Aggregate(
         ProgramProcess process,
         (int Run, int Task, int Episode) round,
@@ -163,6 +166,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
+        // facts.Data describes the program's own data set, if it has one. process.Data is the data set that was last
+        // sent to this process.
         var programHasOwnData = facts.Data is not null;
         if (!programHasOwnData && process.Data != data)
         {
@@ -172,7 +177,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
             process.Data = data;
         }
 
-        // The arrays are compared by reference.
+        // HeldParameters is the array that was last sent. Comparing it by reference avoids sending one model twice, so
+        // a caller must not change an array after it was sent.
         if (process.HeldParameters != parameters)
         {
             process.Send('M', activity, bytes: [], parameters);

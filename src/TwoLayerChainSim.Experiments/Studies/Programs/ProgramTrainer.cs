@@ -31,7 +31,7 @@ internal sealed class ProgramTrainer(
     public IModelSize Model => facts;
 
     /// <summary>
-    /// The score of a diverged model that the program cannot score: the accuracy of guessing, and no loss.
+    /// The score of a diverged model that the program cannot score: the accuracy of guessing, and NaN as the loss.
     /// </summary>
     private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
 
@@ -52,10 +52,10 @@ internal sealed class ProgramTrainer(
     /// <inheritdoc/>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters)
     {
-        // A task may bring its own model to start from.
+        // A TrainingTask is one local training, not a whole learning task. It may bring its own model to start from.
         TrainingReport TrainTask(int index) => TrainDevice(tasks[index], tasks[index].Start ?? parameters);
 
-        // Up to "small" tasks run on the calling thread.
+        // With small: 1, a single training runs on the calling thread, and two or more may run in parallel.
         return ParallelLoop.Array(tasks.Count, TrainTask, small: 1, threads);
     }
 
@@ -64,8 +64,8 @@ internal sealed class ProgramTrainer(
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Passes on a copy of the parameters. The caller reuses its array for other models, and an array that a process
-    /// has just received would not be sent again.
+    /// The caller reuses its array for other models, so this method copies it. Arrays are compared by reference: if
+    /// the same array came again with new values, the process would not be sent the new model.
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
@@ -98,6 +98,7 @@ internal sealed class ProgramTrainer(
         var seed = task.Stream.NextUInt64();
         try
         {
+            // Use runs the request on a process from the program's pool, preferably one that already holds the model.
             var samples = program.Use(start, process => TrainAndValidate(process, task, seed, start));
             return new TrainingReport(samples, double.NaN); // A program reports no training loss.
         }

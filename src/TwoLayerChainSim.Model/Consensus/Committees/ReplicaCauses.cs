@@ -9,7 +9,10 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// </remarks>
 internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 {
-    /// <summary>The node number that represents the client.</summary>
+    /// <summary>
+    /// The node number that stands for the client, which requests a decision but is no replica. It is negative to
+    /// differ from the number of any real node.
+    /// </summary>
     public const int Client = -2;
 
     /// <summary>The label of a received message, by message kind, e.g. "Prepare of {n0}".</summary>
@@ -28,7 +31,10 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     public static Cause Travel(int from, int to) =>
         new("a message travelled from {n0} to {n1}", from, to, "the way from {n0} to {n1}");
 
-    /// <summary>Returns the processing time per message, changed if this is a what-if run that varies it.</summary>
+    /// <summary>
+    /// Returns the processing time per message. To explain a delay, a run can be repeated with one resource made faster
+    /// or slower. If that resource is this replica's processor, the time is scaled accordingly.
+    /// </summary>
     public SimDuration AdjustProcessingTime(SimDuration processingTime) => causes.Changed(_processing, processingTime);
 
     /// <summary>Labels the time that led up to the current event as message processing.</summary>
@@ -50,7 +56,7 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 
         if (_lastReceipts[(int)kind] is { } previous)
         {
-            // Store the previous message as the second-latest input of the current step.
+            // Record the previous message as the runner-up: the second to last message that this event waited for.
             causes.Second(previous.Cause, previous.At);
         }
 

@@ -48,6 +48,8 @@ public sealed class PbftRound
 
         var blockBits = options.BlockBits(edgeServers);
         var votesCarryBlock = options.Mode == PbftTimingMode.SingleHostFullVotes;
+
+        // On a single host, each received message costs a fixed handling time in addition to its check.
         var handlingSeconds = isShared ? options.HandlingTimeSeconds : 0;
         var hashSeconds = blockBits / HashBitsPerSecond;
 
@@ -94,7 +96,8 @@ public sealed class PbftRound
         });
         _simulator.Run();
 
-        // The requestor of the learning task accepts the block after f+1 replies. The last of them has index f.
+        // The requestor of the learning task accepts the block when f+1 replies have arrived. In the sorted list, reply
+        // number f+1 has the index f.
         _replies.Sort();
         var commits = _progress.Select(replica => replica.CommittedAt ?? SimTime.MaxValue).ToArray();
         return new PbftTimes(
@@ -144,7 +147,7 @@ public sealed class PbftRound
         if (!progress.IsPrepared && progress.HasBlock && progress.Prepares >= 2 * Faults)
         {
             progress.IsPrepared = true;
-            progress.Commits++;
+            progress.Commits++; // The replica's own commit.
             Broadcast(replica, Phase.Commit);
         }
 

@@ -5,15 +5,19 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// type of worker.
 /// </summary>
 /// <remarks>
-/// The task publisher pays workers to train and cannot see their types. The menu maximises the publisher's profit,
-/// given that every worker accepts an item and every type prefers its own. Frequencies must not decrease with the type;
-/// "ironing" enforces this by giving adjacent types one common frequency.
+/// The task publisher pays workers to train. A worker's type is its class of accuracy, which the publisher cannot see.
+/// Types are ordered by increasing accuracy. The menu maximises the publisher's profit, given that every worker accepts
+/// an item and every type prefers its own. Frequencies must not decrease with the type; "ironing" enforces this by
+/// giving adjacent types one common frequency.
 /// </remarks>
 public sealed class Contract
 {
     private Contract(ContractOptions options, bool isIroned)
     {
         Options = options;
+
+        // FrequencyProgram is the optimisation problem for the frequencies. A block here is a range of adjacent types,
+        // from First to Last, with one frequency.
         (Blocks, BudgetMultiplier) = new FrequencyProgram(options).Solve(isIroned);
         var frequencyOfType =
             Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1));

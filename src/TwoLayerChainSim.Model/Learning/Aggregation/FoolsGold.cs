@@ -35,6 +35,8 @@ public sealed class FoolsGold : IAggregationRule
         ImmutableArray<ModelUpdate> weighted = [.. updates
             .Select((update, i) => update with { Weight = update.Weight * weights[i] })
             .Where(update => update.Weight > 0)];
+
+        // If every weight is 0, the aggregate stays as the caller passed it: all zeros.
         if (!weighted.IsEmpty)
         {
             WeightedSum.Compute(weighted, FedAvg.NormaliseWeights(weighted), aggregate);

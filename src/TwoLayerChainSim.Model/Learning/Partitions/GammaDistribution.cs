@@ -11,8 +11,8 @@ internal static class GammaDistribution
     {
         if (shape < 1)
         {
-            // A variate of shape a is one of shape a + 1 times U^(1/a), for U uniform in (0, 1): Marsaglia and Tsang,
-            // Sec. 6. NextOpenDouble draws U; it is never 0.
+            // For a shape a below 1, use Gamma(a) = Gamma(a + 1) · U^(1/a), where U is uniform in (0, 1) (Marsaglia and
+            // Tsang, Sec. 6). The line below is the logarithm of this product. NextOpenDouble draws U; it is never 0.
             return LogSample(shape + 1, stream) + Math.Log(stream.NextOpenDouble()) / shape;
         }
 

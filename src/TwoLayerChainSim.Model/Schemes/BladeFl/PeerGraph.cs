@@ -1,6 +1,9 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>The random, connected graph of peers among the clients of a BLADE-FL episode.</summary>
+/// <summary>
+/// The random, connected graph of peers among the clients of a BLADE-FL episode. A client is a device that both trains
+/// and mines.
+/// </summary>
 internal sealed class PeerGraph
 {
     private readonly SimulatedWorld _world;
@@ -19,6 +22,8 @@ internal sealed class PeerGraph
         _episode = episode;
         Clients = clients;
         _peers = clients.ToDictionary(client => client, _ => new SortedSet<int>());
+
+        // The first client's id is part of the stream's name, so that tasks with other devices get other graphs.
         var stream = world.Streams.Stream("peers", GetStableId(clients.FirstOrDefault()), episode);
         int[] ring = [.. clients];
         for (var peersSoFar = 0; peersSoFar < peers; peersSoFar += 2)

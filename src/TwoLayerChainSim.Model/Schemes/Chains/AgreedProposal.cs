@@ -49,7 +49,8 @@ internal static class BlockProposals
     {
         if (proposal.Content is not Block block)
         {
-            return proposal; // The empty block of a chained protocol has no time stamp.
+            // Some protocols propose empty filler blocks only to get earlier blocks decided. These have no time stamp.
+            return proposal;
         }
 
         var later = block.Header.Time + new Engine.SimDuration(VariantNanoseconds);

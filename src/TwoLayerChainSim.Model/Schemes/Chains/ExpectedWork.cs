@@ -17,7 +17,8 @@ public static class ExpectedWork
         var chain = world.Options.Chain;
         var messagesPerMember = (double)ConsensusCatalog.FindCommittee(protocol).Messages(members) / members;
 
-        // The processing time is set in time units t; DeviceProcessing is a device's multiple of it.
+        // The member is a device. ProcessingUnits is the base time per message, in time units t. A device takes
+        // DeviceProcessing times as long.
         var secondsPerMessage = world.Units(chain.ProcessingUnits * chain.DeviceProcessing).TotalSeconds;
         return messagesPerMember * secondsPerMessage * world.Options.Devices.ReferenceFrequencyHz;
     }

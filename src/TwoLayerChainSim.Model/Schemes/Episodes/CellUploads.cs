@@ -18,6 +18,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
 {
     // A device passes through up to three steps: training, transmission and, if the scenario has one, a radio access
     // delay. Each event carries one number, its token: (index into devices) × StepCount + the step that has ended.
+    // The access delay is step 2. It needs no constant, because no step follows it.
     private const int Trained = 0;
     private const int Transmitted = 1;
     private const int StepCount = 3;

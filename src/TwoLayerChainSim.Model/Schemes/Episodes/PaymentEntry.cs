@@ -11,6 +11,7 @@ internal static class PaymentEntry
     /// Creates the block entry of a payment. Its digest covers four fields of 8 bytes each, which fill one entry of
     /// <see cref="Transaction.RecordBits"/>: serial number, payer, payee, and amount in millionths of a token.
     /// </summary>
+    /// <param name="payment">A transfer with a payer. Only newly minted tokens have none; they get no entry.</param>
     /// <param name="number">A serial number that distinguishes equal payments made at different times.</param>
     public static Transaction CreatePaymentEntry(this SimulatedWorld world, LedgerEntry payment, long number)
     {
@@ -25,13 +26,14 @@ internal static class PaymentEntry
 
     private static void WriteAccount(Span<byte> content, Account account)
     {
+        // Owner is the kind of owner, such as a device. Number identifies the owner among its kind.
         BinaryPrimitives.WriteInt32BigEndian(content, (int)account.Owner);
         BinaryPrimitives.WriteInt32BigEndian(content[4..], account.Number);
     }
 
     /// <summary>
-    /// Returns a payer's node number on ledgers. The MEC nodes (edge servers) come first, then the devices. The other
-    /// accounts, those of a task's paying customer and its contract, are numbered as if they were further devices.
+    /// Returns a payer's node number on ledgers. The MEC nodes (edge servers) come first, then the devices. Other
+    /// payers, such as a requestor or a smart contract, are numbered as if they were further devices.
     /// </summary>
     private static int GetNodeNumber(SimulatedWorld world, Account account) => account.Owner switch
     {

@@ -10,8 +10,15 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="onDelivered">Called with each addressee when it has the message.</param>
 internal sealed class ReceiverFilter(HashSet<int> addressees, Action<int> onDelivered) : IReceiver
 {
+    /// <summary>
+    /// Returns true if the device is an addressee. The radio reports a reception only to such a device.
+    /// </summary>
     public bool Listens(int receiver) => addressees.Contains(receiver);
 
+    /// <summary>
+    /// Reports that the device with the number <paramref name="member"/> has the message. Ignores the token, the number
+    /// with which a sender can identify its message.
+    /// </summary>
     public void Received(int member, long token) => onDelivered(member);
 }
 

@@ -30,10 +30,13 @@ public sealed record LearningMaterial(
     /// </summary>
     public Func<GlobalModel, IReadOnlyList<ModelUpdate>, float[]>? Aggregation { get; init; }
 
-    /// <summary>The backdoor whose stamped images are part of <see cref="Data"/>; null for none.</summary>
+    /// <summary>
+    /// The data of a backdoor attack; null for none. <see cref="Data"/> then includes copies of images that are marked
+    /// with the backdoor's trigger.
+    /// </summary>
     internal BackdoorData? Backdoor { get; init; }
 
-    /// <summary>The numbers of the malicious devices.</summary>
+    /// <summary>The ids of the malicious devices.</summary>
     internal IReadOnlySet<int> MaliciousDevices { get; init; } = new HashSet<int>();
 
     /// <summary>For each extra identity in a sybil attack, the physical device that holds it.</summary>

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <remarks>
 /// Two members <em>conflict</em> if they are in range of each other, or if a third member is in range of both and would
 /// hear them collide (protocol model of Gupta and Kumar 2000). On one channel, conflicting members take turns, because
-/// a device listens before it talks. Other members send at the same time and interfere.
+/// a device listens before it talks. Members that do not conflict may send at the same time, and then interfere.
 /// </remarks>
 public sealed class D2dGroup
 {
@@ -28,6 +28,7 @@ public sealed class D2dGroup
         {
             for (var to = 0; to < count; to++)
             {
+                // A member has no link to itself, so that entry stays empty.
                 _links[from, to] = from == to ? default : budget.DeviceToDevice(members[from], members[to]);
             }
 

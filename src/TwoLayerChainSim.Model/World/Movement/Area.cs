@@ -37,9 +37,10 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
         Corner.XMetres + Reflect(position.XMetres - Corner.XMetres, WidthMetres),
         Corner.YMetres + Reflect(position.YMetres - Corner.YMetres, HeightMetres));
 
-    /// <summary>
-    /// Folds a coordinate into [0, length]. Reflection at both walls repeats every 2 · length, and the IEEE remainder
-    /// lies in [-length, length], so its magnitude is the reflected coordinate.
-    /// </summary>
+    /// <summary>Folds a coordinate into [0, length] by reflecting it at both ends.</summary>
+    /// <remarks>
+    /// The reflections repeat every 2 · length. <c>IEEERemainder</c> subtracts the nearest multiple of that period,
+    /// which leaves a value in [-length, length]. <c>Abs</c> then reflects a negative value at 0.
+    /// </remarks>
     private static double Reflect(double metres, double length) => Math.Abs(Math.IEEERemainder(metres, 2 * length));
 }

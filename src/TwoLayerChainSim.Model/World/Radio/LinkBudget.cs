@@ -5,12 +5,11 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// The link budget: computes each radio link's mean received power over noise density (C/N₀) from transmit power,
-/// current distance, shadowing and line of sight. Random values derive from a link's two ends, so links are
-/// independent.
+/// current distance, shadowing and line of sight. Each link has its own random draws, independent of other links.
 /// </summary>
 /// <param name="streams">
-/// The random streams of the replication. A link's shadowing, line of sight and fading each derive from a name and the
-/// two ends. A device is identified by its <c>StableId</c>, which does not change when other cells get more devices.
+/// The random streams of the replication. A link's streams for shadowing, line of sight and fading are selected by the
+/// ids of its two ends. A device's id is its <c>StableId</c>, which does not change when other cells get more devices.
 /// </param>
 /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
 public sealed class LinkBudget(
@@ -107,6 +106,8 @@ public sealed class LinkBudget(
         var lineOfSightProbability = model.LineOfSightProbability(distanceMetres);
         var hasLineOfSight = lineOfSightProbability >= 1
             || streams.Stream("line-of-sight", oneEnd, otherEnd).NextDouble() < lineOfSightProbability;
+
+        // ShadowingDb is the standard deviation of the shadowing in dB.
         var shadowing = options.ShadowingDb > 0
             ? options.ShadowingDb * streams.Stream("shadowing", oneEnd, otherEnd).NextNormal()
             : 0;

@@ -3,6 +3,10 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 /// <summary>A block in one replica's graph (DAG), with the replica's local state for it.</summary>
+/// <remarks>
+/// Each replica creates one block per round of the protocol. The block of the round's leader is the leader block, and
+/// only it proposes a value. An echo is a replica's signed acknowledgement of a block.
+/// </remarks>
 /// <param name="message">The author's signed message, kept for relaying.</param>
 internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 {
@@ -21,11 +25,12 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     /// The previous round's leader block if this block votes for it; otherwise null. A vote is always the last
     /// reference, so this is valid only once <see cref="Parents"/> is complete.
     /// </summary>
+    /// <remarks>A block that votes for no leader has the default (all-zero) digest in <c>VotesFor</c>.</remarks>
     public Vertex? Vote => block.VotesFor == default ? null : Parents[^1];
 
     /// <summary>
-    /// The signed acknowledgements of the block. In a protocol without echoes, only leader blocks have this set, which
-    /// then holds the author's signature; it is null for the others.
+    /// The echoes of the block. In a protocol without echoes, a leader block has only its author's signature here, and
+    /// any other block has null.
     /// </summary>
     public VoteSet? Echoes { get; set; }
 
@@ -112,6 +117,9 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// <summary>Returns the echoes of a block.</summary>
     public VoteSet GetEchoes(int round, in Digest block) => GetOrCreateVotes(VotePhase.Prepare, round, block);
 
+    /// <summary>
+    /// Returns true if a block has enough echoes. If one is enough, the author's own signature certifies every block.
+    /// </summary>
     public bool IsCertified(Vertex vertex) => echoes == 1 || vertex.Echoes!.Count(vertex.Block.Id) >= echoes;
 
     public VoteCertificate CreateEchoCertificate(DagBlock block) =>
@@ -125,7 +133,8 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         _held[block.Id] = vertex;
         _waiting.Add(vertex);
 
-        // A block's Certificate holds only its author's signed vote.
+        // The author signs twice. The block's Certificate holds only the signature of its vote, and the message holds
+        // the signature of the block.
         var voteSignature = block.Certificate.Signatures[0];
         GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, voteSignature);
         if (echoes > 1 || block is LeaderBlock)
