@@ -14,6 +14,7 @@ public sealed record ResourceChange(Cause Resource, double Factor, SimTime From 
     /// <summary>Returns true if the change applies to a resource at a given time.</summary>
     internal bool AppliesTo(Cause resource, SimTime now)
     {
+        // In a Cause, the member What is the text template. The members Who and Whom are the numbers that fill it.
         var isSameKind = resource.What == Resource.What;
         var appliesToAllOfKind = Resource.Who == Cause.Any;
         var hasSameNumbers = Resource.Who == resource.Who && Resource.Whom == resource.Whom;
@@ -47,7 +48,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     public bool Remembers { get; init; } = true;
 
     /// <summary>The step of the running event.</summary>
-    public CausalStep Current { get; private set; } = new(null, SimTime.Zero);
+    public CausalStep Current { get; private set; } = new(before: null, SimTime.Zero);
 
     /// <summary>The mean duration in seconds of each labelled activity.</summary>
     public IReadOnlyDictionary<Cause, double> MeanSeconds =>
@@ -93,7 +94,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     }
 
     /// <summary>Starts a new chain of causes at the current time, for example when an episode begins.</summary>
-    public void Begin() => Current = new(null, Now);
+    public void Begin() => Current = new(before: null, Now);
 
     /// <summary>Labels the time that led up to the running event.</summary>
     public void Ended(Cause cause) => Label(Current, cause);
@@ -142,7 +143,8 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
     }
 
     /// <summary>
-    /// Records the runner-up: the second to last of several activities that the current step waited for.
+    /// Records the runner-up of the current step. If a step waited for several activities, the runner-up is the one
+    /// that ended second to last. The step stores that activity's label and how much earlier it ended.
     /// </summary>
     public void Second(Cause cause, SimTime at) => Current.RunnerUp = (cause, Now - at);
 

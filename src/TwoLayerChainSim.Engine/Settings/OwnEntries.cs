@@ -35,8 +35,9 @@ public static class OwnEntries
     }
 
     /// <summary>
-    /// Returns the built-in entries of a catalogue followed by the added ones, and closes the registry.
+    /// Returns the built-in entries of a catalogue followed by the added ones. No entry can be added after this call.
     /// </summary>
+    /// <param name="ofLibrary">The built-in entries.</param>
     public static ImmutableArray<T> After<T>(params IEnumerable<T> ofLibrary)
         where T : ICatalogueEntry
     {

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <summary>The effects of an incentive in one episode.</summary>
 /// <param name="Payment">Sum of all payments.</param>
 /// <param name="Abstaining">Number of candidate devices that did not take part.</param>
-/// <param name="Renegotiated">Devices that took part on other terms than those first offered.</param>
-/// <param name="Late">Devices that took part and missed their deadline.</param>
+/// <param name="Renegotiated">Number of devices that took part on other terms than those first offered.</param>
+/// <param name="Late">Number of devices that took part and missed their deadline.</param>
 /// <param name="MeanTrainingHz">Mean training frequency of the participants, in Hz; null without participants.</param>
 /// <param name="Reason">The reason of the first device that abstained or renegotiated; empty if none did.</param>
 public sealed record IncentiveReport(
@@ -21,6 +21,7 @@ public sealed record IncentiveReport(
     internal static IncentiveReport Create(
         IReadOnlyList<DeviceTerms> terms, IReadOnlyList<Payment> payments, int late, IReadOnlyList<double> trainingHz)
     {
+        // A device's terms have a reason only if it does not take part or has renegotiated.
         var firstWithReason = terms.FirstOrDefault(device => device.Reason.Length > 0);
         return new IncentiveReport(
             Payment: payments.Aggregate(Tokens.Zero, (sum, payment) => sum + payment.Amount),

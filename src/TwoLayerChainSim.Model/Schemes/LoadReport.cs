@@ -47,8 +47,8 @@ public sealed record LoadReport
     public required ChainUse Chains { get; init; }
 
     /// <summary>
-    /// The outcomes of other users' transactions, summed over all chains; null if there are none or they arrive in
-    /// batches.
+    /// The outcomes of background transactions, summed over all chains. These transactions come from users outside the
+    /// learning tasks. Null if the scenario has none, or has them arrive in batches instead of one by one.
     /// </summary>
     internal TransactionCounts? Transactions { get; init; }
 
@@ -62,7 +62,8 @@ public sealed record LoadReport
     public required double ChainsAtWork { get; init; }
 
     /// <summary>
-    /// The probability that a chain has more Byzantine members than it tolerates, for 1 to 4 Byzantine MEC nodes.
+    /// The probability that some chain has more Byzantine members than it tolerates. Element i is for i + 1 Byzantine
+    /// MEC nodes (1 to 4), chosen at random. If chains share nodes, only the smallest chain is considered.
     /// </summary>
     public required ImmutableArray<double> CaptureProbabilities { get; init; }
 

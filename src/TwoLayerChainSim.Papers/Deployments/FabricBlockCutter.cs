@@ -14,6 +14,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// <remarks>
 /// Each measurement is a run of the scenario in examples/fabric. A time per block and a time per transaction are fitted
 /// to half of the measurements, by the method of the command <c>calibrate</c>, and predict the other half.
+/// Fabric's block cutter closes a block when it is full or the batch timeout expires. The source of the measurements is
+/// cited below as a GitHub repository, a folder and a commit.
 /// </remarks>
 internal sealed class FabricBlockCutter() : Reproduction(
     "real/fabric", "Transaction latency of Hyperledger Fabric by batch timeout, block size and load",
@@ -87,19 +89,21 @@ internal sealed class FabricBlockCutter() : Reproduction(
 
         var guesses =
             FittedKeys.Select(key => new FitConstant(scenario[key].Key, InitialGuessSeconds, Minimum: 0, Maximum: 1));
+
+        // With areNamed, the fit takes the constants in the given order instead of choosing them by their effect.
         return new ConstantFit(ComputeErrors).Run([.. guesses], areNamed: true);
     }
 
     private static double SimulateLatencyMs(ResolvedScenario scenario, Row row, ImmutableArray<FitConstant> constants)
     {
-        var read = scenario.With(
+        var overridden = scenario.With(
         [
             new ScenarioOverride("gmuc.batch-time", row.BatchTime),
             new ScenarioOverride("gmuc.batch-count", row.BatchCount),
             new ScenarioOverride("transactions.rate", row.Rate),
             .. constants.Select(constant => constant.Override),
         ]);
-        var run = new RunFactory(read.Scenario!, data: null).Create(replication: 0);
+        var run = new RunFactory(overridden.Scenario!, data: null).Create(replication: 0);
         run.Execute(CancellationToken.None);
         return LoadMetrics.TransactionLatency.Of(run.Load!)!.Value * 1e3;
     }

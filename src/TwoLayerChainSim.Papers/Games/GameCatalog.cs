@@ -14,7 +14,7 @@ internal static class GameCatalog
     ];
 
     /// <summary>The keys that all games share; the first one, <c>kind</c>, selects the game.</summary>
-    /// <remarks>They are declared in the base class, so any game can supply them.</remarks>
+    /// <remarks>Every game inherits them from <c>Game</c>, so reading them from the first game suffices.</remarks>
     public static ImmutableArray<ScenarioKey> Common { get; } = Keys(All[0], isCommon: true);
 
     /// <summary>Returns the keys that are specific to a game.</summary>

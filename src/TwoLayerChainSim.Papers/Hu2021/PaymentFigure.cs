@@ -32,7 +32,8 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     public PaymentGameOptions Game { get; init; } = new();
 
     /// <summary>
-    /// The leader's zero-determinant strategy. Default: slope 2 and scale 0.1; the paper states neither.
+    /// The leader's zero-determinant strategy, which forces the two players' long-run payoffs onto a line. By default,
+    /// the line has the slope 2, and the scale factor in the leader's probabilities is 0.1. The paper states neither.
     /// </summary>
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
@@ -61,6 +62,7 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     /// <param name="says">The claim, in one sentence.</param>
     /// <param name="statistic">A description of the statistic by which the claim is checked.</param>
     /// <param name="judge">Checks one rule, given its name and its simulation from each initial probability.</param>
+    /// <remarks>Each point of a play holds an initial probability and, as <c>At</c>, the simulation from it.</remarks>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>

@@ -97,7 +97,10 @@ internal sealed class PointNumbers(RunKey first)
         return planned;
     }
 
-    /// <summary>Returns the ordinary median, which is that of times of which none is censored.</summary>
+    /// <summary>
+    /// Returns the median; null if there are no values. It reuses the median of <c>TargetTimes</c>, which is the
+    /// ordinary median if no run is listed as having missed its target (censored).
+    /// </summary>
     private static double? ComputeMedian(List<double> values) =>
         values.Count == 0 ? null : new TargetTimes([.. values.Order()], CensoredDurations: []).Median;
 
@@ -107,7 +110,8 @@ internal sealed class PointNumbers(RunKey first)
     /// </summary>
     private static SummaryRow SummariseTimes(SummaryRow row, TargetTimes times) => row with
     {
-        Estimate = new Estimate(times.Reached.Length, Mean: null, StandardDeviation: null, Low: null, High: null),
+        Estimate = new Estimate(
+            Count: times.Reached.Length, Mean: null, StandardDeviation: null, Low: null, High: null),
         Median = times.Median,
     };
 

@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The result store on the real file system.</summary>
 /// <remarks>
-/// .NET cannot flush a directory. After a power loss, a file that was just renamed may be missing, but it is never
-/// incomplete.
+/// A rename is durable only once its directory is flushed to the disk, which .NET cannot do. After a power loss, a file
+/// that was just renamed may therefore be missing, but it is never incomplete.
 /// </remarks>
 internal sealed class DiskStore : IResultStore
 {
@@ -65,6 +65,7 @@ internal sealed class DiskStore : IResultStore
 
     public void Delete(string path) => File.Delete(path);
 
+    /// <summary>Takes a lock by keeping a file open exclusively. Nothing is written, so no buffer is needed.</summary>
     public IDisposable Lock(string path) =>
         new FileStream(
             path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 1,

@@ -50,7 +50,8 @@ internal sealed record ReplicationResult
 
     /// <summary>
     /// A remark for the user; empty if there is none. It names the episode in which training diverged, and the first
-    /// episode in which an incentive mechanism did not recruit all devices at once.
+    /// episode in which a device declined or renegotiated an incentive's offer. It also says if a mobility trace moved
+    /// no device.
     /// </summary>
     public string Remark { get; init; } = string.Empty;
 
@@ -78,7 +79,9 @@ internal sealed record ReplicationResult
     public static bool EndsOnlyItsRun(Exception exception) =>
         exception is not (OperationCanceledException or ResultFolderException) && !MemoryShortage.IsCauseOf(exception);
 
-    /// <summary>Returns this result with a run id that begins with another configuration hash.</summary>
+    /// <summary>
+    /// Returns this result with another prefix of its run id. The prefix is a hash of the scenario's settings.
+    /// </summary>
     public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 

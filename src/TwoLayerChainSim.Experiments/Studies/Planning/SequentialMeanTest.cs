@@ -18,7 +18,8 @@ internal sealed class SequentialMeanTest(double least, double slack)
     private const double IntervalTolerance = 1e-4;
 
     /// <summary>
-    /// The fractions of the wealth that are bet on each score: almost 1, 1/2, and so on down to 1/32.
+    /// The fractions of the wealth that are bet on each score: almost 1, 1/2, and so on down to 1/32. The factor 0.999
+    /// keeps a single score in [0, 1] from emptying an account.
     /// </summary>
     private static readonly ImmutableArray<double> Stakes = [.. Enumerable.Range(0, 6).Select(i => 0.999 / (1 << i))];
 
@@ -63,6 +64,7 @@ internal sealed class SequentialMeanTest(double least, double slack)
         // Bisects between the sample mean, which is inside the interval, and a mean that is outside it.
         double BisectEdge(double outside, Func<SequentialMeanTest, double> wealth)
         {
+            // Negative scores are possible (see Add), but the interval is limited to [0, 1].
             var inside = Math.Max(0, scores.Average());
             while (Math.Abs(inside - outside) > IntervalTolerance)
             {
@@ -89,7 +91,10 @@ internal sealed class SequentialMeanTest(double least, double slack)
     }
 
     /// <summary>Updates both wealths with one score.</summary>
-    /// <param name="score">At most 1. A negative score counts in full and can reduce the "above" wealth to 0.</param>
+    /// <param name="score">
+    /// At most 1, and normally at least 0. A run whose mean delay exceeds twice the limit has a negative score. Such a
+    /// score is not clipped and can reduce the "above" wealth to 0.
+    /// </param>
     public void Add(double score)
     {
         Require.That(score <= 1, $"score {score}");

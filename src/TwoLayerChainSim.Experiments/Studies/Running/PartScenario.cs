@@ -38,14 +38,14 @@ internal static class PartScenario
 
         // A relative path in the stored YAML may be relative to the original scenario's folder, the part's folder or
         // the working folder. Try each in turn, and report the errors of the first attempt.
-        var file = Path.Combine(part.Folder, ResultFolder.ConfigName);
+        var fileNameForErrors = Path.Combine(part.Folder, ResultFolder.ConfigName);
         var originalFolder = originalFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(originalFile));
         string[] folders = Directory.Exists(originalFolder) ? [originalFolder, part.Folder, "."] : [part.Folder, "."];
         ScenarioOverride[] locations = [.. ListLocations(original, options)];
         ImmutableArray<ScenarioDiagnostic> errors = [];
         foreach (var folder in folders)
         {
-            var read = ScenarioReader.ReadText(yaml, file, folder, locations);
+            var read = ScenarioReader.ReadText(yaml, fileNameForErrors, folder, locations);
             if (read.Scenario is { } stored)
             {
                 return UnsetDependentDefaults(stored);

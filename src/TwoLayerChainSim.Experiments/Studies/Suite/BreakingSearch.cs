@@ -6,6 +6,10 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>
 /// The state of the search in one series, at the first run that did not hold or else at the last run.
 /// </summary>
+/// <remarks>
+/// A series is the runs of one design under one attack, with a growing share of attackers. Its baseline is the run
+/// without attackers. A design holds in a run unless it is inaccurate, backdoored, stalled or unsafe; then it breaks.
+/// </remarks>
 /// <param name="Percent">The share of attackers in that run; 0 if it is the baseline.</param>
 /// <param name="HeldPercent">The largest share up to which the design held; null if not even the baseline did.</param>
 internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, int Percent, int? HeldPercent)

@@ -55,9 +55,13 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         _application = application;
         _decisions = new DecisionLog(settings, context);
         _votes = new VoteSet(settings.Replicas);
-        _deferred = new DeferredMessages(settings with { Heights = int.MaxValue }); // Includes the empty blocks.
+
+        // The buffer drops messages beyond the last height. Lift that limit, because the empty blocks lie beyond it.
+        _deferred = new DeferredMessages(settings with { Heights = int.MaxValue });
         _handle = Handle;
         _latestViews = new int[settings.Replicas];
+
+        // If a client is simulated, the first leader waits for its request. Otherwise it proposes at once.
         _hasRequest = !settings.HasClient;
     }
 
@@ -84,6 +88,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
     private void Handle(in ConsensusMessage message)
     {
+        // The kinds have the names of PBFT's messages: PrePrepare is a proposal, and Prepare is a vote.
         switch (message.Kind)
         {
             case MessageKind.PrePrepare:
@@ -208,7 +213,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         _lastAccepted = block;
         _voted = block;
         _votes.Clear();
-        _deferred.MarkDue();
+        _deferred.MarkDue(); // Messages that arrived too early may be usable now, so have them replayed.
         SetTimer();
         var vote = new ConsensusMessage(MessageKind.Prepare, block.Height, block.View, block.Vote, Sign(block));
         var nextLeader = GetLeader(block.View, block.Height + 1);

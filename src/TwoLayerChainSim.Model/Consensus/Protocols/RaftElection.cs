@@ -81,7 +81,8 @@ internal partial class Raft
         _supporters[_settings.Index] = true;
         ResetElectionTimer();
         _context.Broadcast(new ConsensusMessage(
-            MessageKind.RequestVote, Height, Term, default, Body: new VoteRequest(_log.LastIndex, _log.LastTerm)));
+            MessageKind.RequestVote, Height, Term, Value: default,
+            Body: new VoteRequest(_log.LastIndex, _log.LastTerm)));
         LeadIfElected();
     }
 
@@ -105,7 +106,7 @@ internal partial class Raft
 
         _context.Send(
             message.From,
-            new ConsensusMessage(MessageKind.VoteReply, Height, Term, default, Body: new VoteReply(isGranted)));
+            new ConsensusMessage(MessageKind.VoteReply, Height, Term, Value: default, Body: new VoteReply(isGranted)));
     }
 
     private void OnVote(in ConsensusMessage message)

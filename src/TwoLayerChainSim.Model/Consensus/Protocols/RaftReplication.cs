@@ -163,12 +163,15 @@ internal partial class Raft
     {
         if (!_decisions.IsDone)
         {
+            // A replica has a single timer. A leader uses it for heartbeats, and the others use it for elections.
             _context.SetTimer(Timer, Timeout.Scale(HeartbeatShare));
         }
     }
 
     private ConsensusMessage CreateAppendEntries(int previous, bool isHeartbeat)
     {
+        // The message carries the digest of the pending value and the leader's signed vote for it. Without a pending
+        // value, the digest is empty and the signature is 0.
         var pending = FindPendingValue(_log.LastIndex);
         return new ConsensusMessage(
             MessageKind.AppendEntries, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
@@ -181,6 +184,7 @@ internal partial class Raft
         _hasReplied[message.From] = true;
         if (reply.LagsBehind)
         {
+            // The follower has decided fewer heights, so send it the missing decisions.
             _decisions.SendFrom(message.Height, message.From);
         }
 

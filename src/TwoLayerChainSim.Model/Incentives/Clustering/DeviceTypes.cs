@@ -4,9 +4,9 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// The assignment of devices to types. The contract incentive offers each type its own CPU frequency and reward.
 /// </summary>
 /// <remarks>
-/// It stands in for the learned clustering of Feng et al. 2022, whose network the paper does not give. Devices below
-/// the minimum reputation are rejected. The others are clustered by k-means, on the z-scores of their features or on
-/// an autoencoder's codes of these scores. The clusters, ranked by mean reputation, are the types.
+/// It stands in for the learned clustering of Feng et al. 2022, whose neural network the paper does not give. Devices
+/// below the minimum reputation are rejected. The others are clustered by k-means, on the z-scores of their features or
+/// on an autoencoder's codes of these scores. The clusters, ranked by mean reputation, are the types.
 /// </remarks>
 /// <param name="TypeOf">Type of each device, from 0 for the lowest reputation; null for a rejected device.</param>
 /// <param name="Shares">
@@ -34,7 +34,8 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
         var scores = KMeans.ZScores([.. trusted.Select(n => ToVector(devices[n]))]);
         var points = options.Method == ClusteringMethod.Autoencoder ? Encode(scores, stream) : scores;
         var clusters = KMeans.Of(points, options.Types, Restarts, stream);
-        var clusterOfDevice = trusted.Zip(clusters.Members).ToDictionary();
+        var clusterOfPoint = clusters.Members;
+        var clusterOfDevice = trusted.Zip(clusterOfPoint).ToDictionary();
 
         // The devices of each cluster, with the clusters ordered by mean reputation.
         int[][] ranked =

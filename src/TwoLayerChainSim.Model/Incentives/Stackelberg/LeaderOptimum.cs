@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// cover the energy, which is lowest when training and mining run at the same frequency. Prices that exactly cover it
 /// leave the client this one feasible choice. Clients that follow Theorem 3.1 of arXiv:2202.10938 choose the same.
 /// </remarks>
-/// <param name="Prices">The prices per minute that exactly cover the energy of each task.</param>
+/// <param name="Prices">The prices per minute of training and of mining that exactly cover their energy.</param>
 public readonly record struct LeaderOptimum(double TrainingMinutes, double MiningMinutes, Prices Prices)
 {
     /// <summary>Computes the optimal durations and prices for a client.</summary>
@@ -28,8 +28,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
             return null;
         }
 
-        // Split the deadline in proportion to the work, which gives both tasks the same frequency. If a task's energy
-        // would then exceed its payment bound, that task gets more time.
+        // Split the deadline in proportion to the work, which gives training and mining the same frequency. If the
+        // energy of either would then exceed its payment bound, that one gets more time.
         var proportionalMinutes = deadline * training / (training + mining);
         var trainingMinutes = Math.Min(Math.Max(proportionalMinutes, shortestTraining), deadline - shortestMining);
         var miningMinutes = deadline - trainingMinutes;
@@ -53,7 +53,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
             return work;
         }
 
-        // The shortest durations grow with the share, so the feasible shares are an interval.
+        // The shortest durations grow with the share, so the feasible shares are an interval. The bisection returns the
+        // largest feasible share as Last.
         return IsFeasible(shareMin) ? Cut(Bisection.Of(shareMin, 1, IsFeasible).Last) : null;
 
         ClientWork Cut(double share) => work with { TrainingGhzMinutes = share * work.TrainingGhzMinutes };
@@ -67,6 +68,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
     {
         var training = work.ShortestAffordableMinutes(work.TrainingGhzMinutes, bounds.Training);
         var mining = work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining);
+
+        // The message gives work in "GHz min", a frequency times a duration. A payment bound follows "for at most".
         return string.Create(
             CultureInfo.InvariantCulture,
             $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} min "

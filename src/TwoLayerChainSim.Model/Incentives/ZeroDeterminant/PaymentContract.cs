@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <summary>The state that the payment contract stores for one requestor between blocks.</summary>
 /// <param name="Rounds">Number of rounds played.</param>
 /// <param name="Last">Outcome of the last round; mutual cooperation before the first.</param>
-/// <param name="Mix">The requestor's probabilities of paying in the next round.</param>
+/// <param name="Mix">The requestor's mixed strategy: its probabilities of paying in the next round.</param>
 public readonly record struct PaymentState(long Rounds, PaymentOutcome Last, RequestorMix Mix);
 
 /// <summary>One round of the game.</summary>
@@ -15,6 +15,7 @@ public readonly record struct PaymentRound(PaymentOutcome Outcome, double Leader
 /// pays in full (cooperates) or does not. The leader changes with every block. The contract holds the state, and random
 /// draws are keyed by requestor and round, so the result does not depend on which node runs it. Play starts as if after
 /// mutual cooperation, so zero-determinant, tit-for-tat and win-stay-lose-shift leaders open by cooperating.
+/// An outcome such as <c>Cd</c> names the leader's move and then the requestor's: c is cooperate, and d is defect.
 /// </remarks>
 /// <param name="leader">The leader's probability of cooperating after each outcome.</param>
 /// <param name="firstMix">A new requestor's probabilities of paying; if the two are equal, they stay equal.</param>

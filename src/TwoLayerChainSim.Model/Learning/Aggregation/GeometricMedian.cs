@@ -19,7 +19,7 @@ internal sealed class GeometricMedian : IAggregationRule
     /// <summary>The number of steps of Weiszfeld's algorithm.</summary>
     public const int Steps = 100;
 
-    /// <summary>The lower limit of a distance, which keeps the weight of an update at the estimate finite.</summary>
+    /// <summary>The lower limit of a distance. It prevents a division by 0 if an update equals the estimate.</summary>
     private const double MinimumDistance = 1e-6;
 
     /// <inheritdoc/>
@@ -44,6 +44,7 @@ internal sealed class GeometricMedian : IAggregationRule
             aggregate[i] = (float)estimate[i];
         }
 
+        // A rule returns the updates that contributed to the aggregate. This rule uses all of them.
         return updates;
     }
 

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// </remarks>
 public sealed record BladeFlOptions
 {
+    // The best bid has the highest CPU frequency per cost of a sample. Null, the default, picks all bidders.
     [Setting("Number of clients the contract picks per episode, best bids first",
         "Ma 2022, Sec. II-B; [P] number", 1, 1e6)]
     public int? Clients { get; init; }

@@ -34,6 +34,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         var clients = _clients.Keys.ToHashSet();
         foreach (var station in clients.Select(ChooseStation).Distinct())
         {
+            // An upload is counted in full when it starts, so subtract the bits that were never sent.
             episode.Traffic.UplinkBits -= world.Cellular.AbortUploads(station, clients);
         }
     }
@@ -114,6 +115,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     private int ChooseStation(int client)
     {
         var cell = world.CellOf(client);
+
+        // Forwarding[cell] tells how the cell's MEC node treats the messages that pass through it in this episode.
         return episode.Forwarding[cell].Malfunctions
             ? world.Neighbours(cell).FirstOrDefault(other => !episode.Forwarding[other].Malfunctions, cell)
             : cell;

@@ -21,6 +21,7 @@ public sealed record SettlementOptions
     [Section]
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
+    // After each block, the requestor adapts its probabilities of paying in full.
     [Setting("How the requestor adapts after a block", "[P] not given by Hu 2021")]
     public RequestorPolicy Requestor { get; init; } = RequestorPolicy.LongRunGradient;
 
@@ -34,6 +35,7 @@ public sealed record SettlementOptions
     [Setting("Initial probability that the requestor pays in full after the leader defected", "[P]", 0, 1)]
     public double FirstQ2 { get; init; } = 0.5;
 
+    // The bill is the total that the requestor owes for a block: training, aggregation and the block itself.
     [Setting("Share of the bill that a defecting requestor pays", "[P] not given by Hu 2021", 0, 1)]
     public double DefectionShare { get; init; }
 

@@ -45,7 +45,9 @@ public sealed class StandInVerdicts(
             return true;
         }
 
-        var isTampered = isMalicious[update.Device] && !_behaving.Contains(update.Device) && attacks.SpoilsUpdates;
+        var attacksCorruptLabelsOrUpdates = attacks.SpoilsUpdates;
+        var isTampered =
+            isMalicious[update.Device] && !_behaving.Contains(update.Device) && attacksCorruptLabelsOrUpdates;
 
         // The check detects tampering at a different rate until the global model has been updated for the first time.
         var detectionRate = model.HasLearned ? attacks.Detected : attacks.DetectedFirst;

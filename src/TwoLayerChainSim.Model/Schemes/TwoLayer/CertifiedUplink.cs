@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions options)
 {
     /// <summary>
-    /// Lets the leader upload the certified block. If it withholds the block, the next full device takes over after one
-    /// view timeout, and so on.
+    /// Lets the leader upload the decided block with its certificate, the signed votes of a quorum. If the leader
+    /// withholds the block, the next full device takes over after one view timeout, and so on.
     /// </summary>
     /// <param name="sizeBits">Size of the block with its certificate and payload.</param>
     /// <param name="isCaptured">
@@ -16,6 +16,8 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     /// </param>
     public async Task SendBlock(LocalRound round, long sizeBits, bool isCaptured)
     {
+        // Local chains may have a view timeout of their own, which applies only if the devices do not move.
+        // The timeout is given as a multiple of the scenario's time unit t.
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         var timeout = world.Units(chainOptions.ViewTimeoutUnits);
         for (var turn = 0; turn < round.FullDevices.Length; turn++)

@@ -14,7 +14,7 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     public IIncentive Incentive { get; init; } = NoIncentive.Instance;
 
     /// <summary>The differential-privacy noise that devices add to their updates. Default none.</summary>
-    public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), 1);
+    public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), episodes: 1);
 
     /// <summary>The compression of updates. Default none.</summary>
     public UpdateCompression Compression { get; init; } = new(new CompressionOptions());

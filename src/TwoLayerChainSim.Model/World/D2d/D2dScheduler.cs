@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.World;
 /// local chain (Feng et al. 2022, "D2D resource scheduling").
 /// </summary>
 /// <remarks>
-/// A channel's <em>time</em> is the seconds it needs to carry one bit from each of its transmitters. A member transmits
-/// only if it has <em>hearers</em>, that is other members in its range.
+/// A channel's <em>time</em> is the seconds it needs to carry one bit from each of its transmitters. Transmitters that
+/// conflict take turns, so their times add up. Sets of transmitters that are far apart send simultaneously, so only the
+/// slowest set counts. A member transmits only if it has <em>hearers</em>, that is, other members in its range.
 /// </remarks>
 public sealed class D2dScheduler(D2dOptions options)
 {

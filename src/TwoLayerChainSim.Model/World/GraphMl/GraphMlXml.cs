@@ -60,6 +60,7 @@ internal static class GraphMlXml
         }
         catch (XmlException exception)
         {
+            // An exception without a position has line 0. Add takes a FormattableString, hence the interpolation.
             errors.Add(Math.Max(1, exception.LineNumber), $"{Explain(exception)}");
         }
 
@@ -77,7 +78,7 @@ internal static class GraphMlXml
         // ValidateLimits. The next two settings prevent external reads and entity expansion meanwhile.
         DtdProcessing = DtdProcessing.Parse,
         XmlResolver = null,
-        MaxCharactersFromEntities = 1,
+        MaxCharactersFromEntities = 1, // This is the smallest limit, because 0 means unlimited.
         MaxCharactersInDocument = MaximumCharacters,
         IgnoreComments = true,
         IgnoreProcessingInstructions = true,

@@ -4,7 +4,10 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The renderer of heat maps. Worse values are darker, and each cell shows its number, so that the map is readable in
 /// greyscale.
 /// </summary>
-/// <remarks>Each curve of the figure is one row of cells, and all values lie in [0, 1].</remarks>
+/// <remarks>
+/// A cell is one rectangle of the map here, not a radio cell. Each curve of the figure is one row of cells. All values
+/// lie in [0, 1].
+/// </remarks>
 internal static class HeatMapDrawing
 {
     /// <summary>
@@ -30,11 +33,11 @@ internal static class HeatMapDrawing
     /// </summary>
     public static (double Low, double High) GetColorRange(Figure figure)
     {
-        double[] shares = [.. figure.Curves.SelectMany(row => row.Points).Select(cell => cell.Y)];
+        double[] values = [.. figure.Curves.SelectMany(row => row.Points).Select(cell => cell.Y)];
 
         // The limits keep the scale at least one tenth wide, even if all values are equal or are 1.
-        var lowTenths = Math.Min(9, Math.Floor(shares.Min() * 10));
-        var highTenths = Math.Max(lowTenths + 1, Math.Ceiling(shares.Max() * 10));
+        var lowTenths = Math.Min(9, Math.Floor(values.Min() * 10));
+        var highTenths = Math.Max(lowTenths + 1, Math.Ceiling(values.Max() * 10));
         return (lowTenths / 10, highTenths / 10);
     }
 
@@ -69,7 +72,7 @@ internal static class HeatMapDrawing
     }
 
     /// <summary>Returns a cell's shade and a text colour with a contrast of at least 4.5:1 (WCAG 2.1).</summary>
-    /// <param name="share">The position on the colour scale, in [0, 1].</param>
+    /// <param name="share">The position on the colour scale, from 0 (lightest) to 1 (darkest).</param>
     public static (string Shade, string Ink) GetCellColors(double share)
     {
         var red = Interpolate(Lightest.Red, Darkest.Red, share);

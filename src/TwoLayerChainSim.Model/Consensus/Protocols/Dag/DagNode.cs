@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// </summary>
 /// <remarks>
 /// The leader rotates each round, and a block votes for the previous round's leader by referencing its block.
-/// <see cref="DagRules"/> supplies the protocol-specific rules.
+/// A received block is <em>admitted</em> to the graph once it has the required echoes (acknowledgements) and all its
+/// parents are admitted. <see cref="DagRules"/> supplies the protocol-specific rules.
 /// </remarks>
 /// <param name="height">The index of the decision, which identifies the graph in messages and signatures.</param>
 /// <param name="commits">
@@ -29,7 +30,10 @@ internal sealed class DagNode(
     private readonly ReplicaSettings _settings = rules.Settings;
     private readonly BlockGraph _graph = rules.Graph;
 
-    /// <summary>The sender of echoes (acknowledgements of blocks) and of requests for missing blocks.</summary>
+    /// <summary>
+    /// The sender of echoes and of requests for missing blocks. If only one commit is wanted, it holds back the echoes
+    /// of blocks after round 0, because a correct first leader does not need them.
+    /// </summary>
     private readonly BlockExchange _exchange = new(rules, context, height, isForOneCommit: commits == 1);
 
     /// <summary>Admitted blocks that none of this replica's blocks references yet.</summary>
@@ -48,7 +52,9 @@ internal sealed class DagNode(
     /// <summary>Number of stalls since the last commit. A stall is a timeout that fails to end the round.</summary>
     private int _stalls;
 
-    /// <summary>True if the round has timed out with blocks of a quorum, so it can end without its leader.</summary>
+    /// <summary>
+    /// True if a quorum's blocks of this round were present at its timeout. The round may then end without its leader.
+    /// </summary>
     private bool _isOverdue;
 
     /// <summary>The digest that stands for a vote for no leader.</summary>

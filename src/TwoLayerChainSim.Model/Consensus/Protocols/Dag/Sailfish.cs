@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// leader is committed by the votes in a quorum of the next round's blocks, even if those blocks still lack their
 /// echoes. Unlike in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
 /// </remarks>
+/// <param name="echoes">The number of echoes that a block needs to enter the graph, including its author's.</param>
 internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(settings, echoes)
 {
     /// <summary>
@@ -18,6 +19,7 @@ internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(setting
     /// Returns the messages of a fault-free decision: two rounds of blocks, plus a broadcast echo of each first-round
     /// block from every replica except its author.
     /// </summary>
+    /// <remarks>With n replicas, that is 2n(n - 1) block messages and n(n - 1)² echo messages.</remarks>
     public static long Messages(int replicas) => (replicas + 1L) * replicas * (replicas - 1);
 
     public override Vertex? FindNextCommittedLeader(int fromRound, int lastRound)
