@@ -12,6 +12,7 @@ internal static class SharedOptions
     public static Option<string?> Seed { get; } =
         CreateTextOption("--seed", "Seed of all random streams (key seed)", "n");
 
+    /// <summary>The option that sets the number of replications of each scheme in runs that train a model.</summary>
     public static Option<string?> Replications { get; } =
         CreateTextOption("--replications", "Independent runs per scheme that trains (key replications)", "n");
 
@@ -48,14 +49,17 @@ internal static class SharedOptions
         HelpName = "\"NAME: key=value, ...\"",
     };
 
-    /// <summary>The option that caps the replications of each kind of study and the trials of <c>stress</c>.</summary>
+    /// <summary>
+    /// The option that shortens a study. It caps the replications at 2 for runs that train, at 5 for each point of a
+    /// delay figure, and at 1 for each point of <c>stress</c>. It also caps the trials of such a point at 50.
+    /// </summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
         Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
     };
 
     public static Option<long?> Threads { get; } = CreateIntegerOption(
-        "--threads", "Parallel runs; does not affect results (default: all processors)", 1, 1024);
+        "--threads", "Parallel runs; does not affect results (default: all processors)", minimum: 1, maximum: 1024);
 
     public static Option<string?> Output { get; } = new("--output")
     {
@@ -199,6 +203,8 @@ internal static class SharedOptions
         {
             Threads = GetThreadCount(parsed),
             Calendar = EngineChoice.GetCalendarFactory(parsed.GetValue(Engine), runs),
+
+            // With --part: this machine's share of the runs, and the arguments that all parts have in common.
             Share = part is null ? null : (part, GetPortableArguments(parsed)),
             Location = new()
             {

@@ -18,6 +18,8 @@ internal static class StudyFacts
     [
         "Cells do not interfere with each other.",
         "Signatures and hashes cost no computing time beyond the processing time of consensus messages.",
+
+        // "Messages pass" means that such a node still relays messages.
         "A malfunctioning MEC node spoils the updates and models that pass through it and withholds its votes; "
             + "messages pass.",
         "Faults of links hit consensus messages only; all other transfers between nodes are reliable.",
@@ -37,7 +39,8 @@ internal static class StudyFacts
     {
         var withData = data is [var dataSet] ? dataSet.RecordIn(scenario) : scenario;
 
-        // Add the hashes of the files and of the users' training programs that any of the runs read.
+        // Add the hashes of the files and of the users' training programs that any of the runs read. FindItem returns a
+        // program's entry for the key input-files, which lists these hashes.
         return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
     }
 

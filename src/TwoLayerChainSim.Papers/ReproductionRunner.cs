@@ -28,7 +28,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
 
         var name = reproductions.Count == 1 ? reproductions[0].Id.Replace('/', '-') : "reproduce";
         // The folder's plan holds only a name and the configuration; it lists no simulation runs.
-        var plan = new ResultPlan(name, FormatConfiguration(reproductions, settings), [], []);
+        var plan = new ResultPlan(name, FormatConfiguration(reproductions, settings), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
         // A figure that fails is recorded here and left out; the others are still published.
@@ -43,6 +43,8 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var leftOut = failures.LeftOut;
         var isInterrupted = runs.Length + leftOut.Count < reproductions.Count;
         Publish(folder, runs, settings, verdicts, points, leftOut, isInterrupted);
+
+        // The Choices are notes on the modelling choices that were made where the paper is silent.
         IEnumerable<string> Describe(ReproductionRun run) =>
             isBrief ? [run.Summary] : [run.Summary, .. run.Result.Choices];
         var headline = VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion);
@@ -76,7 +78,8 @@ public sealed class ReproductionRunner(TimeProvider clock)
                 progress.Report(
                     new ExperimentProgress(Volatile.Read(ref done), reproductions.Count, reproductions[i].Id));
                 var figure = reproductions[i];
-                runs[i] = failures.TryBuild(figure.Id, () => new ReproductionRun(figure, figure.Run(settings)), null);
+                runs[i] = failures.TryBuild(
+                    figure.Id, () => new ReproductionRun(figure, figure.Run(settings)), fallback: null);
                 progress.Report(
                     new ExperimentProgress(Interlocked.Increment(ref done), reproductions.Count, reproductions[i].Id));
             }
@@ -92,7 +95,7 @@ public sealed class ReproductionRunner(TimeProvider clock)
         folder.Write("verdicts.md", ReproductionPage.Section(runs, settings));
         folder.Write("points.csv", points.ToCsv(), points.Rows.Length);
         tables.AddRange(runs.SelectMany(run => run.Result.Figures).Select(figure => figure.WriteTo(folder)));
-        folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, []));
+        folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         folder.Write(ReportPage.FileName, ReproductionReport.Write(
             runs, settings, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)));
         var facts = new ExperimentFacts
@@ -101,11 +104,12 @@ public sealed class ReproductionRunner(TimeProvider clock)
             ToolVersion = ToolVersion.Text,
             Verdicts =
             [
+                // There is one verdict per claim and reading. A reading is one interpretation of the paper.
                 .. from run in runs
                    from row in run.Findings
                    select new Verdict(
                        $"{run.Reproduction.Id}, {row.Claim.Source}, {row.Finding.Reading}: {row.Claim.Says}",
-                       VerdictTables.GetName(row.Finding.Verdict), null, row.Finding.Found),
+                       VerdictTables.GetName(row.Finding.Verdict), IsAsExpected: null, row.Finding.Found),
             ],
             Notes =
             [

@@ -3,6 +3,7 @@ namespace TwoLayerChainSim.Swarm;
 /// <summary>Conversions between the whole microseconds of a <see cref="SwarmRecord"/> and simulator time.</summary>
 internal static class Microseconds
 {
+    /// <summary>The number of nanoseconds in one microsecond.</summary>
     public const long NanosecondsEach = 1000;
 
     public static SimDuration ToDuration(long microseconds) => new(microseconds * NanosecondsEach);

@@ -60,6 +60,8 @@ internal static class CommandHost
             var interruption = provider.GetRequiredService<Interruption>();
             return new CommandLine(CommandCatalog.Create(interruption, runner), interruption, standardError);
         });
+
+        // The brackets pass args as one constructor argument. The other arguments come from the services.
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CommandService>(provider, [args]));
         services.AddHostedService(provider => provider.GetRequiredService<CommandService>());
         return builder.Build();

@@ -4,7 +4,10 @@ namespace TwoLayerChainSim.Engine;
 
 /// <summary>The sort key of an event, with the slot in which the calendar stores the rest of it.</summary>
 /// <param name="Time">Instant in nanoseconds.</param>
-/// <param name="Order">Priority and sequence as one number.</param>
+/// <param name="Order">
+/// The order among events of one instant, lowest first. The high 16 bits hold the event's priority, and the low 48 bits
+/// its sequence number.
+/// </param>
 internal readonly record struct EventKey(long Time, ulong Order, int Slot)
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -57,6 +57,7 @@ internal sealed record ScenarioKey
     /// </summary>
     public required string Source { get; init; }
 
+    /// <summary>The physical dimension, with its units, of a <see cref="KeyKind.Quantity"/> key.</summary>
     public Dimension? Dimension { get; init; }
 
     /// <summary>Smallest allowed value as text; for a list, of each item. Empty when the kind has no range.</summary>
@@ -104,6 +105,7 @@ internal sealed record ScenarioKey
         KeyKind.NumberList => $"a list [a, b] of increasing numbers from {Minimum} to {Maximum}",
         KeyKind.Name when !Choices.IsEmpty => $"{ChoiceNames}, or a name",
         KeyKind.Name => "1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit",
+        // A spreadsheet would read a text that starts with one of these four characters as a formula.
         KeyKind.Text => "one line of at most 200 characters that does not start with = + - @",
         KeyKind.File => "none, or an existing file",
         KeyKind.Command => "a list [program, argument, ...], or []",

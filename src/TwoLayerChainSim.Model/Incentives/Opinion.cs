@@ -41,6 +41,8 @@ public readonly record struct Opinion(double Belief, double Disbelief, double Un
     /// <remarks>
     /// Deviation: where both are free of uncertainty the equation is 0/0; the arithmetic mean is taken.
     /// </remarks>
+    /// <param name="direct">The publisher's opinion from its own interactions with the worker.</param>
+    /// <param name="recommended">The opinion that other publishers report about the worker.</param>
     public static Opinion Fuse(Opinion direct, Opinion recommended)
     {
         var normaliser = direct.Uncertainty + recommended.Uncertainty - (direct.Uncertainty * recommended.Uncertainty);

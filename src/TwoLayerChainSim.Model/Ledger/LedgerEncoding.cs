@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// </summary>
 internal static class LedgerEncoding
 {
+    /// <summary>
+    /// The size of one signer in a certificate: its number and its signature, which is stored as a digest.
+    /// </summary>
     private const int SignerBytes = sizeof(int) + Digest.Bytes;
 
     /// <summary>The signer count that marks a block without a certificate; an empty certificate has count 0.</summary>

@@ -14,6 +14,7 @@ internal class ClientGroup
     [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
+    // The paper calls the training work mu. One GHz min is the work of a 1 GHz processor in one minute.
     [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
     public double TrainingGhzMin { get; init; } = 10;
 
@@ -31,6 +32,7 @@ internal class ClientGroup
         var clients = new List<(GameFile, double)>();
         foreach (var (index, item) in file.Clients.Index())
         {
+            // A list item has the same type as the whole file, GameFile. Its Record holds the values that were read.
             var group = (ClientGroup)item.Record;
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)

@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 /// </summary>
 /// <remarks>
 /// A round consists of local epochs and the mining of one block, so more rounds leave fewer epochs for each. θ is the
-/// time of an epoch divided by that of a block. There is one <see cref="Reading{T}"/> per θ; it holds, per number of
-/// rounds, the loss of every replication.
+/// time of an epoch divided by that of a block. A <see cref="Reading{T}"/> is a named series of points, and there is
+/// one per θ. Each point holds a number of rounds (X) and the loss of every replication (At).
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "ma2022/fig3", "Loss by the number of rounds in a fixed time for training and mining", $"{MaSetting.Paper}, Fig. 3")
@@ -62,6 +62,7 @@ internal sealed class Fig3() : Reproduction(
     private static int MaxEpochs(double ratio, int rounds) => Enumerable.Range(1, 1000).Last(
         epochs => ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs) >= rounds);
 
+    /// <summary>Plots one curve per θ. The unit "1" marks a number without dimension.</summary>
     private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Create(
         "ma2022-fig3", "Loss by the number of rounds",
         "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, "
@@ -70,13 +71,18 @@ internal sealed class Fig3() : Reproduction(
         new FigureAxis("rounds", "Number of rounds K", Unit: "1"),
         new FigureAxis("loss", "Loss at the end", Unit: "1", IsLogarithmic: true),
         readings.Select((reading, i) => CurveChart.Curve(
-            reading.Name, i, CurveLine.Solid, reading.Points.Select(point => (point.X, Estimate.OfMean(point.At))))));
+            reading.Name, color: i, CurveLine.Solid,
+            reading.Points.Select(point => (point.X, Estimate.OfMean(point.At))))));
 
     /// <summary>Returns the point with the lowest mean loss: its number of rounds (X) and its losses (At).</summary>
     private static (double X, double[] At) FindBest(Reading<double[]> reading) =>
         reading.Points.MinBy(point => point.At.Average());
 
     /// <summary>Checks that the best number of rounds is neither the smallest nor the largest.</summary>
+    /// <remarks>
+    /// The loss at the best number is subtracted from the loss at each end of the sweep, replication by replication.
+    /// The smaller of the two mean differences must be positive.
+    /// </remarks>
     private static Claim CheckOptimum(Reading<double[]>[] readings) => new(
         "Fig. 3", "For each ratio θ there is a number of rounds in between with the least loss",
         "loss at the fewest and at the most rounds minus that at the best number, the smaller of both, paired, with "
@@ -139,6 +145,7 @@ internal sealed class Fig3() : Reproduction(
         var best = sweptRounds.IndexOf(FindBest(readings[1]).X);
         return new Claim(
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
+            // This text summarises the test that the remarks above describe. A "closed form" is the formula for K.
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
                 + "number in runs",
             // A miss counts as undecided, because the formula is not the paper's own.

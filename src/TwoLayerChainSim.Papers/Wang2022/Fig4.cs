@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// Each sweep has two readings (interpretations): first the paper's client strategy, Theorem 3.1, then the client's
-/// exact optimum. μ and ψ are the training and mining work, and f is the worth of the model.
+/// exact optimum. Each point of a reading holds a price (X) and the client's reply to it (At). A reply consists of the
+/// processor frequencies that the client chooses. μ and ψ are the training and mining work, and f is the worth of the
+/// model.
 /// </remarks>
 internal sealed class Fig4() : Reproduction(
     "wang2022/fig4", "Utilities by the unit prices of training and of mining", $"{WangSetting.Paper}, Fig. 4")
@@ -24,6 +26,7 @@ internal sealed class Fig4() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // The prices are evenly spaced, from above 0 up to MaxPrice.
         var prices = WangSetting.Positions(MaxPrice, count: 40);
         var byTraining = Setting.Client.Replies(prices, price => new Prices(price, OtherPrice));
         var byMining = Setting.Client.Replies(prices, price => new Prices(OtherPrice, price));
@@ -33,7 +36,8 @@ internal sealed class Fig4() : Reproduction(
                 PlotUtilities("mining", WangSetting.MiningPrice, byMining),
             ],
             [.. CheckClaims(byTraining, byMining), CheckTheorem31()],
-            // Notes on the modelling choices, shown with the results.
+            // Notes on the modelling choices, shown with the results. The paper gives none of these values. One GHz min
+            // is the work of a 1 GHz processor in one minute.
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"One client with μ = 10 and ψ = 5 GHz min, the other price {OtherPrice} per min, f(x) = x: "
@@ -61,6 +65,7 @@ internal sealed class Fig4() : Reproduction(
         new Claim(
             "Fig. 4, left",
             "The utility of a client does not grow much with the unit price of training",
+            // The upper half of the price range may bring at most a quarter of the utility's growth.
             "share of its growth over the sweep that the second half of the sweep brings, at most 0.25",
             [.. byTraining.Select(CheckSaturation)]),
         byMining.Claim(

@@ -17,6 +17,8 @@ internal static class MetricCatalog
         var commonMetrics = Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others);
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>()
             .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
+
+        // After returns the given built-in entries, here none, followed by those that the user's program has added.
         var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
         EpisodeMetrics = [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct()];
         ByName =
@@ -36,10 +38,11 @@ internal static class MetricCatalog
     /// <summary>Returns the current name of a metric that may have been renamed.</summary>
     public static string GetCurrentName(string name) => RenamedWords.GetCurrentName(name, ByName.ContainsKey);
 
-    /// <summary>
-    /// Returns the metric with this current or former name. The metrics of target accuracies and of delay percentiles
-    /// are created from their names.
-    /// </summary>
+    /// <summary>Returns the metric with this current or former name.</summary>
+    /// <remarks>
+    /// Some metrics are not listed in advance: those of a target accuracy, a delay percentile or a user's training
+    /// program. Such a metric is created by parsing its name.
+    /// </remarks>
     /// <exception cref="FormatException">There is no such metric.</exception>
     public static Metric Find(string name) =>
         ByName.GetValueOrDefault(GetCurrentName(name))

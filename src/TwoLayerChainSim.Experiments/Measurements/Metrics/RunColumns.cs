@@ -24,8 +24,8 @@ internal static class RunColumns
 
     /// <summary>Returns the columns that identify a point of a study: the scheme, then the swept keys.</summary>
     /// <remarks>
-    /// A swept column holds a key's value without its unit, or a label for the part of the study that the run belongs
-    /// to. It is empty for a run to which it does not apply.
+    /// A swept column usually holds a key's value without its unit. It may instead hold a label for the purpose of the
+    /// run, such as a what-if. It is empty for a run to which it does not apply.
     /// </remarks>
     public static IEnumerable<Column<TRow>> Point<TRow>(
         IEnumerable<string> sweptKeys, Func<TRow, string> scheme, Func<TRow, string, string> valueOf) =>
@@ -57,6 +57,7 @@ internal static class RunColumns
     public static string[] SweptKeys<TRow>(
         string[] names, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
     {
+        // Without swept keys, the function returns only the fixed columns.
         var after = columns([]).Count - before;
         string[] sweptKeys = [.. names.Skip(before).SkipLast(after)];
         return names.SequenceEqual(columns(sweptKeys).Select(column => column.Name))

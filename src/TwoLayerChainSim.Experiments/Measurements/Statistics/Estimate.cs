@@ -36,7 +36,7 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         var count = values.Count;
         if (count == 0)
         {
-            return default;
+            return new Estimate(Count: 0, Mean: null, StandardDeviation: null, Low: null, High: null);
         }
 
         var sum = 0.0;
@@ -49,7 +49,7 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         var mean = sum / count;
         if (count == 1)
         {
-            return new Estimate(1, mean, null, null, null);
+            return new Estimate(Count: 1, mean, StandardDeviation: null, Low: null, High: null);
         }
 
         // Corrected two-pass algorithm (Chan, Golub and LeVeque 1983): the residual sum compensates the rounding of the
@@ -100,13 +100,13 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
         var isWithinLibraryLimit = StudentT.CDF(location: 0, scale: 1, freedom, -libraryLimit) < tail;
         if (isWithinLibraryLimit)
         {
-            return StudentT.InvCDF(0, 1, freedom, probability);
+            return StudentT.InvCDF(location: 0, scale: 1, freedom, probability);
         }
 
         // Solve CDF(-x) = tail for x. The tail follows a power law, so the equation is nearly linear on a log-log
         // scale. The upper bound, about 3e38, is far beyond any quantile needed and keeps x squared from overflowing.
         var logQuantile = Brent.FindRoot(
-            logDistance => Math.Log(StudentT.CDF(0, 1, freedom, -Math.Exp(logDistance)) / tail),
+            logDistance => Math.Log(StudentT.CDF(location: 0, scale: 1, freedom, -Math.Exp(logDistance)) / tail),
             lowerBound: Math.Log(libraryLimit) - 1,
             upperBound: Math.Log(double.MaxValue) / 8,
             accuracy: 1e-14,

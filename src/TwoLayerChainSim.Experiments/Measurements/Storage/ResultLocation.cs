@@ -19,12 +19,12 @@ public sealed record ResultLocation
     /// </summary>
     public bool Force { get; init; }
 
-    /// <summary>Whether to resume an earlier run in <see cref="Output"/>, if there is one. Default false.</summary>
+    /// <summary>Whether to resume an earlier study in <see cref="Output"/>, if there is one. Default false.</summary>
     public bool Resume { get; init; }
 
     /// <summary>
-    /// Returns the default folder. An <paramref name="attempt"/> above 1 adds a suffix, for runs that start in the same
-    /// second.
+    /// Returns the default folder. An <paramref name="attempt"/> above 1 adds a suffix, for studies that start in the
+    /// same second.
     /// </summary>
     internal string DefaultFolder(string scenario, string configSha256, DateTimeOffset startedUtc, int attempt)
     {

@@ -15,6 +15,7 @@ internal static class ParetoAnswer
     /// Lists each figure's Pareto front. Then compares, within each scheme, every other incentive with the scheme's
     /// first incentive.
     /// </summary>
+    /// <param name="legend">The labels of the schemes and variants; null for a study without variants.</param>
     public static IReadOnlyList<string> Describe(
         MetricTable table, IReadOnlyList<Figure> figures, Legend? legend = null)
     {
@@ -50,6 +51,8 @@ internal static class ParetoAnswer
         Column<Curve> CreateColumn(int objective)
         {
             var quantity = figure.Quantities[objective];
+
+            // The unit "1" marks a number without dimension and is not printed.
             var unit = quantity.Unit == "1" ? string.Empty : $" {quantity.Unit}";
             return new Column<Curve>(
                 quantity.Column, option => EstimateText.Significant(option.Points[objective].Y, digits: 3) + unit);

@@ -33,7 +33,8 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         StudyFinding[] findings = [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)];
         return new ReportContent(Figures: [], findings)
         {
-            Tables = new OutcomeTables([], []).Append(BuildCsvTable(rows), BuildDisplayTable(rows)),
+            // Start with no tables. Add one with exact values for programs and one for display.
+            Tables = new OutcomeTables(Exact: [], Digest: []).Append(BuildCsvTable(rows), BuildDisplayTable(rows)),
         };
     }
 
@@ -55,6 +56,8 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             Rival Restrict(Rival rival) =>
                 new(rival.Id, rival.Values.Where(run => replications.ContainsKey(run.Key)).ToDictionary());
             var rivals = RankBaseline(delayFigure, whatIf).Select(Restrict).Where(rival => rival.Values.Count > 0);
+
+            // Add the number of replications to the name if another row would have the same name.
             var needsCount = onePerCount.Length > 1 || changes.Any(change => change.Name == Baseline);
             var name = needsCount ? $"{Baseline} ({replications.Count} replications)" : Baseline;
             yield return new WhatIfResult(name, Metrics.Delay, [.. rivals.OrderBy(rival => rival.Mean)]);
@@ -83,6 +86,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         WhatIfResult[] tied = winner is null ? [] : [.. whatIfs.Where(whatIf => !IsClear(whatIf.Ranked))];
         if (reversed.Length + tied.Length > 0)
         {
+            // The id "boundary" marks the finding that says where the baseline's result stops holding.
             yield return new StudyFinding("boundary", Importance.Caveat, DescribeOtherWinners(reversed, tied));
         }
 
@@ -159,6 +163,8 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     /// <summary>Ranks the rivals in a what-if: by accuracy if its runs trained, otherwise by delay.</summary>
     private WhatIfResult Evaluate(Variant change)
     {
+        // The purpose column labels the rows of each what-if. Swept.GetValue returns the final value of a metric,
+        // averaged over the tasks, or null if the rows do not have that metric.
         var rows = table.Rows.Where(
             row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.WhatIfPrefix + change.Id).ToArray();
         var metric = Swept.GetValue(rows, Metrics.Accuracy) is null ? Metrics.Delay : Metrics.Accuracy;
@@ -194,7 +200,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         select (whatIf.Name, rival.Id, whatIf.Metric, Estimate: Estimate.OfMean([.. rival.Values.Values])
             .ClipToRange(whatIf.Metric))) with
     {
-        KeyColumns = 2,
+        KeyColumns = 2, // The first two columns, what_if and scheme, identify a row.
     };
 
     private ResultTable BuildDisplayTable(WhatIfResult[] whatIfs)

@@ -23,7 +23,7 @@ internal sealed partial class PythonImports
     private PythonImports(string workingFolder) => _workingFolder = workingFolder;
 
     /// <summary>Returns the Python files that a command uses, in the order in which they are found.</summary>
-    /// <param name="namedFiles">The files that the words of the command name.</param>
+    /// <param name="namedFiles">The files whose paths appear on the command line.</param>
     public static IReadOnlyList<string> Find(ProgramCommand command, IEnumerable<string> namedFiles)
     {
         var scanner = new PythonImports(command.Folder);
@@ -214,9 +214,11 @@ internal sealed partial class PythonImports
         RegexOptions.Multiline)]
     private static partial Regex FromImport();
 
+    /// <summary>Matches a call that loads a module or script whose name may be computed at run time.</summary>
     [GeneratedRegex(@"\b(?:import_module|__import__|spec_from_file_location|run_path|run_module)\s*\(")]
     private static partial Regex DynamicImport();
 
+    /// <summary>Matches code that may add a folder to Python's module search path.</summary>
     [GeneratedRegex(@"\bsys\.path\b|\baddsitedir\b")]
     private static partial Regex SearchPathChange();
 
@@ -228,6 +230,7 @@ internal sealed partial class PythonImports
     [GeneratedRegex(@"(?<=^|[\s""'=/])[\w./-]+\.py\b")]
     private static partial Regex ScriptName();
 
+    /// <summary>Matches Python's option <c>-m name</c>, which runs a module.</summary>
     [GeneratedRegex(@"\s-m\s+(?<name>[\w.]+)")]
     private static partial Regex ModuleOption();
 

@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The shared state of the colluding Byzantine replicas of one committee.</summary>
 /// <remarks>
 /// To equivocate, the coalition assigns the other replicas alternately, in index order, to two halves. It records which
-/// value it proposed to each half, so that all its members can vote consistently with each half.
+/// value it proposed to each half, so that all its members can vote consistently with each half. A value is the digest
+/// of a proposed block.
 /// </remarks>
 public sealed class Coalition
 {

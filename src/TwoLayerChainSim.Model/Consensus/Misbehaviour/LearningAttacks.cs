@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="Source">The paper, or "[P]" for a choice of this project.</param>
 public sealed record LearningAttack(string Name, string Meaning, string Source) : ICatalogueEntry
 {
-    /// <summary>The attack that changes nothing.</summary>
+    /// <summary>
+    /// The attack that changes nothing. It shows the results without the effect of an attack (an ablation).
+    /// </summary>
     public static LearningAttack None { get; } = new("none", "Nothing", "[P] ablation")
     {
         Label = label => label.Value,
@@ -85,7 +87,7 @@ internal static class LearningAttacks
         Label = label => label.Classes - 1 - label.Value,
     };
 
-    /// <summary>A uniformly drawn wrong label.</summary>
+    /// <summary>The attack that replaces each label by one that is drawn uniformly from the other classes.</summary>
     public static LearningAttack RandomLabels { get; } = new("random", "y becomes uniform", "[P]")
     {
         Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
@@ -154,13 +156,13 @@ internal static class LearningAttacks
         Update = update => update.Heard is null ? update.Parameters : Disguise(update.Heard, update.Stream),
     };
 
-    /// <summary>An update that is never sent.</summary>
+    /// <summary>The attack that loses the update, so that nothing is sent.</summary>
     public static LearningAttack LostUpdate { get; } = new("drop", "Loses it", "[P]")
     {
         Update = _ => null,
     };
 
-    /// <summary>An update that is one episode old.</summary>
+    /// <summary>The attack that sends the previous episode's update. If there is none, nothing is sent.</summary>
     public static LearningAttack StaleUpdate { get; } = new("stale", "Resends the previous episode's update", "[P]")
     {
         Update = update => update.Previous,

@@ -21,7 +21,7 @@ public sealed class LabelledImages
     /// <param name="pixels">All images one after the other, row major.</param>
     /// <param name="labels">One label per image, below <paramref name="classCount"/>.</param>
     /// <param name="featureCount">Features (pixels) per image, at least 1.</param>
-    /// <param name="classCount">Number of classes, at least 2.</param>
+    /// <param name="classCount">Number of classes, from 2 to 256, because a label is stored in one byte.</param>
     public LabelledImages(
         ImmutableArray<byte> pixels, ImmutableArray<byte> labels, int featureCount, int classCount)
     {
@@ -60,7 +60,7 @@ public sealed class LabelledImages
     /// sample gets one dummy pixel.
     /// </summary>
     /// <param name="labels">One label per sample, below <paramref name="classCount"/>.</param>
-    /// <param name="classCount">Number of classes, at least 2.</param>
+    /// <param name="classCount">Number of classes, from 2 to 256.</param>
     public static LabelledImages OfLabels(ImmutableArray<byte> labels, int classCount) =>
         new(ImmutableArray.Create(new byte[labels.Length]), labels, featureCount: 1, classCount);
 

@@ -6,10 +6,11 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// The market in which edge servers (MEC nodes) buy sensing data from their devices (Hu et al. 2021, Sec. IV-B).
 /// </summary>
 /// <remarks>
-/// A datum is a small group of a device's samples. Its price is its value v plus the device's profit s. For each datum,
-/// the device sends its pricing rule, which gives v as a function of s. The edge server offers a profit or stays
-/// silent. The device declines an offer on which it would lose. Otherwise it submits the datum with a probability that
-/// depends on the offer, and is paid at once. Unsold data are offered again in the next episode.
+/// A datum is a small group of a device's samples. Its price is the sum of two amounts: the "profit" s, which the edge
+/// server offers, and the "value" v, which the device asks for. For each datum, the device first sends its pricing
+/// rule, which states the v that it will ask for at each s. The edge server then offers an s or stays silent. The
+/// device declines an offer on which it would lose. Otherwise it submits the datum with a probability that depends on
+/// the offer, and is paid at once. Unsold data are offered again in the next episode.
 /// </remarks>
 internal sealed class DataMarket
 {
@@ -151,7 +152,7 @@ internal sealed class DataMarket
 
     /// <summary>
     /// Draws the privacy leakage of a device's data, uniform in [0, 1), and computes the terms on which device and edge
-    /// server agree with that leakage.
+    /// server agree with that leakage. The leakage is the degree to which the server leaks the data for extra income.
     /// </summary>
     private SubmissionTerms ComputeTerms(int device)
     {

@@ -4,6 +4,10 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The aggregation step of schemes that do not validate updates on a chain beforehand.</summary>
+/// <remarks>
+/// The cost of verification and aggregation is counted for all updates that arrived, including rejected ones. A lying
+/// MEC node is one that reports the attackers' updates as valid and all others as invalid.
+/// </remarks>
 public static class CheckedAggregation
 {
     /// <summary>Computes the next global model from the updates that pass <c>aggregation.check</c>.</summary>
@@ -65,8 +69,9 @@ public static class CheckedAggregation
         episode.Task.Learning.Aggregate(model, accepted).ExpandMeans(accepted);
 
     /// <summary>
-    /// Returns the MEC node whose verdicts count. In a measured environment those of a malfunctioning node do not: the
-    /// task's next working node that holds the updates validates them again.
+    /// Returns the MEC node that validates the updates assigned to <paramref name="node"/>. This is usually that node
+    /// itself. In a measured environment, a malfunctioning node is replaced by the task's next working node that holds
+    /// the updates.
     /// </summary>
     /// <returns>Null if there is no such node, so that the updates pass unchecked.</returns>
     private static int? FindValidator(Episode episode, int node, IReadOnlyList<int> holders)

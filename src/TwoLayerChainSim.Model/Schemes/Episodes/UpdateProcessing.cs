@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The time and energy that one episode spends on signatures, validation and aggregation. All schemes use these
-/// prices, so that none gets such work for free.
+/// The time and energy that one episode spends on signatures, validation and aggregation. All schemes use this cost
+/// model, so that none gets such work for free.
 /// </summary>
 /// <remarks>
 /// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. The source papers ignore these costs, so
@@ -73,6 +73,8 @@ internal sealed class UpdateProcessing(
         if (IsCounted && updateCount > 0)
         {
             TrainReference(node, check);
+
+            // JudgingOperations includes the training of the reference, which TrainReference has already queued.
             var operations = learning.JudgingOperations(check, updateCount) - learning.ReferenceOperations(check);
             QueueAwaited(node, participation.Cycles(operations));
         }
@@ -124,6 +126,8 @@ internal sealed class UpdateProcessing(
         var slowest = (Device: -1, Time: SimDuration.Zero);
         foreach (var device in devices)
         {
+            // A device may validate at a frequency (ConsensusHz) other than its full speed (FrequencyHz). The energy
+            // depends on both.
             var frequencyHz = participation.ConsensusHz(device);
             energy.Compute(cycles, frequencyHz, world.FrequencyHz(device));
             var time = SimDuration.FromSeconds(cycles / frequencyHz);
@@ -147,7 +151,7 @@ internal sealed class UpdateProcessing(
 
     /// <summary>
     /// A MEC node's time to create or verify a signature. It is taken to be the processing time of a consensus message,
-    /// which its signature dominates.
+    /// which its signature dominates. The scenario gives that time as a multiple of its time unit t.
     /// </summary>
     private double SignatureSeconds => world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
 
@@ -166,6 +170,8 @@ internal sealed class UpdateProcessing(
 
         // A rule's cost is given in passes, each of which is one multiply-add per parameter of every update.
         var passes = ruleEntry.CountPasses(updates.Count);
+
+        // Mixing replaces each update by the mean of its nearest ones. It is counted only for the scenario's rule.
         if (rule is null && options.Mixing != UpdateMixing.None)
         {
             passes += NearestNeighbourMixing.CountPasses(updates.Count, malicious: options.Assumed(updates.Count));

@@ -25,6 +25,7 @@ internal static class GraphEntryConverter
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
+                // Echo shortens a text from the file so that an error message can quote it.
                 var shortenedId = LatencyError.Echo(id);
                 errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
@@ -39,6 +40,8 @@ internal static class GraphEntryConverter
         {
             var source = FindEnd(edge, "source");
             var target = FindEnd(edge, "target");
+
+            // An edge from a node to itself is left out without an error.
             if (source is not null && target is not null && source != target)
             {
                 links.Add(new GraphMlEdge(source, target, edgeAttributes[index], edge.Line)

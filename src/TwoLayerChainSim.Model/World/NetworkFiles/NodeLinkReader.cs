@@ -44,6 +44,8 @@ internal static partial class NodeLinkReader
             CommentHandling = JsonCommentHandling.Skip,
             MaxDepth = GraphEntry.MaximumDepth,
         });
+
+        // This entry is only a container. Its single child will be the top-level JSON value.
         var file = new GraphEntry(Key: "", Line: 1);
         var openEntries = new Stack<GraphEntry>([file]);
         var key = "";
@@ -64,7 +66,7 @@ internal static partial class NodeLinkReader
                     break;
                 default:
                     var entry = new GraphEntry(key, line) { Value = ReadValue(ref reader) };
-                    key = "";
+                    key = ""; // The key is used up. Items of an array have none.
                     openEntries.Peek().Children.Add(entry);
                     if (reader.TokenType is JsonTokenType.StartObject or JsonTokenType.StartArray)
                     {

@@ -3,6 +3,10 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The chart type of a figure.</summary>
+/// <remarks>
+/// Here a cell is a rectangle of a grid, not a radio cell. A design is one of the compared alternatives, such as a
+/// scheme or a variant.
+/// </remarks>
 public enum FigureForm
 {
     /// <summary>Lines with markers and confidence bands.</summary>
@@ -44,10 +48,10 @@ public sealed record FigureMark(double X, string Name);
 /// <summary>The data and labels of a chart, from which its SVG, PNG, LaTeX and CSV files are generated.</summary>
 public sealed record Figure
 {
-    /// <summary>Width of one column of a journal, in millimetres.</summary>
+    /// <summary>Width of one column of a printed paper, in millimetres.</summary>
     public const int OneColumn = 88;
 
-    /// <summary>Width of two columns of a journal, in millimetres.</summary>
+    /// <summary>Width of two columns of a printed paper, in millimetres.</summary>
     public const int TwoColumns = 180;
 
     /// <summary>The file name without extension, e.g. <c>fig5a</c>.</summary>
@@ -103,7 +107,10 @@ public sealed record Figure
     /// <summary>Line charts that are drawn in a grid. The figure's own curves then only form the legend.</summary>
     internal ImmutableArray<Figure> Subplots { get; init; } = [];
 
-    /// <summary>The tornado chart that is drawn in place of the curves; null for other figures.</summary>
+    /// <summary>
+    /// The tornado chart that is drawn in place of the curves; null for other figures. Its horizontal bars show how far
+    /// changed settings move a result from its baseline.
+    /// </summary>
     internal TornadoChart? Tornado { get; init; }
 
     /// <summary>The y values that a line chart marks with a labelled horizontal line. Default: none.</summary>
@@ -124,9 +131,10 @@ public sealed record Figure
     internal bool HasSummaryTable { get; init; } = true;
 
     /// <summary>
-    /// Returns false if this figure's comparison is split over several of the given figures, such as one per task. The
-    /// figures of one comparison have the same metric and the same <see cref="Words"/>.
+    /// Returns true if no other of the given figures has the same metric and the same <see cref="Words"/>. It returns
+    /// false if a comparison is split over several figures, such as one per task.
     /// </summary>
+    /// <remarks>The given figures must include this one.</remarks>
     internal bool IsAlone(IEnumerable<Figure> figures) =>
         figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;
 

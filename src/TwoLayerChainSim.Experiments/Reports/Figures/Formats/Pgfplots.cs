@@ -42,6 +42,8 @@ internal static class Pgfplots
     private static string WriteCells(Figure figure, FigureAxis vertical)
     {
         var columns = figure.Positions;
+
+        // Each curve is a row. Its Place is the row's value on the vertical axis.
         var rows = figure.Curves.Select(row => row.Place).ToArray();
         var (width, height) = GetCellSize(figure, columns.Length);
         var (low, high) = HeatMapDrawing.GetColorRange(figure);
@@ -49,6 +51,8 @@ internal static class Pgfplots
         // pgfplots scales each value to the range 0 to 1000. This TeX comparison selects the dark half of that range,
         // where the numbers are printed in white.
         var darkHalf = HeatMapDrawing.AreLowValuesDark(figure) ? "<500pt" : ">500pt";
+
+        // Each cell is drawn 0.3 mm smaller than its place in the grid, which leaves a gap between cells.
         string[] options =
         [
             .. GetGridOptions(figure, vertical, columns, rows),
@@ -97,12 +101,13 @@ internal static class Pgfplots
                 $"\\legend{{{string.Join(',', winners.Select(winner => $"{{{Escape(winner.Style.Label)}}}"))}}}\n",
             ]);
 
+        // An axis with names has them at the positions 1, 2 and so on.
         static double[] Positions(FigureAxis axis) => [.. axis.Names.Select((_, i) => i + 1.0)];
     }
 
-    /// <summary>Returns the size of a map's cell in millimetres.</summary>
+    /// <summary>Returns the size of a map's cell in millimetres. The height is fixed.</summary>
     private static (double Width, double Height) GetCellSize(Figure figure, int columns) =>
-        ((figure.WidthMillimetres - RoomForRowNames) / (double)columns, 7.0);
+        (Width: (figure.WidthMillimetres - RoomForRowNames) / (double)columns, Height: 7.0);
 
     /// <summary>Returns the axis options of a map, whose coordinates are symbolic.</summary>
     private static IEnumerable<string> GetGridOptions(
@@ -196,6 +201,7 @@ internal static class Pgfplots
             options.Add("xmode=log");
         }
 
+        // An axis with unit prefixes has tick labels such as "20 Mbit/s". They need explicit ticks on any scale.
         if (!figure.X.IsLogarithmic || figure.X.HasUnitPrefixes)
         {
             options.Add($"xtick={{{WriteNumbers(x.Major)}}}");

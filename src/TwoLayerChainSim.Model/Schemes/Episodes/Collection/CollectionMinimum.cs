@@ -2,10 +2,11 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The test of one episode against <c>collection.minimum</c>.</summary>
+/// <summary>The test of whether enough updates of one episode have arrived (key <c>collection.minimum</c>).</summary>
 /// <remarks>
-/// An abandoned episode aggregates no update, so the model stays as it is and nobody is paid for an update. Its other
-/// steps still take place: a chain decides its block, and the next episode's devices download the model.
+/// An episode with too few updates is abandoned. It aggregates no update, so the model stays as it is and nobody is
+/// paid for an update. Its other steps still take place: a chain decides its block, and the next episode's devices
+/// download the model.
 /// </remarks>
 /// <param name="minimumShare">The share of the selected updates that must arrive.</param>
 internal sealed class CollectionMinimum(double minimumShare)
@@ -27,7 +28,8 @@ internal sealed class CollectionMinimum(double minimumShare)
     /// <summary>Returns the updates if they are enough for the whole task, and otherwise none.</summary>
     public IReadOnlyList<LocalUpdate> DiscardIfTooFew(IReadOnlyList<LocalUpdate> updates)
     {
-        // A cell's mean counts once for every device behind it.
+        // An update may be the mean of a cell's updates. It then counts once for each device that MeanOf lists. For the
+        // update of a single device, MeanOf is not set (IsDefault).
         var arrived = updates.Sum(update => update.MeanOf.IsDefault ? 1 : update.MeanOf.Length);
         return Test(arrived, SelectedUpdates) ? updates : [];
     }
