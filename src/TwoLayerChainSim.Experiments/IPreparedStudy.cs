@@ -22,7 +22,10 @@ internal interface IPreparedStudy
     /// that wrote it. By default it may not, because that build may have simulated differently.
     /// </summary>
     /// <param name="keptRuns">The finished runs in that journal.</param>
-    /// <returns>The reason against resuming, as the end of an error message; null if there is none.</returns>
+    /// <returns>
+    /// The reason against resuming, as the end of an error message; null if there is none. In the default text, "their
+    /// model" means the simulation model that produced the kept runs.
+    /// </returns>
     string? FindResumeObjection(IReadOnlyList<ReplicationResult> keptRuns) => "their model is not known";
 
     /// <summary>Simulates the runs that the folder does not hold yet, and appends each to it.</summary>
@@ -76,6 +79,9 @@ internal sealed record StudyAnalysis(ExperimentFacts Facts, ContentBuilder Build
     /// <summary>True if the study reports backdoors itself, so that the pipeline adds nothing about them.</summary>
     public bool CoversBackdoors { get; init; }
 
-    /// <summary>A sentence on the simulated system for the short answer. The pipeline sets it.</summary>
+    /// <summary>
+    /// A sentence that describes the simulated system. It is part of the short answer, the selection of findings that
+    /// fits one screen. The pipeline sets it.
+    /// </summary>
     public string BriefSetup { get; init; } = string.Empty;
 }

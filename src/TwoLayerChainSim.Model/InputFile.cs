@@ -51,8 +51,9 @@ internal static class InputFile
 
         try
         {
-            using var text =
-                new StreamReader(new MemoryStream(bytes), new UTF8Encoding(false, throwOnInvalidBytes: true));
+            using var text = new StreamReader(
+                new MemoryStream(bytes),
+                new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true));
             return text.ReadToEnd();
         }
         catch (DecoderFallbackException)
@@ -90,7 +91,8 @@ internal static class InputFile
         int count;
         while ((count = content.Read(buffer)) > 0)
         {
-            // The buffer is far smaller than the line limit, so only its last, unfinished line needs to be measured.
+            // A line that fits in the buffer is far below the limit. So measure only the line that is still unfinished
+            // at the end of the buffer; it may have begun in an earlier buffer.
             var lastLineEnd = buffer.AsSpan(0, count).LastIndexOfAny((byte)'\n', (byte)'\r');
             lineBytes = lastLineEnd < 0 ? lineBytes + count : count - lastLineEnd - 1;
             totalBytes += count;

@@ -64,6 +64,7 @@ public sealed record ReproductionSettings
     /// <param name="most">Maximum number of replications. Default: no limit.</param>
     internal T[] Replicate<T>(Func<RandomStreams, T> simulate, int most = int.MaxValue)
     {
+        // A single replication runs on the calling thread. Two or more run in parallel.
         const int maxSequentialCount = 1;
         return ParallelLoop.Array(
             Math.Min(Replications, most), replication => simulate(Streams(replication)), maxSequentialCount, Threads);
@@ -79,7 +80,9 @@ public sealed record ReproductionResult(
 /// <summary>A reproduction together with its result.</summary>
 public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)
 {
-    /// <summary>Every check: the result of one claim under one reading (interpretation) of the paper.</summary>
+    /// <summary>
+    /// All checks. A check (<c>Finding</c>) is the result of one claim under one reading (interpretation) of the paper.
+    /// </summary>
     internal IEnumerable<(Claim Claim, Finding Finding)> Findings =>
         Result.Claims.SelectMany(claim => claim.Findings, (claim, finding) => (claim, finding));
 

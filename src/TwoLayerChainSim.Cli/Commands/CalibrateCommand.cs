@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </summary>
 internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
 {
+    // "The rows" are the measurements in the CSV file, one per row.
     private static readonly Option<string?> Fit =
         SharedOptions.CreateTextOption(
             "--fit", "Keys to fit (default: the one or two that affect the rows most)", "key[,key]");
@@ -19,6 +20,7 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
     {
         var measured = new Argument<string>("measured")
         {
+            // The text lists the file's columns. The column "fit" says whether a row is used for fitting or held out.
             Description = "CSV file with metric, value, unit, fit and scenario keys",
         };
         var file = SharedOptions.CreateFileArgument("Scenario of the measured system", isRequired: true);
@@ -48,6 +50,7 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
             return ExitCodes.BadInput;
         }
 
+        // Tell the user which external training programs the scenario will start.
         ProgramNotice.Write(scenario);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
@@ -56,6 +59,9 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
         }
 
         OutcomeWriter.Print(outcome, parsed);
+
+        // The outcome is as expected if every held-out row is predicted within the tolerance. If no row is held out,
+        // the fitted rows decide.
         return interruption.ExitCode ?? (outcome.IsAsExpected ? ExitCodes.Done : ExitCodes.NotMet);
     }
 

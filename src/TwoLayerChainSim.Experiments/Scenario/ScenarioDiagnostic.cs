@@ -58,7 +58,7 @@ internal sealed class DiagnosticList
     private readonly HashSet<string> _renamed = [];
     private readonly Dictionary<Severity, int> _counts = new() { [Severity.Error] = 0, [Severity.Warning] = 0 };
 
-    /// <summary>True when further errors would only be counted, so that a reader may stop.</summary>
+    /// <summary>True when further errors would only be counted, so that parsing may stop.</summary>
     public bool IsFull => _counts[Severity.Error] >= Limit;
 
     public bool HasErrors => _counts[Severity.Error] > 0;
@@ -76,7 +76,8 @@ internal sealed class DiagnosticList
         if (_renamed.Add(word.Old))
         {
             // Prints "'<old>' is called <new> now". The old name is left out if it is the key, which every message
-            // already begins with.
+            // already begins with. Adds is a field that the old name implied and that must now be written, such as
+            // "pause: true".
             var newName = word.Adds.Length > 0 ? $"{word.Name} with {word.Adds}" : word.Name;
             var oldName = KeyPrefix + key == word.Old ? "" : $"'{word.Old}' ";
             Add(new(Severity.Warning, origin, KeyPrefix + key, $"{oldName}is called {newName} now"));

@@ -71,6 +71,8 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "stress"))
         {
+            // StressDefence gives all schemes the same quality check. The suite is the standard set of attacks. Each
+            // of its series repeats one attack with a growing share of attackers.
             yield return () => scenario.Settings.Stress.Suite == SuiteVersion.None
                 ? new StressPlan(StressDefence.Apply(scenario)).Runs
                 : SuitePlan.ListRuns(new SuitePlan(StressDefence.Apply(scenario)).Series);
@@ -80,8 +82,9 @@ internal static class DryRun
     /// <summary>Returns true if the user set a key in a command's section.</summary>
     private static bool SetsKeyOf(ResolvedScenario scenario, string command)
     {
-        // The config.yaml of a result lists every key, so only values that differ from the default count there. It is
-        // recognised by its number of keys; a value has a line number if it was read from a file.
+        // A result folder's config.yaml is generated and lists every key. In such a file, a key counts as set only if
+        // its value differs from the default. A file is taken as generated if it has more keys than a user would write.
+        // Only the values that were read from a file have a line number.
         var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
         return scenario.Values
             .Where(value => value.Key.Section == command && value.Origin != ValueOrigin.Default)

@@ -19,7 +19,7 @@ public sealed record SchemeOptions
     public BlockFlOptions BlockFl { get; init; } = new();
 
     /// <summary>
-    /// The protocol of blockfl-bft, the form of BlockFL in which all devices vote instead of miners mining. Its key,
+    /// The consensus protocol of blockfl-bft. That form of BlockFL replaces mining by a vote of all devices. The key,
     /// <c>blockfl.consensus</c>, shares a section with the settings above.
     /// </summary>
     [Section("blockfl")]

@@ -18,6 +18,7 @@ internal sealed class DagLatencies() : Reproduction(
     private const string TimersReading = "links and timers";
     private const string FittedReading = "with a fitted overhead";
 
+    // Starfish is approximated by Mysticeti with acknowledgements, and Sailfish++ by Sailfish.
     private static readonly (string Protocol, DagTestbed Testbed, double MeasuredMs)[] Rows =
     [
         ("Mysticeti", new DagTestbed(Nodes: 10, settings => new Mysticeti(settings)), 417.1),
@@ -63,12 +64,13 @@ internal sealed class DagLatencies() : Reproduction(
             // node adds it to the total order.
             "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in "
                 + "one run. A link takes half its round trip, ±3 %.",
-            // Starfish and Sailfish++ are approximated by the built-in protocols mysticeti and sailfish.
+            // The second note explains how Starfish and Sailfish++ are approximated.
             "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` "
                 + "with the echo threshold of its fast path. Erasure coding and the slow path are left out.",
             "The timers come from the measured code (69cd889) and are not fitted: it sends echoes every 5 ms and looks "
                 + "for commits every 10 ms. Neither of the first two readings counts processor or disk time, though "
                 + "all nodes shared one host.",
+            // Judge.Text formats the fitted delay with 2 significant digits.
             $"The last reading adds {Judge.Text(fitMs, 2)} ms to every message, fitted to the Mysticeti row alone.");
     }
 

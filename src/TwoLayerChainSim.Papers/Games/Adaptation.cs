@@ -46,6 +46,7 @@ internal sealed record Adaptation(
     }
 
     /// <summary>Creates the curve of a quantity's window means against the round.</summary>
+    /// <param name="color">The index of the colour in the palette, 0 to 4.</param>
     public Curve Curve(string label, int color, CurveLine line, Func<PlayMeans, Estimate> quantity) =>
         CurveChart.Curve(label, color, line, Windows.Select(window => (window.Round, quantity(window.Means))));
 
@@ -63,7 +64,8 @@ internal sealed record Adaptation(
             Requestor = new double[rounds];
             for (var round = 0; round < rounds; round++)
             {
-                // Record the probability of paying after a published model, before the round adapts it.
+                // Mix is the requestor's mixed strategy. AfterCooperation is its probability of paying for a published
+                // model. Record it before the round adapts it.
                 Cooperation[round] = contract.StateOf(requestor).Mix.AfterCooperation;
                 var played = contract.Play(requestor);
                 Leader[round] = played.LeaderPayoff;

@@ -62,6 +62,8 @@ internal static class PerfettoTrace
         }
 
         var track = tracks[index];
+
+        // The slice is named by the span's description (Words), such as "device 3 trained".
         yield return (
             span.Begin, SliceRank, json => WriteEvent(json, Slice, span.Words, track, span.Begin, WriteSliceFields));
 

@@ -33,7 +33,8 @@ internal static class FailedRuns
     private static IEnumerable<string> DescribeErrors(string label, ReplicationResult[] runs)
     {
         // CensoredBecause is the reason why a run has no measurements, or null if it finished. A reason has the form
-        // "scenario, scheme, swept values, replication, seed: error". Group the reasons by the error after the colon.
+        // "scenario, scheme, swept values, replication, seed: error". Group the reasons by the error, which is the text
+        // after the first ": ".
         var errors = runs.Select(run => run.CensoredBecause).OfType<string>()
             .Where(reason => !Overload.IsReason(reason))
             .GroupBy(reason => reason.Split(": ", count: 2)[^1])

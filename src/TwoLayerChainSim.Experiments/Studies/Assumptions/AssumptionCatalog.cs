@@ -3,7 +3,10 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The settings that a review of assumptions varies. All others are in <see cref="FixedSettings"/>.</summary>
-/// <remarks>The ranges are this project's estimates of how much deployments differ; they are not measured.</remarks>
+/// <remarks>
+/// An <c>Assumption</c> declares plausible alternative values for one scenario key, and the reason why they are
+/// plausible. The ranges are this project's estimates of how much deployments differ; they are not measured.
+/// </remarks>
 internal static class AssumptionCatalog
 {
     public static ImmutableArray<Assumption> All { get; } =
@@ -21,10 +24,10 @@ internal static class AssumptionCatalog
     public static Assumption Choose(string key, string reason, params ImmutableArray<string> values) =>
         new(key, reason) { Values = values };
 
-    /// <summary>Marks a fact about the deployment of which more makes episodes longer.</summary>
+    /// <summary>Marks a setting of the deployment as a cost: a higher value makes episodes longer.</summary>
     public static Assumption AsCost(this Assumption assumption) => assumption with { SlowerWhen = SlowerWhen.Higher };
 
-    /// <summary>Marks a fact about the deployment of which less makes episodes longer.</summary>
+    /// <summary>Marks a setting of the deployment as a capacity: a lower value makes episodes longer.</summary>
     public static Assumption AsCapacity(this Assumption assumption) =>
         assumption with { SlowerWhen = SlowerWhen.Lower };
 

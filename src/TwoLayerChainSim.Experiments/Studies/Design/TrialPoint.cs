@@ -50,27 +50,27 @@ internal static class TrialCommittees
 }
 
 /// <summary>Runs the trials of a point.</summary>
-/// <param name="schemes">The options of the two-layer scheme, whose committees the trials simulate.</param>
+/// <param name="twoLayer">The options of the two-layer scheme, whose committees the trials simulate.</param>
 /// <param name="seed">Seed of the experiment; trial i has the streams of replication i.</param>
-internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions schemes, ulong seed)
+internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer, ulong seed)
 {
     /// <summary>Whether the local chains use a committee protocol rather than mining.</summary>
-    private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(schemes.LocalConsensus).Committee is not null;
+    private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(twoLayer.LocalConsensus).Committee is not null;
 
     /// <summary>Runs all trials of a point and counts their outcomes.</summary>
     public TrialReport Run(TrialPoint point, Action trialDone, CancellationToken cancellation)
     {
-        var trials = new CommitteeTrials(options, schemes, point.Misbehaviour);
+        var committeeTrials = new CommitteeTrials(options, twoLayer, point.Misbehaviour);
         var outcomeCounts = new int[Enum.GetValues<TrialEnd>().Length];
         for (var trial = 0; trial < point.Trials; trial++)
         {
             cancellation.ThrowIfCancellationRequested();
-            outcomeCounts[(int)RunTrial(trials, point, new RandomStreams(seed, trial))]++;
+            outcomeCounts[(int)RunTrial(committeeTrials, point, new RandomStreams(seed, trial))]++;
             trialDone();
         }
 
         var size = point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize;
-        var (voters, minimumHarmful) = CountMinimumHarmful(schemes.Gmuc.Consensus, size, point.Misbehaviour);
+        var (voters, minimumHarmful) = CountMinimumHarmful(twoLayer.Gmuc.Consensus, size, point.Misbehaviour);
 
         // The closed form is the probability that randomly drawn voters include enough Byzantine nodes to make the
         // committee fail. It applies to a single committee only.

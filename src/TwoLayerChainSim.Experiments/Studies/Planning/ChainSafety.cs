@@ -37,10 +37,13 @@ internal sealed record ChainSafety(
         }
 
         ImmutableArray<int> members = shared.IsEmpty ? [.. Enumerable.Repeat(world.ChainSize, world.Tasks)] : shared;
+
+        // The risk below is computed for disjoint committees. If the chains overlap, keep only the smallest one.
         var doChainsOverlap = members.Sum() > world.MecNodes;
         members = doChainsOverlap ? [members.Min()] : members;
 
-        // protocol.Faults is the f of a committee. A protocol for crash faults tolerates no Byzantine member.
+        // protocol.Faults is the f of a committee, and also the number of outages that it survives. A protocol for
+        // crash faults tolerates no Byzantine member.
         int CountTolerated(int size) => entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(size) : 0;
         var tolerated = CountTolerated(members.Min());
         var committees = members.Select(size => (protocol.Voters(size), CountTolerated(size)));

@@ -19,6 +19,7 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer
     {
         lock (_gate)
         {
+            // Take reserves a process. It prefers one that already holds these parameters.
             _process ??= program.Take(model.Parameters);
             try
             {
@@ -26,6 +27,7 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer
             }
             catch
             {
+                // End the failed process, so that no other run gets it.
                 program.Remove(_process);
                 _process = null;
                 throw;

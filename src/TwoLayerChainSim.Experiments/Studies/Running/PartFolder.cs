@@ -113,7 +113,8 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
             throw new InputException($"{first.Folder} is one of {first.Note.Of} parts, {Folder} one of {Note.Of}");
         }
 
-        Journal.RequireSame(first.Journal.Basis, $"{Folder} does not belong to {first.Folder}");
+        // RequireSame throws if the two journals differ in their tool version or settings.
+        Journal.RequireSame(first.Journal.Basis, errorPrefix: $"{Folder} does not belong to {first.Folder}");
         if (Journal.Build == first.Journal.Build)
         {
             return;

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// The decisions of one replica, indexed by height. It announces them and sends them to replicas that have fallen
-/// behind.
+/// The decisions of one replica, indexed by height. The log reports each decision to the simulation through
+/// <c>IReplicaContext.Commit</c>. It also sends decisions to replicas that have fallen behind.
 /// </summary>
 public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext context)
 {
@@ -17,7 +17,7 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
     /// <summary>The last decision; null before the first.</summary>
     public Decision? Last => _decisions.Count > 0 ? _decisions[^1] : null;
 
-    /// <summary>Records and announces a decision, and replies to the client if there is one.</summary>
+    /// <summary>Records and reports a decision, and replies to the client if there is one.</summary>
     public void Add(Decision decision)
     {
         _decisions.Add(decision);

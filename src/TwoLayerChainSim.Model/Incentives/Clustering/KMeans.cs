@@ -177,6 +177,6 @@ public static class KMeans
 
 /// <summary>The result of k-means.</summary>
 /// <param name="Members">Cluster of each point, from 0.</param>
-/// <param name="Centres">Centre of each cluster; none is empty.</param>
+/// <param name="Centres">Centre of each cluster. Every cluster has at least one point.</param>
 /// <param name="SquaredDistances">Sum of the squared distances of the points from their centres.</param>
 public sealed record Clusters(IReadOnlyList<int> Members, IReadOnlyList<double[]> Centres, double SquaredDistances);

@@ -12,7 +12,7 @@ public enum ContributionReading
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
     Mean,
 
-    // The set's total work is divided by the number of all clients, including those outside the set.
+    // The set's total work is divided by the number of all clients (devices), including those outside the set.
     [Choice("By the distance of its total training work, divided among all devices", "[P]")]
     Sum,
 
@@ -58,8 +58,8 @@ public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOp
     /// it is never negative.
     /// </summary>
     /// <remarks>
-    /// Deviation: the empty set, whose work is 0, counts as a set. Otherwise, with identical clients, every set would
-    /// have the value 0 and the budget shares would be undefined.
+    /// Unlike in the paper, the empty set, whose work is 0, counts as a set. Otherwise, with identical clients, every
+    /// set would have the value 0 and the budget shares would be undefined.
     /// </remarks>
     public double Ceiling { get; } = options.Reading switch
     {

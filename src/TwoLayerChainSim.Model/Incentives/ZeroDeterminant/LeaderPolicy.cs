@@ -9,8 +9,9 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// </remarks>
 public enum LeaderPolicy
 {
-    // Forces the two long-run payoffs onto a line with the slope chi; 6 is the default payoff of mutual cooperation.
-    // A second parameter, phi, scales the strategy's probabilities.
+    // A zero-determinant strategy enforces a linear relation between the two long-run payoffs, whatever the requestor
+    // does. The parameter chi is the slope of that relation, and 6 is the default payoff of mutual cooperation. A
+    // second parameter, phi, scales the strategy's probabilities.
     [Choice("Enforces leader's payoff - 6 = chi (requestor's payoff - 6)", "Hu 2021, Theorem IV.2")]
     ZeroDeterminant,
 

@@ -25,6 +25,7 @@ public sealed partial record DirichletPartition : IDataPartitioner
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
     {
+        // The pool holds the indices of the usable samples in random order. Of these, "total" are assigned to devices.
         var classes = data.ClassCount;
         var remaining = new Queue<int>[classes];
         for (var label = 0; label < classes; label++)
@@ -43,15 +44,15 @@ public sealed partial record DirichletPartition : IDataPartitioner
             mixtures[device] = DrawMixture(remaining, pool.Length, stream);
         }
 
-        var shares = new ImmutableArray<int>.Builder[devices];
+        var samplesByDevice = new ImmutableArray<int>.Builder[devices];
         for (var drawn = 0; drawn < total; drawn++)
         {
             var device = drawn % devices;
-            shares[device] ??= ImmutableArray.CreateBuilder<int>(total / devices + 1);
-            shares[device].Add(remaining[DrawClass(mixtures[device], remaining, stream)].Dequeue());
+            samplesByDevice[device] ??= ImmutableArray.CreateBuilder<int>(total / devices + 1);
+            samplesByDevice[device].Add(remaining[DrawClass(mixtures[device], remaining, stream)].Dequeue());
         }
 
-        return [.. shares.Select(share => share.ToImmutable())];
+        return [.. samplesByDevice.Select(samples => samples.ToImmutable())];
     }
 
     /// <summary>

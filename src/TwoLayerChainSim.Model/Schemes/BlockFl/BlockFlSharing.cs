@@ -10,7 +10,9 @@ internal static class BlockFlSharing
     /// In an environment with measured values (<c>IsMeasured</c>), a MEC node broadcasts each update on arrival, as an
     /// implementation would. Otherwise it sends all of them at the end of the collection.
     /// </remarks>
-    /// <param name="uplinksAreIdle">False if other traffic may share the uplinks meanwhile.</param>
+    /// <param name="uplinksAreIdle">
+    /// True if no other traffic uses the uplinks during the collection. The cells may then be simulated separately.
+    /// </param>
     /// <returns>The updates that every MEC node then holds, ordered by cell.</returns>
     public static async Task<LocalUpdate[]> CollectAndExchange(
         SimulatedWorld world, Episode episode, bool uplinksAreIdle)
@@ -20,6 +22,8 @@ internal static class BlockFlSharing
             ? episode.Task.Cells.ToDictionary(
                 cell => cell, cell => new UpdateBroadcast(episode, cell, episode.Task.Cells))
             : null;
+
+        // Offer starts to send one update to the other MEC nodes.
         collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
         await world.ForEach(Enumerable.Range(0, held.Length), async cell =>
@@ -43,9 +47,11 @@ internal static class BlockFlSharing
         }
         else
         {
+            // Finish sends the bits that have not been offered yet, and waits until all receivers have everything.
             await world.ForEach(episode.Task.Cells, cell => broadcasts[cell].Finish(GetBits(cell)));
         }
 
+        // CrossChain is the stage under which the exchange between MEC nodes is reported.
         episode.Clock.Finish(Stage.CrossChain);
         return [.. held.SelectMany(updates => updates)];
     }

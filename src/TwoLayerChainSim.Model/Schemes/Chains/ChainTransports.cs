@@ -16,6 +16,8 @@ internal static class ChainTransports
     {
         ImmutableArray<int> backboneNodes = [.. mecNodes.Select(world.BackboneNode)];
         var transactions = world.Options.Transactions;
+
+        // HasSingleTransactions is true if background transactions arrive one by one instead of in batches.
         var hasBatches = transactions.Rate != 0 && !world.HasSingleTransactions;
         if (!hasBatches)
         {
@@ -59,6 +61,8 @@ internal static class ChainTransports
         SimulatedWorld world, ImmutableArray<int> mecNodes, int turn, CommitteeOptions options)
     {
         var backbone = world.Options.Backbone;
+
+        // world.Shared is not null if tasks share the MEC nodes' processors and stores.
         var hasQueues = options.ProcessingTime != SimDuration.Zero
             || !world.Topology.Backbone.IsFullMesh
             || world.Shared is not null
@@ -70,7 +74,8 @@ internal static class ChainTransports
         }
 
         var links = new DelayLawLinks(
-            backbone.Delay, world.Streams, [.. mecNodes.Select(SimulatedWorld.NodeOfMec)], "backbone-round", turn)
+            backbone.Delay, world.Streams, [.. mecNodes.Select(SimulatedWorld.NodeOfMec)], purpose: "backbone-round",
+            turn)
         {
             RateBitsPerSecond = backbone.RateBitsPerSecond,
         };

@@ -8,11 +8,12 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 internal static class CrowdsensingMetrics
 {
     /// <summary>
-    /// The metrics, each with its name, unit ("1" for none), description and value. Tables show the first list; the
-    /// second appears only in the result files.
+    /// The metrics, each with its name, unit ("1" for none), description and value. Tables show the list <c>Shown</c>.
+    /// The list <c>Others</c> appears only in the result files.
     /// </summary>
     public static SchemeMetrics All { get; } = new(
-        "Data and payments",
+        Title: "Data and payments",
+        Shown:
         [
             new Metric<EpisodeReport>(
                 "delay_collect", "s", "Delay due to negotiating and submitting sensing data.",
@@ -29,7 +30,7 @@ internal static class CrowdsensingMetrics
                 report => report.Refusals),
             Define("data_submitted", "1", "Items of sensing data submitted.", report => report.DataSubmitted),
             Define("samples_held", "1", "Samples that the edge servers hold.", report => report.SamplesHeld),
-            Metrics.Aggregated,
+            Metrics.Aggregated, // Common to all schemes: the number of updates in the aggregate.
 
             // The number of updates that were forged, were signed for another round, or repeated a sender.
             Define("updates_invalid", "1",
@@ -40,7 +41,7 @@ internal static class CrowdsensingMetrics
                 report => report.SensingPayment.InTokens),
             DefineForSettlement(
                 "payment_billed", "token", "Amount due for the round.", settlement => settlement.Billed.InTokens),
-            Metrics.Payment,
+            Metrics.Payment, // Common to all schemes: the total payment.
             DefineForSettlement("models_delivered", "1", "Models that the leader delivered to the requestor.",
                 settlement => settlement.IsDelivered ? 1 : 0),
 
@@ -49,6 +50,7 @@ internal static class CrowdsensingMetrics
                 "The requestor pays in full with this probability after the leader published the model.",
                 settlement => settlement.Mix.AfterCooperation),
         ],
+        Others:
         [
             Define("negotiation_time", "s", "Mean duration of a negotiation.",
                 report => report.NegotiationTime.TotalSeconds / report.Negotiations),

@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes.Vanilla;
 public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
     /// <summary>The catalogue entry of the ideal baseline, which runs without attacks and malfunctions.</summary>
+    /// <remarks>"Upper reference" means that its accuracy is the yardstick for the other schemes.</remarks>
     public static SchemeEntry Ideal { get; } = new(
         "vanilla-ideal", "Vanilla FL, no malicious device and no malfunction: the upper reference",
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
@@ -43,13 +44,17 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         var received = await collection.At(_server);
 
         // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
+        // Forwarding holds each MEC node's behaviour in this episode: honest or malfunctioning.
         var previousModel = Model;
         var aggregate = await episode.AggregateAt([_server], Model, received);
         var serverBehaviour =
             world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
         Model = serverBehaviour.Publish(previousModel, aggregate.Model);
+
+        // This scheme has no chain, but its aggregation time is reported under the stage of the global chain.
         episode.Clock.Finish(Stage.GlobalChain);
 
+        // Attach the devices to their cells for the next episode, so that devices that come back online get the model.
         episode.Handovers.Rejoin();
         await world.ForEach(task.Cells, cell => DistributeModel(episode, cell, previousModel));
         episode.Aggregated(aggregate.Used);
@@ -59,6 +64,8 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     private async Task DistributeModel(Episode episode, int cell, GlobalModel previousModel)
     {
         await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
+
+        // NextSample is the set of devices that are drawn for the next episode. Only they need the model.
         var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
         await episode.Distribute(cell, devices, episode.ModelBits);
         episode.Clock.Finish(Stage.Download);

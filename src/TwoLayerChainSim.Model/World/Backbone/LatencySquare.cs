@@ -5,12 +5,13 @@ namespace TwoLayerChainSim.Model.World;
 /// place, such as a city.
 /// </summary>
 /// <remarks>
-/// The <em>corner</em> is the top left table cell. Errors read "&lt;line&gt;: expected &lt;text&gt;", and
-/// <c>LatencyError.Echo</c> shortens a cell for quoting in them.
+/// A <em>cell</em> is a table cell here, and the <em>corner</em> is the top left one. Errors read "&lt;line&gt;:
+/// expected &lt;text&gt;", and <c>LatencyError.Echo</c> shortens a cell for quoting in them.
 /// </remarks>
 internal static class LatencySquare
 {
     /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
+    /// <param name="cells">The cleaned table of the whole file, which also tells numbers from text.</param>
     /// <param name="scale">The converter to round trips in ms, which learns the unit from headings and titles.</param>
     /// <exception cref="FormatException">The rows do not form such a square.</exception>
     public static LatencyTable Read(ImmutableArray<LatencyRow> rows, LatencyCells cells, LatencyScale scale)
@@ -24,7 +25,8 @@ internal static class LatencySquare
         }
         else if (cells.IsNumber(header[0]))
         {
-            // The table has no header. Had it been a valid square, AddMissingNames would have given it one.
+            // A number in the corner means that the table has no header. AddMissingNames has already added a header to
+            // every valid square without one, so this table is invalid.
             throw LatencyError.Expected(
                 header.Line,
                 $"a square with zeros on its diagonal, or three columns (from, to, round trip), found {rows.Length} "
@@ -198,7 +200,9 @@ internal static class LatencySquare
     private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
     {
         var heading = ColumnHeading.Parse(cell);
-        var isUnitOfRoundTrip = heading.Seconds <= 1; // The unit is a second or shorter.
+        // Seconds is the length of the heading's unit, or null if that is no unit of time. Round trips are given in
+        // seconds or in a shorter unit.
+        var isUnitOfRoundTrip = heading.Seconds <= 1;
         var endsWithUnit = isUnitOfRoundTrip && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
         if (rowNames.Contains(cell) || !endsWithUnit)
         {

@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 internal static class TopoHubGeometry
 {
+    // An attribute can have several names in files. Any of them is read, and the first is written.
     private static readonly ImmutableArray<string> LatitudeNames = NetworkAttribute.Latitude.Names;
     private static readonly ImmutableArray<string> LongitudeNames = NetworkAttribute.Longitude.Names;
 
@@ -56,6 +57,10 @@ internal static class TopoHubGeometry
         }
     }
 
+    /// <summary>
+    /// Removes the nodes' positions, and gives each edge the propagation delay of its length, in seconds. An edge that
+    /// already has a latency keeps it.
+    /// </summary>
     private static void ReplacePositionsByLatencies(
         Dictionary<string, string>[] nodeAttributes, Dictionary<string, string>[] edgeAttributes)
     {

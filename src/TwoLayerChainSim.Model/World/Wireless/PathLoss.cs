@@ -109,6 +109,8 @@ public sealed class WinnerB1PathLoss(double carrierGigahertz = 2, double antenna
         var logCarrier = Math.Log10(carrierGigahertz);
         var logHeight = Math.Log10(antennaHeightMetres);
         var freeSpace = (20 * logDistance) + 46.6 + (20 * Math.Log10(carrierGigahertz / 5));
+
+        // The final "- 5" is the offset in dB that TR 36.843 applies to links without line of sight.
         var loss = lineOfSight
             ? (22.7 * logDistance) + 27 + (20 * logCarrier)
             : ((44.9 - (6.55 * logHeight)) * logDistance) + (5.83 * logHeight) + 14.78 + (34.97 * logCarrier) - 5;

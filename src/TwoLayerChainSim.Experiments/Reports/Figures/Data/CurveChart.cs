@@ -67,6 +67,7 @@ internal static class CurveChart
     }
 
     /// <summary>Creates a curve of means with confidence intervals.</summary>
+    /// <remarks><c>Censored</c> counts a point's replications that gave no value. These curves have none.</remarks>
     public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>
         new(ToSlug(label), [.. points.Select(point => new CurvePoint(point.X, point.Y, Censored: 0))])
         {

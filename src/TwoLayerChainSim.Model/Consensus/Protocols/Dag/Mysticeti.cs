@@ -5,6 +5,10 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// Blocks of round r+1 vote for the leader of round r. A block of round r+2 supports that leader if it references a
 /// quorum of these votes. A quorum of supporters commits the leader directly, and a quorum of blocks without a vote
 /// skips it. Any other leader is decided indirectly by its anchor: the first committed leader from round r+3 on.
+/// <para>
+/// An echo is a signed acknowledgement of a block. Mysticeti sends none: <c>echoes: 1</c> means that the author's own
+/// signature admits a block to the graph.
+/// </para>
 /// </remarks>
 internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 1)
 {
@@ -91,8 +95,10 @@ internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 
         return null;
     }
 
-    /// <summary>Returns true if a quorum of the next round's blocks vote for no leader (the default digest).</summary>
-    private bool IsSkipped(int round) => Graph.GetVotes(round + 1, default).Count(default) >= Settings.Quorum;
+    /// <summary>Returns true if a quorum of the next round's blocks do not vote for this round's leader.</summary>
+    /// <remarks>The graph records such a block as a vote for the <c>default</c> digest.</remarks>
+    private bool IsSkipped(int round) =>
+        Graph.GetVotes(round + 1, leader: default).Count(value: default) >= Settings.Quorum;
 
     /// <summary>Returns the leader block, two rounds earlier, that a block supports; null for none.</summary>
     private Vertex? GetSupportedLeader(Vertex vertex)
