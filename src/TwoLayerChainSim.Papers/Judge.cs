@@ -52,8 +52,8 @@ public static class Judge
     public const string Agreement = "formula less simulated mean, at most three standard errors,";
 
     /// <summary>
-    /// The description of the test in <see cref="Agrees"/> that reports print. Callers append the point at which they
-    /// test, such as "at the best rate".
+    /// The text with which reports describe the test in <see cref="Agrees"/>. Callers append the tested case, such as
+    /// "at the best rate".
     /// </summary>
     internal const string AgreementInWords = "formula minus simulated mean, at most three standard errors,";
 
@@ -66,8 +66,8 @@ public static class Judge
     }
 
     /// <summary>
-    /// Checks that no alternative is higher than a value: the value's 95 % interval must not reach below the upper end
-    /// of any other interval.
+    /// Checks that a value is at least as high as every alternative. The lower end of its 95 % interval must be at or
+    /// above the upper ends of all other intervals.
     /// </summary>
     /// <param name="value">The value claimed to be the best.</param>
     public static Finding Best(
@@ -106,8 +106,11 @@ public static class Judge
     }
 
     /// <summary>
-    /// Checks that a simulated time is within 5 % of a measured one; a shorter time counts as a lower bound.
+    /// Checks that a simulated time is within 5 % of a measured one. A time below that range gets the verdict
+    /// LowerBound instead of Contradicted, because the simulator omits some sources of delay.
     /// </summary>
+    /// <param name="milliseconds">The simulated time.</param>
+    /// <param name="measured">The time that the paper measured, in milliseconds.</param>
     public static Finding Measured(string reading, double milliseconds, double measured)
     {
         var errorPercent = Math.Round(100 * ((milliseconds / measured) - 1), 1) + 0.0; // Adding 0 turns -0 into 0.

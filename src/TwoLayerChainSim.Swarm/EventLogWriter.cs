@@ -31,6 +31,7 @@ internal sealed class EventLogWriter(TextWriter writer) : ICommitteeObserver
     /// Returns "SENDER VERB RECEIVER: MESSAGE" with replica indices. For example, "0 reaches 2" means that a message of
     /// replica 0 was delivered to replica 2, and "0 loses 2" that it was lost on the way.
     /// </summary>
+    /// <remarks>The value is the start of the digest that the message carries, or "-" if it carries none.</remarks>
     private static string Describe(string verb, int receiver, in ConsensusMessage message) =>
         $"{message.From} {verb} {receiver}: {message.Kind} height {message.Height} view {message.View} "
         + $"value {(message.Value == default ? "-" : Abbreviate(message.Value.ToString()))}";

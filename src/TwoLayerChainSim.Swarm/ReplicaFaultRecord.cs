@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Swarm;
 internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
 {
     /// <summary>The misbehaviours that change how a single replica acts, as opposed to network faults.</summary>
+    /// <remarks>An entry's <c>Behaviour</c> creates the faulty replica; network faults have none.</remarks>
     public static ImmutableArray<MisbehaviourEntry> Kinds { get; } =
         [.. MisbehaviourCatalog.Entries.Where(entry => entry.Behaviour is not null)];
 
@@ -16,6 +17,7 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     public long StartUs { get; init; }
 
     /// <summary>End time in µs; <see cref="PartitionEpisode.Never"/> (the default) for a permanent fault.</summary>
+    /// <remarks>The constant is shared with <c>PartitionEpisode</c>, a period of network partition.</remarks>
     [Between(0, PartitionEpisode.Never)]
     public long StopUs { get; init; } = PartitionEpisode.Never;
 
@@ -40,7 +42,8 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     public int AfterOutputs { get; init; }
 
     /// <summary>
-    /// Selects one form, from 0 to 7, of a <see cref="Kind"/> of misbehaviour that has several forms. Default 0.
+    /// The form of the misbehaviour, from 0 to 7. Default 0. Each <see cref="Kind"/> defines its own forms; "mutant",
+    /// for example, has eight. They are unrelated to a study's variants.
     /// </summary>
     [Between(0, 7)]
     public int Variant { get; init; }

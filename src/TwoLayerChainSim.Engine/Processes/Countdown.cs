@@ -16,11 +16,12 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
     public void Expect() => _remaining++;
 
     /// <summary>Counts one event as having occurred.</summary>
-    /// <param name="token">Ignored.</param>
+    /// <param name="token">Ignored. It exists so that the calendar can call this method as an event handler.</param>
     public void Handle(long token = 0)
     {
         if (simulator.Causes is { } causes)
         {
+            // LastName is the label of the latest activity that led to this event, such as "device 3 trained".
             var latestActivity = causes.Current.LastName;
             _ends.Add((latestActivity, causes.Now));
         }
@@ -43,7 +44,8 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
         await _done;
         if (_ends.Count > 1)
         {
-            // Record which event came second to last; it limits what a faster last event could have saved.
+            // Second records the event that came second to last. The wait could not have ended before that event, even
+            // if the last one had been faster.
             simulator.Causes!.Second(_ends);
         }
     }

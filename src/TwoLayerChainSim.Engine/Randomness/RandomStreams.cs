@@ -15,7 +15,7 @@ public sealed class RandomStreams(ulong seed, int replication)
     /// <summary>Index of the replication, from 0.</summary>
     public int Replication { get; } = replication;
 
-    /// <summary>Returns the key that seeds a <see cref="RandomStream"/>.</summary>
+    /// <summary>Returns the seed of one <see cref="RandomStream"/>: a hash of all values that identify it.</summary>
     /// <param name="purpose">The name of the stream, such as "placement".</param>
     /// <param name="entity">Stable number of the entity that draws, e.g. a device.</param>
     /// <param name="part">A second number where one entity has several streams, e.g. the episode.</param>

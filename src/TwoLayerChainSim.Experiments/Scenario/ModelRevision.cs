@@ -2,15 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>A change of the model after which a stored config.yaml no longer gives its former results.</summary>
+/// <summary>
+/// A change of the simulation model after which a stored scenario no longer gives its former results. Each result
+/// folder stores its scenario as config.yaml.
+/// </summary>
 /// <param name="Revision">The first model revision that has the correction.</param>
 /// <param name="Subject">A few words that name the corrected part; the changelog has the details.</param>
 /// <param name="When">The affected scenarios, as in <see cref="SettingAttribute.When"/>; empty for all.</param>
 internal sealed record ModelCorrection(int Revision, string Subject, string When = "");
 
 /// <summary>
-/// The revisions of the model, one per release and counted from 0, and the corrections between them. The config.yaml of
-/// a result names its revision in a comment.
+/// The revisions of the simulation model, one per release and counted from 0, and the corrections between them. The
+/// config.yaml of a result names its revision in a comment.
 /// </summary>
 internal static partial class ModelRevision
 {
@@ -18,9 +21,10 @@ internal static partial class ModelRevision
     public const int Current = 2;
 
     /// <summary>
-    /// The corrections that no key turns off. A correction that has a key is not listed, because a stored config.yaml
-    /// gets that key's <see cref="SettingAttribute.Before"/> value.
+    /// The corrections that cannot be switched off. Other corrections add a key that can restore the old behaviour.
+    /// They are not listed, because an older config.yaml gets that key's <see cref="SettingAttribute.Before"/> value.
     /// </summary>
+    /// <remarks>In the conditions, "or" binds more tightly: "A or B and C" means "(A or B) and C".</remarks>
     public static ImmutableArray<ModelCorrection> Corrections { get; } =
     [
         new(1, "the computing time of update checks", "aggregation.check!=none or two-layer.quality-check!=none"),
@@ -30,6 +34,8 @@ internal static partial class ModelRevision
         new(1, "very slow runs in plan", "plan.targets!=none"),
         new(2, "zeros, headings and missing names in latency tables", "backbone.round-trips!=none"),
         new(2, "ports, link choice, processing and energy in measured environments", "environment!=feng2022"),
+
+        // The defaults are not affected: 20 channels of 1 MHz fit exactly into the uplink band of 20 MHz.
         new(2, "D2D channels that exceed the uplink band",
             "radio.uplink-bandwidth!=20 or d2d.channel-bandwidth!=1 or d2d.channels!=20 and d2d.enabled=true"),
         new(2, "the reference update after a malfunction", "two-layer.reference-trainer=mec-node"),
@@ -43,6 +49,7 @@ internal static partial class ModelRevision
     /// <summary>Returns the revision that wrote a config.yaml; null for a scenario that a person wrote.</summary>
     public static int? Find(string yaml)
     {
+        // FirstLine is the comment that marks a scenario file as written by the simulator.
         if (!yaml.Contains(ResolvedScenario.FirstLine, StringComparison.Ordinal))
         {
             return null;
@@ -53,7 +60,7 @@ internal static partial class ModelRevision
             return int.Parse(comment.Groups[1].Value, CultureInfo.InvariantCulture);
         }
 
-        // The first two releases wrote no comment. The key environment came with the second.
+        // Revisions 0 and 1 wrote no revision comment. Of these two, only revision 1 has the key "environment".
         return EnvironmentKey().IsMatch(yaml) ? 1 : 0;
     }
 

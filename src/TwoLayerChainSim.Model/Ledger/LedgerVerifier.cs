@@ -10,8 +10,9 @@ internal sealed record LedgerVerdict(int Blocks, int? FirstBadBlock, string Reas
 }
 
 /// <summary>
-/// The verifier of a finished ledger from its bytes alone. It checks format, links, Merkle roots, digests and
-/// certificates. If any byte was changed, it reports the block that contains that byte as the first invalid one.
+/// The verifier of a finished ledger from its bytes alone. It checks each block's format, its link to the previous
+/// block, its Merkle root, its digest and its certificate. If any byte was changed, it reports the block that contains
+/// that byte as the first invalid one.
 /// </summary>
 /// <param name="chain">The expected name of the chain.</param>
 /// <param name="committeeOf">Returns the committee that had to certify a block; null if none had to.</param>

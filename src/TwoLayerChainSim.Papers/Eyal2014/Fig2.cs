@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Eyal2014;
 /// The reproduction of Fig. 2 of Eyal and Sirer 2014: the revenue of a selfish miner, which withholds its blocks.
 /// </summary>
 /// <remarks>
-/// The "pool" is the selfish miner's share of the hash power, and its revenue is its share of the main chain. Gamma (γ)
-/// is the share of honest miners that adopt its block in a tie. The paper's formulas are checked against simulated
-/// mining.
+/// In the paper, the selfish miner is a mining pool. Here, <c>pool</c> is its share of the hash power. Its revenue is
+/// its share of the blocks of the main chain. Gamma (γ) is the share of honest miners that adopt its block in a tie.
+/// The paper's formulas are checked against simulated mining.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "eyal2014/fig2", "Revenue of a selfish miner by its hash power",
@@ -41,15 +41,16 @@ internal sealed class Fig2() : Reproduction(
                     "Share of the blocks of the longest chain that a selfish miner has, against its share of the hash "
                         + "power, if none, half or all of the others prefer its block when two chains are equally "
                         + "long.",
+                    // The unit "1" means dimensionless.
                     new FigureAxis("pool", "Share of the hash power", Unit: "1"),
                     new FigureAxis("revenue", "Share of the blocks", Unit: "1") { Lowest = 0, Highest = 1 },
                     [
                         CurveChart.Curve("honest", color: 3, CurveLine.Solid, pools.Select(pool => (pool, pool))),
                         .. Gammas.Select((gamma, i) => CurveChart.Curve(
-                            $"Eq. (8), γ = {Judge.Text(gamma)}", i, CurveLine.Solid,
+                            $"Eq. (8), γ = {Judge.Text(gamma)}", color: i, CurveLine.Solid,
                             pools.Select(pool => (pool, SelfishMining.Revenue(pool, gamma))))),
                         .. Gammas.Select((gamma, i) => CurveChart.Curve(
-                            $"simulated, γ = {Judge.Text(gamma)}", i, CurveLine.Dotted, simulated[i])),
+                            $"simulated, γ = {Judge.Text(gamma)}", color: i, CurveLine.Dotted, simulated[i])),
                     ]),
             ],
             [
@@ -61,6 +62,7 @@ internal sealed class Fig2() : Reproduction(
                         SelfishMining.Revenue(pools[^1], gamma)))]),
                 // Selfish mining pays if the revenue exceeds the pool. The next two claims test pools 0.05 above and
                 // 0.05 below the threshold of Eq. (9). With γ = 1 the threshold is 0, so that case is left out.
+                // In their texts, "this" and "that" are the threshold, and "5 %" is 5 percentage points.
                 new Claim(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
                     "revenue minus hash power, 5 % above this, with 95 % interval",
@@ -75,7 +77,8 @@ internal sealed class Fig2() : Reproduction(
                         .. Gammas.Where(gamma => gamma < 1)
                             .Select(gamma => CheckThreshold(gamma, isAbove: false, settings)),
                     ]),
-                // With 60 % of the hash power, the selfish miner must get at least 95 % of the blocks.
+                // With 60 % of the hash power, the selfish miner must get at least 95 % of the blocks. Judge.Level
+                // checks that a value lies between low and high.
                 new Claim(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
                     Judge.Level(
@@ -115,7 +118,8 @@ internal sealed class Fig2() : Reproduction(
             (_, _) => SimDuration.Zero, // Blocks propagate instantly.
             [.. Enumerable.Range(0, HonestMiners + 1).Select(miner => streams.Stream("selfish-mining", miner))]);
         var chain = new SelfishMining(simulator, miners, attacker: 0, gamma, streams.Stream("ties"));
-        // All miners start at time 0. The confirmations are never reached, so mining ends after blocksMax blocks.
+        // Settle mines until the first block has the given number of confirmations (blocks on top of it). That number
+        // is never reached here, so mining ends after blocksMax blocks. All miners start at time 0.
         _ = chain.Settle(
             [.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], confirmations: int.MaxValue, blocksMax: Blocks);
         simulator.Run();

@@ -5,6 +5,9 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
 /// <summary>A shrinking step for failing scenarios that generates records with fewer replicas or heights.</summary>
+/// <remarks>
+/// Shrinking searches for a smaller scenario (record) that still fails. Each step proposes candidates to try.
+/// </remarks>
 internal static class SmallerRecords
 {
     /// <summary>Committees up to this size are tried first, because they would be the largest reduction.</summary>
@@ -54,6 +57,7 @@ internal static class SmallerRecords
         return record with
         {
             Replicas = kept.Length,
+            // If the first leader is removed, replica 0 leads. If the slow replica is removed, -1 means that none is.
             FirstLeader = Math.Max(0, Renumber(record.FirstLeader)),
             SlowReplica = Renumber(record.SlowReplica),
             // The replicas form two network clusters; ClusterSplit is the number of replicas in the first.
@@ -112,6 +116,7 @@ internal static class SimplerRecords
     /// </summary>
     private static readonly ImmutableArray<Func<SwarmRecord, SwarmRecord>> Steps =
     [
+        // These are the rates at which messages are lost, duplicated, or held (delayed further).
         record => record with { LossPermille = 0, DuplicatePermille = 0, HoldPermille = 0 },
         record => record with { LossPermille = 0 },
         record => record with { DuplicatePermille = 0 },
@@ -131,10 +136,14 @@ internal static class SimplerRecords
         record => record with { BaseTimeoutUs = Defaults.BaseTimeoutUs },
         record => record with { SlowReplica = Defaults.SlowReplica, SlowFactor = Defaults.SlowFactor },
         record => record with { ClusterSplit = Defaults.ClusterSplit, ClusterDelayUs = Defaults.ClusterDelayUs },
+
+        // BackFactor makes links asymmetric: it multiplies the delay of messages to a replica with a lower index.
         record => record with { BackFactor = Defaults.BackFactor },
         record => record with { ProcessingUs = Defaults.ProcessingUs },
         record => record with { CheckpointInterval = Defaults.CheckpointInterval },
         record => record with { FirstLeader = Defaults.FirstLeader },
+
+        // Lower the limit on holding a message to the longest hold that can still occur.
         record => record with { HoldMaxUs = GetLongestHoldUs(record) },
 
         // Random message faults end at HealUs, so 0 switches them all off.

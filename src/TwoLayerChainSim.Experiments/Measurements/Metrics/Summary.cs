@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="Task">Name of the learning task; empty for all tasks together.</param>
 /// <param name="Episode">The episode, from 0; null for a value that describes a whole run.</param>
 /// <param name="Estimate">The mean and its confidence interval, over the replications that have a value.</param>
-/// <param name="Planned">The number of planned replications: those with a value plus the censored ones.</param>
+/// <param name="Planned">The number of planned replications, with or without a value.</param>
 internal sealed record SummaryRow(
     string Scheme, IReadOnlyList<SweptValue> Swept, string Task, Metric Metric, int? Episode, Estimate Estimate,
     int Planned)
@@ -69,6 +69,7 @@ internal static class SummaryCsv
     /// <summary>Returns the columns. Each has a name, a type and a description for the data dictionary.</summary>
     public static IReadOnlyList<Column<SummaryRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
+        // The first columns identify the point: the scheme, and one column for each swept key.
         .. RunColumns.Point<SummaryRow>(sweptKeys, row => row.Scheme, (row, key) => row.GetSweptValue(key)),
         RunColumns.Task<SummaryRow>(row => row.Task),
         .. RunColumns.Metric<SummaryRow>(row => row.Metric),
@@ -77,6 +78,8 @@ internal static class SummaryCsv
         new("mean", "number", "mean over the replications, in the unit of the same row", row => row.Estimate.Mean),
         new("sd", "number", "sample standard deviation, in the unit of the same row; empty for n < 2",
             row => row.Estimate.StandardDeviation),
+
+        // The metric "completed" is 1 for a finished run and 0 otherwise, so its mean gets a binomial interval.
         new("ci95_low", "number",
             "lower end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
             row => row.Estimate.Low),
@@ -114,8 +117,8 @@ internal static class SummaryCsv
     }
 
     /// <summary>
-    /// Reads only the rows that reports need: those of each point's last episode and whole runs, and the accuracy and
-    /// backdoor success of every episode.
+    /// Reads only the rows that reports need. For each point, these are the rows that describe a whole run and the rows
+    /// of the last episode. For accuracy and backdoor success, the rows of every episode are kept.
     /// </summary>
     /// <param name="fewReplications">
     /// Tests of whether a number of replications is too small. The first row that satisfies each test is kept too, so
@@ -126,6 +129,8 @@ internal static class SummaryCsv
     {
         // Each row keeps its index, so that the file's order can be restored at the end.
         var kept = new List<(int Index, SummaryRow Row)>();
+
+        // This filter keeps the whole-run rows and each metric's last episode. Take returns them and empties it.
         var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
         var unmatchedTests = fewReplications.ToList();
         SummaryRow? previous = null;

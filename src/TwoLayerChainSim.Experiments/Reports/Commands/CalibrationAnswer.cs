@@ -81,6 +81,7 @@ internal sealed class CalibrationAnswer(
     {
         if (Array.Find(DecidingRows, prediction => double.IsNaN(prediction.Error)) is { } unsimulated)
         {
+            // This sentence follows the description of the fit, so "then" means "with these values".
             return $"Line {unsimulated.Row.Line} then has no simulated value.";
         }
 
@@ -170,6 +171,7 @@ internal sealed class CalibrationAnswer(
         }
     }
 
+    /// <summary>Returns the text of the column "use": whether the row was used for the fit or held out.</summary>
     private static string DescribeUse(PredictedRow prediction) => prediction.Row.IsFitted ? "fitted" : "held out";
 
     private static string FormatRowCount(PredictedRow[] predictions) =>
@@ -182,6 +184,7 @@ internal sealed class CalibrationAnswer(
     private static string FormatPercent(double share) => FormattableString.Invariant($"{share * 100:0.###} %");
 
     /// <summary>Formats a value in the unit that the file uses for the row. The unit "1" means dimensionless.</summary>
+    /// <remarks>It shows three significant digits if the measured value is below 10, or else one decimal.</remarks>
     private static string WithUnit(MeasuredRow row, double value) =>
         row.InOwnUnit(value).ToString(row.InOwnUnit(row.Value) < 10 ? "G3" : "0.0", CultureInfo.InvariantCulture)
         + (row.Unit.Symbol == "1" ? "" : $" {row.Unit.Symbol}");

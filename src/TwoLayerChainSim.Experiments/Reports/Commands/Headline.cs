@@ -14,8 +14,8 @@ internal static class Headline
 
     /// <summary>Ranks the schemes at the end of each figure's x axis, such as after the last episode.</summary>
     /// <remarks>
-    /// The schemes are grouped into tiers, as in "Fastest ...: A 1.0 s and B 1.1 s, then C 3.0 s". A scheme stays in
-    /// the current tier unless it differs significantly from the tier's best scheme.
+    /// The schemes are sorted from best to worst and grouped into tiers. A scheme joins the current tier unless it
+    /// differs significantly from the tier's best scheme. The text "A 1.0 s and B 1.1 s, then C 3.0 s" shows two tiers.
     /// </remarks>
     /// <param name="figures">
     /// The figures. One is skipped if it has no phrases for a ranking (<see cref="Figure.Words"/>), or if it is one of
@@ -83,7 +83,7 @@ internal static class Headline
             }
 
             // Compare replication by replication. The difference is significant if its confidence interval, widened
-            // for the number of comparisons (Bonferroni), excludes 0.
+            // for the number of comparisons (Bonferroni), excludes 0. Each curve but the best is compared once.
             var oneValues = SchemeComparisons.Values(table, figure.Rows, lastX, one.Scheme);
             var otherValues = SchemeComparisons.Values(table, figure.Rows, lastX, other.Scheme);
             var difference = PairedComparison.Compute(oneValues, otherValues, comparisons: curves.Count - 1).Difference;

@@ -41,6 +41,8 @@ internal static class RunConclusion
         verdict += accuracies.Length == 0
             ? "."
             : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}.";
+
+        // The arguments are the table's name, its title, its columns and its rows.
         var stageTable = ResultTable.Of(
             "answer",
             delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
@@ -67,6 +69,9 @@ internal static class RunConclusion
         string FormatPercent(double? share) => FormattableString.Invariant($"{100 * share:0} %");
 
         var sentences = new List<string>();
+
+        // The devices are split into thirds by processor speed. Each number is the share of one third's devices whose
+        // updates were aggregated.
         var usedSharesBySpeed = CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray();
         if (usedSharesBySpeed is [double slowest, double middle, double fastest])
         {
@@ -90,6 +95,9 @@ internal static class RunConclusion
     }
 
     /// <summary>Returns a metric's value in each run that measured it.</summary>
+    /// <remarks>
+    /// <c>Swept.GetValue</c> takes the value for the whole run, or else that of the last episode, averaged over tasks.
+    /// </remarks>
     private static double[] GetValues(MetricTable table, Metric metric) =>
         [.. table.GetRows(metric).GroupBy(row => row.Run).Select(run => Swept.GetValue(run, metric)).OfType<double>()];
 }

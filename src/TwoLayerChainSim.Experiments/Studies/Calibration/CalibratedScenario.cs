@@ -50,6 +50,8 @@ internal static class CalibratedScenario
                 $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(value.Text)}",
                 File.ReadAllBytes(value.Text)).Path),
         KeyKind.Folder when value.Text != "none" => Quote(Path.GetFullPath(value.Text)),
+
+        // A command starts a user's program. Items are its words, and its relative paths start at Folder.
         KeyKind.Command => $"[{string.Join(", ", value.Items.Select(word =>
             Quote(ResolveWord(value.Folder, word))))}]",
         _ => value.Yaml,

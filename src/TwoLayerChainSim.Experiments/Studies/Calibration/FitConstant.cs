@@ -19,7 +19,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     ];
 
     /// <summary>
-    /// The finite-difference step: 10 % of the value, negative if a positive step would exceed the range.
+    /// The change of the value with which the fit estimates the slope of the simulated results (a finite difference).
+    /// It is 10 % of the value, and negative if a positive step would exceed the range.
     /// </summary>
     /// <remarks>The step is large so that the small discontinuities of a simulation do not hide the slope.</remarks>
     public double Step
@@ -49,8 +50,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     private bool IsTime => Key.Dimension?.SiUnit == "s";
 
     /// <summary>
-    /// Returns the constants that the user named. If there are none, returns the default keys, except those that a
-    /// column of the measurements file sets.
+    /// Returns the constants that the user named, or else the default keys. A default key is left out if the
+    /// measurements file has a column for it, because each row then gives that key its own value.
     /// </summary>
     /// <exception cref="InputException">A key cannot be fitted.</exception>
     public static ImmutableArray<FitConstant> Candidates(

@@ -17,18 +17,18 @@ internal enum Activity
     Other,
 }
 
-/// <summary>A family of delay causes, recognised by phrases in their description templates.</summary>
+/// <summary>A kind of delay cause, recognised by phrases in the causes' description templates.</summary>
 /// <remarks>
-/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". Each
-/// placeholder stands for a node; {n0} is a MEC node or a device, and {b0} is a backbone node. A test checks that every
-/// cause of a built-in scheme belongs to a family.
+/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". The
+/// placeholders {0} and {1} become numbers. {n0} becomes the name of a MEC node or a device, and {b0} that of a
+/// backbone node. A test checks that every cause of a built-in scheme has a kind.
 /// </remarks>
-/// <param name="Noun">The family's name, as in the report's phrase "mainly because of local training".</param>
+/// <param name="Noun">The kind's name, as in the report's phrase "mainly because of local training".</param>
 /// <param name="Phrases">The phrases of which a cause's template contains at least one.</param>
 internal sealed record CauseKind(Activity Activity, string Noun, params ImmutableArray<string> Phrases)
 {
     /// <summary>
-    /// The families. The first match counts, so a more specific phrase must come before a general one.
+    /// The kinds of cause. The first match counts, so a more specific phrase must come before a general one.
     /// </summary>
     private static readonly CauseKind[] All =
     [
@@ -50,8 +50,11 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Blocks, "block propagation", "reached miner", "reached the others"),
         new(Activity.Waiting, "cellular access delays", "access network"),
 
-        // These phrases are fragments of the templates of the various timers and deadlines.
+        // Besides timers and deadlines, two waits count as timeouts: a device "kept the certified block to itself", and
+        // "nobody reached anybody" because the network was down.
         new(Activity.Waiting, "timeouts", "ran out", "deadline", "block to itself", "nobody reached"),
+
+        // These malicious devices do not train. They wait for the updates of others and copy them.
         new(Activity.Waiting, "devices that wait to copy updates", "waited to copy"),
     ];
 
@@ -74,7 +77,7 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
     ];
 
     /// <summary>
-    /// Returns the first family that matches a cause; null for an unknown cause, such as one of a user's scheme.
+    /// Returns the first kind that matches a cause; null for an unknown cause, such as one of a user's scheme.
     /// </summary>
     public static CauseKind? Find(Cause cause) =>
         Array.Find(

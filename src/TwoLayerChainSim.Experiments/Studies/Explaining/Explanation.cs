@@ -21,6 +21,10 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 /// <remarks>
 /// One run records the causes and finds the critical path. Then one what-if run follows for each suspected bottleneck
 /// and each fault. It changes only that one thing, from the start of the episode on, and uses the same random numbers.
+/// <para>
+/// A cause labels an activity that takes time, such as "device 3 trained". <c>CauseRecorder</c> wraps an ordinary event
+/// calendar (<c>LadderCalendar</c>). It records which event scheduled which, and it applies the speed changes.
+/// </para>
 /// </remarks>
 /// <param name="scenario">A timing-only scenario.</param>
 /// <param name="planted">Known slowdowns that tests apply to all runs, to see whether the analysis finds them.</param>
@@ -54,9 +58,10 @@ internal sealed class Explainer(
     {
         var (explained, path, recordedRun) = FindLongestEpisode(number, task, cancellation);
         var names = new CauseNames(recordedRun.World);
-        var start = explained.EndedAt - explained.Delay.Total;
+        var start = explained.EndedAt - explained.Delay.Total; // Delay.Total is the duration of the episode.
 
-        // A suspect is a resource that may be the bottleneck, with a factor that shortens its durations.
+        // A suspect is a resource that may be the bottleneck, with a factor that shortens its durations. MeanSeconds
+        // holds the mean duration of each recorded cause.
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
 
         // List the what-if runs: faster resources, then removed faults.
@@ -166,7 +171,7 @@ internal sealed class Explainer(
     private SchemeRun CreateRun(
         IEventCalendar calendar, int episodes, Func<WorldOptions, WorldOptions>? world = null) =>
             new RunFactory(scenario, data: null, () => calendar).Create(
-                replication, change: new(episodes, world ?? (options => options)));
+                replication, change: new RunChange(Episodes: episodes, World: world ?? (options => options)));
 
     /// <summary>
     /// Returns, for each fault that is active in an episode, a description and a change of the world's options. The
@@ -178,6 +183,7 @@ internal sealed class Explainer(
         var faults = scenario.Settings.World.Faults.Faults;
         if (attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 })
         {
+            // LastMalfunction is the last episode in which MEC nodes malfunction.
             yield return ("if no MEC node malfunctioned", world => world with
             {
                 Attacks = attacks with { LastMalfunction = episode - 1 },

@@ -5,8 +5,9 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A short test of a learning program before a study. It trains one device twice on the same request, scores the
-/// initial model before and after the second training, and asks the program to count its arithmetic operations.
+/// A short test, before a study, of a learning program: a user's process that trains in place of the built-in model.
+/// The test trains one device twice on the same request. It scores the initial model (measures its accuracy and loss)
+/// before and after the second training. It also asks the program to count its arithmetic operations.
 /// </summary>
 /// <remarks>
 /// Only a result that is certainly wrong rejects the program. Behaviour that may be intended, such as a learning rate
@@ -32,6 +33,8 @@ internal sealed class ProgramSelfCheck
     private const double Tolerance = 1e-4;
 
     private readonly ProgramProcess _process;
+
+    /// <summary>The program's introduction: its initial model, and facts such as its number of parameters.</summary>
     private readonly ProgramHello _hello;
     private readonly ProgramRequests _requests;
 
@@ -69,8 +72,8 @@ internal sealed class ProgramSelfCheck
     public double? MeasuredOperations { get; private set; }
 
     /// <summary>
-    /// True if training changed layers that the program declares frozen. The check then skips the search for defects,
-    /// and the caller repeats it with these layers as part of the model.
+    /// True if training changed layers that the program declares frozen (fixed, and therefore not transmitted). The
+    /// check then skips the search for defects. The caller repeats the check with these layers as part of the model.
     /// </summary>
     public bool TrainsFrozenLayers { get; private set; }
 
@@ -135,8 +138,9 @@ internal sealed class ProgramSelfCheck
 
         if (!IsValidAccuracy(score.Accuracy))
         {
-            // An accuracy on training samples may never be needed. Reject the program only if it also fails the request
-            // that every run makes: scoring a trained model on the test set (no indices).
+            // This accuracy was measured on training samples, which the study may never ask for. Every run, however,
+            // scores a trained model on the test set. Reject the program only if that accuracy is invalid too. An empty
+            // list of indices selects the test set.
             var trained = new float[update.Length];
             TensorPrimitives.Add(_hello.InitialModel, update, trained);
             var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
@@ -187,6 +191,7 @@ internal sealed class ProgramSelfCheck
     /// <summary>Collects the notes and warnings that the program gathered during the check.</summary>
     private void CollectProgramRemarks()
     {
+        // Inspect again, because the answer also carries the remarks that arose since the first inspection.
         foreach (var line in Inspect().Lines)
         {
             var text = line.Split(": ", count: 2)[^1]; // Without the prefix "warning: " or "note: ".

@@ -17,7 +17,10 @@ internal static class MecOutage
         LastsEpisodes = true,
     };
 
-    /// <summary>Crashes the victims for the whole committee run, and stops waiting for their decisions.</summary>
+    /// <summary>
+    /// Crashes the victims for the whole of a committee's consensus, and stops waiting for their decisions.
+    /// </summary>
+    /// <param name="scene">One committee under this fault. Its <c>Replicas</c> are only the victims.</param>
     private static void ApplyFault(FaultScene scene)
     {
         scene.Behave(new CrashedReplica(FaultWindow.Always));

@@ -22,8 +22,8 @@ public enum Accountant
 /// (data items). Each application is a <em>release</em>.
 /// </summary>
 /// <remarks>
-/// In the formulas, q is <see cref="Rate"/>, x is a draw of the noise, and u = (2x - 1) / (2 · Noise²) is the privacy
-/// loss without sampling. The likelihood ratio with sampling is 1 - q + q e^u.
+/// In the formulas, q is <see cref="Rate"/>, and x is a draw of the noise in units of the sensitivity. The privacy loss
+/// without sampling is u = (2x - 1) / (2 · Noise²). The likelihood ratio with sampling is 1 - q + q e^u.
 /// </remarks>
 /// <param name="Noise">Standard deviation over sensitivity, above 0.</param>
 /// <param name="Rate">Probability with which each record takes part in a release (Poisson sampling), (0, 1].</param>
@@ -47,6 +47,8 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
     {
         // Without sampling, n releases are equivalent to one with the noise divided by sqrt(n).
         Accountant.Exact when Rate == 1 => GaussianMechanism.Epsilon(Noise / Math.Sqrt(releases), delta),
+
+        // If a record's probability of ever being sampled is at most delta, then delta alone covers the risk.
         Accountant.Exact =>
             GetSamplingProbability(Rate, releases) <= delta ? 0 : PrivacyLoss.Epsilon(this, releases, delta),
         Accountant.Renyi => RenyiEpsilon(releases, delta).Epsilon,
@@ -68,8 +70,9 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
             return 0;
         }
 
-        // Epsilon falls smoothly with the noise, so bracket the root. The fast Rényi accountant gives a close upper
-        // bound to start from.
+        // Epsilon falls as the noise grows. Start with a guess of an interval around the wanted noise; the loops below
+        // move it until it contains that noise. For the exact accountant, the fast Rényi accountant gives a close upper
+        // end. For the others, the first guess is 1.
         var high = accountant == Accountant.Exact ? NoiseFor(epsilon, rate, releases, delta, Accountant.Renyi) : 1;
         var low = 0.8 * high;
 
@@ -158,7 +161,7 @@ public readonly record struct SampledGaussian(double Noise, double Rate = 1)
         }
 
         // For a moment near 1, its difference from 1 is more accurate. Otherwise use log-sum-exp, which cannot
-        // overflow. Both sums still lack the step and the normalising constant of the density.
+        // overflow. To turn either sum into an integral, multiply it by the step and the density's normalising factor.
         var scale = step / (Noise * Math.Sqrt(2 * Math.PI));
         return Math.Abs(momentMinus1Sum * scale) < 0.5
             ? GaussianMechanism.LogOf1Plus(momentMinus1Sum * scale)

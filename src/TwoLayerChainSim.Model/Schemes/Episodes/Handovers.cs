@@ -9,8 +9,8 @@ public sealed record HandoverReport(int Count, int UpdatesLost);
 
 /// <summary>The attachment of a task's devices to base stations during one episode.</summary>
 /// <remarks>
-/// A moving device switches to the best base station at four points: when the episode begins, when it has trained, when
-/// its local chain starts the consensus, and when the new model is distributed.
+/// A moving device switches to the best base station at four moments: when the episode begins, when the device has
+/// trained, when its local chain starts the consensus, and when the new model is distributed.
 /// </remarks>
 internal sealed class Handovers
 {
@@ -19,7 +19,7 @@ internal sealed class Handovers
     private readonly int _episode;
     private readonly int _handoversAtStart;
 
-    /// <summary>The devices that have trained but have no update to send.</summary>
+    /// <summary>The devices that send no update, because they gave up training or lost it in a handover.</summary>
     private readonly HashSet<int> _silent = [];
     private int _updatesLost;
 

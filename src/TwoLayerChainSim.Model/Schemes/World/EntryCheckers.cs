@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The workers that check block entries and transactions at each node, first come, first served. All chains of a node
-/// share its workers.
+/// The workers that check entries at each node, first come, first served. An entry is one transaction, in a block or in
+/// a batch that the members exchange outside the blocks. All chains of a node share its workers.
 /// </summary>
 internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 {
@@ -27,6 +27,7 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
             .Select(node => GetWorkers(node).TimeServed.Scale(1.0 / options.Chain.Workers));
 
     /// <summary>Returns the time that one worker needs for a number of entries.</summary>
+    /// <param name="entries">May be fractional: a slower node is modelled as one that checks more entries.</param>
     public SimDuration GetCheckTime(double entries) =>
         options.TimeUnit.Scale(options.Chain.EntryProcessingUnits * entries);
 
@@ -54,9 +55,10 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         if (!_workersByNode.TryGetValue(node, out var workers))
         {
             var isMecNode = node < options.MecNodes; // The devices are numbered after the MEC nodes.
-            var count = isMecNode ? options.Chain.Workers : 1;
+            var count = isMecNode ? options.Chain.Workers : 1; // A device has a single worker.
 
-            // The cause labels these delays, and names the resource, in explanations; {n0} becomes the node's name.
+            // Explanations of delays use two templates: one for the activity, and one (With) for the resource that it
+            // occupies. In both, {n0} becomes the node's name.
             var cause = new Cause("{n0} checked entries", node, With: "the checker of {n0}");
             workers = new FifoServer(simulator, count, cause);
             _workersByNode[node] = workers;

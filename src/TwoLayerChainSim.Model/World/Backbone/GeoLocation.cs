@@ -16,10 +16,10 @@ public readonly record struct GeoLocation(double LatitudeDegrees, double Longitu
     {
         var latitude = ToRadians(LatitudeDegrees);
         var otherLatitude = ToRadians(other.LatitudeDegrees);
-        var alongLatitude = Math.Sin(0.5 * (otherLatitude - latitude));
-        var alongLongitude = Math.Sin(0.5 * ToRadians(other.LongitudeDegrees - LongitudeDegrees));
-        var haversine = (alongLatitude * alongLatitude)
-            + (Math.Cos(latitude) * Math.Cos(otherLatitude) * alongLongitude * alongLongitude);
+        var sinHalfLatitudeGap = Math.Sin(0.5 * (otherLatitude - latitude));
+        var sinHalfLongitudeGap = Math.Sin(0.5 * ToRadians(other.LongitudeDegrees - LongitudeDegrees));
+        var haversine = (sinHalfLatitudeGap * sinHalfLatitudeGap)
+            + (Math.Cos(latitude) * Math.Cos(otherLatitude) * sinHalfLongitudeGap * sinHalfLongitudeGap);
         return 2 * EarthRadiusMetres * Math.Asin(Math.Min(1, Math.Sqrt(haversine)));
     }
 

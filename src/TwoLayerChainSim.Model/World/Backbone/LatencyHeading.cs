@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The meaning of a column heading or title, such as <c>avg_rtt</c> or <c>One-way delay (ms)</c>, guessed from its
-/// words. It comes from a latency file, a CSV table of delays between places such as cities.
+/// The meaning of a column heading or title in a latency file, guessed from its words. A latency file is a CSV table of
+/// delays between places such as cities. Typical headings are <c>avg_rtt</c> and <c>One-way delay (ms)</c>.
 /// </summary>
 internal sealed partial class LatencyHeading
 {
@@ -22,8 +22,8 @@ internal sealed partial class LatencyHeading
         var lastWord = text.TrimEnd(')', ']').Split(' ', '(', '[')[^1];
         var isCountry = lastWord == "US";
 
-        // Units above a second are ignored, because the "min" of rtt_min means minimum, not minutes.
-        var unitSeconds = heading.Seconds;
+        // Units longer than a second are ignored, because the "min" of rtt_min means minimum, not minutes.
+        var unitSeconds = heading.Seconds; // The length of the unit; null if the heading has no time unit.
         UnitMs = unitSeconds <= 1 && !isCountry ? unitSeconds * 1e3 : null;
     }
 
@@ -90,6 +90,10 @@ internal sealed partial class LatencyHeading
     [GeneratedRegex(@"latenc|delay|\brtt|\bpings?\b|\bms\b")]
     private static partial Regex DelayWords();
 
+    /// <summary>
+    /// Matches quantities other than delays. "[kmg] ?b s" matches rates such as Mb/s, whose slash has become a space.
+    /// "mdev" is the deviation that ping prints.
+    /// </summary>
     [GeneratedRegex(
         @"%|\b(dist|distances?|km|miles?|bandwidths?|bw|throughputs?|capacity|speed|rate|[kmg]?(bps|bits?|bytes?)"
         + @"|[kmg] ?b s|loss|lost|jitter|mdev|std|stdev|stddev|sd|deviation|variance|hops?|ttl|costs?|prices?|count"

@@ -39,9 +39,11 @@ public enum D2dRelays
     [Choice("Nobody; the base station delivers them", "[P]")]
     None,
 
+    // These are the devices that were selected to train in this episode.
     [Choice("The devices that train", "Feng 2022: D2D-assisted LMUC")]
     Members,
 
+    // If two-layer.selected-devices limits the devices that train, the trusted devices left over relay too.
     [Choice("Also trusted devices that two-layer.selected-devices leaves idle",
         "Feng 2022: the others only relay")]
     All,
@@ -53,7 +55,8 @@ public enum D2dRelays
 /// </remarks>
 public sealed record D2dOptions
 {
-    private const string Feng = "Feng 2022, Simulation setting: N(0.5t, 0.25t)";
+    /// <summary>The source of the two delay settings. N(mean, standard deviation) is a normal distribution.</summary>
+    private const string DelaySource = "Feng 2022, Simulation setting: N(0.5t, 0.25t)";
 
     [Setting("Whether LMUC messages may go from device to device", "Feng 2022, D2D-assisted LMUC")]
     public bool Enabled { get; init; } = true;
@@ -75,6 +78,7 @@ public sealed record D2dOptions
         When = "d2d.enabled=true")]
     public double ChannelBandwidthHz { get; init; } = 1e6;
 
+    // Before is the value for stored results that lack this key.
     [Setting("Which band D2D channels use", "Feng 2022, D2D resource scheduling", Before = "uplink")]
     public D2dSpectrumUse Spectrum { get; init; }
 
@@ -82,21 +86,24 @@ public sealed record D2dOptions
     public D2dPathLoss PathLoss { get; init; } = D2dPathLoss.DistancePower;
 
     [Setting(
-        "Mean D2D propagation delay in an LMUC (before truncation at 0)", Feng, "0 t", "10000 t",
+        "Mean D2D propagation delay in an LMUC (before truncation at 0)", DelaySource, "0 t", "10000 t",
         When = "d2d.enabled=true")]
     public double DelayMeanUnits { get; init; } = 0.5;
 
     [Setting(
-        "Standard deviation of that delay (before truncation at 0)", Feng, "0 t", "10000 t", When = "d2d.enabled=true")]
+        "Standard deviation of that delay (before truncation at 0)", DelaySource, "0 t", "10000 t",
+        When = "d2d.enabled=true")]
     public double DelayDeviationUnits { get; init; } = 0.25;
 
+    // Senders on the same channel interfere with each other, so the assignment affects their rates.
     [Setting(
         "How D2D senders get channels under interference", "Feng 2022, D2D resource scheduling",
         When = "d2d.enabled=true")]
     public D2dScheduling Scheduling { get; init; } = D2dScheduling.MinMax;
 
     /// <summary>
-    /// The propagation delay to each receiver. Default: the delay settings with the default time unit.
+    /// The propagation delay to each receiver. By default it follows the two delay settings, with the default time unit
+    /// of 0.1 s (<c>UsualUnit</c>).
     /// </summary>
     public DelayDistribution Propagation
     {
@@ -104,7 +111,10 @@ public sealed record D2dOptions
         init;
     }
 
-    /// <summary>True in an idealised world in which the channels need not fit into any band.</summary>
+    /// <summary>
+    /// True if the channels need not fit into any band. <c>StatedDelays</c> sets it to make transfers take almost no
+    /// time, so that only the delays that Feng et al. 2022 mention remain.
+    /// </summary>
     internal bool HasUnlimitedSpectrum { get; init; }
 
     /// <summary>

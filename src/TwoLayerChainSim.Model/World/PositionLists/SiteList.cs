@@ -13,10 +13,12 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
 
     /// <summary>Creates the list from a table. Rows with the same position are one site.</summary>
     /// <remarks>
-    /// OpenCelliD has a row for each antenna of a mast, and the Shanghai Telecom data set one for each connection.
+    /// Public data sets repeat positions. OpenCelliD, an open database of mobile masts, has a row for each antenna.
+    /// The Shanghai Telecom data set has a row for each connection.
     /// </remarks>
     public static SiteList FromTable(PositionTable table)
     {
+        // The first of these headings that the table has selects the column. GetCell reads a row's text in a column.
         var idColumn = table.FindColumn("siteid", "stationid", "basestationid", "bsid", "id", "cellid", "cell");
         var labelColumn = table.FindColumn("name", "sitename", "label", "site");
         PositionRow[] rows = [.. table.Rows.DistinctBy(row => row.Location)];
@@ -54,9 +56,10 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
     /// <param name="links">The rate and delay of each link.</param>
     public BackboneGraph Link(MecSites selection, int mecNodes, BackboneOptions links)
     {
-        // The graph is shared by all replications, and a random selection differs in each, so it needs all sites. The
-        // other rules draw nothing, so any streams will do for them.
-        var unusedStreams = new RandomStreams(0, 0);
+        // Places are the indices of all sites, and selection.In returns the site of each MEC node. A random selection
+        // differs in each replication, but all replications share this graph. The graph then needs all sites.
+        // The other rules draw no random numbers, so the seed of these streams has no effect.
+        var unusedStreams = new RandomStreams(seed: 0, replication: 0);
         var sites = selection.Rule == SiteRule.Random
             ? Unlinked.Places
             : selection.In(Unlinked, mecNodes, unusedStreams).Distinct().Order();

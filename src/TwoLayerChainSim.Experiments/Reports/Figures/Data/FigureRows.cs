@@ -49,6 +49,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 
     private static IReadOnlyList<Curve> BuildCurves(IEnumerable<SummaryRow> rows, string? xKey)
     {
+        // Rank is a scheme's fixed position in legends and tables.
         var schemes = rows.GroupBy(row => row.Scheme)
             .OrderBy(scheme => SchemeStyle.Rank(scheme.Key))
             .ThenBy(scheme => scheme.Key, StringComparer.Ordinal);
@@ -57,6 +58,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
             .. schemes.Select(scheme => new Curve(scheme.Key, [.. scheme.Select(ToPoint).OrderBy(point => point.X)])),
         ];
 
+        // Censored is the number of replications that have no value.
         CurvePoint ToPoint(SummaryRow row) =>
             new(GetX(xKey, row.Swept, row.Episode)!.Value, row.Estimate, row.Censored);
     }
@@ -69,7 +71,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
             return episode;
         }
 
-        // With a swept key on the x axis, only rows without an episode number, which summarise a whole run, count.
+        // If a swept key is on the x axis, only rows that describe a whole run are shown. They have no episode number.
         var text = swept.FirstOrDefault(value => value.Key == xKey).Value ?? string.Empty;
         return episode is null ? CsvNumbers.TryParse(text) : null;
     }

@@ -19,7 +19,10 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
     /// <param name="receiver">Index of the receiver, or <see cref="All"/>.</param>
     protected abstract void Tamper(Outbox outbox, int receiver, in ConsensusMessage message);
 
-    /// <summary>The faulty replica's context, which diverts its messages to <see cref="Tamper"/>.</summary>
+    /// <summary>
+    /// The faulty replica's context: the interface through which the correct protocol sends messages and sets timers.
+    /// While the fault is active, it diverts the messages to <see cref="Tamper"/>.
+    /// </summary>
     protected sealed class Outbox(TamperingReplica replica, ReplicaParts parts, FaultWindow window)
         : ReplicaContextDecorator(parts.Context)
     {
@@ -83,7 +86,8 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
                 return false;
             }
 
-            // The phase is null if this replica did not sign the message as a vote.
+            // The phase is null if this replica did not sign the message as a vote. A view change is signed like a
+            // vote, but it asks for a new leader instead of supporting a value.
             var phase = Signer.PhaseOf(message);
             return phase is not null && phase != VotePhase.ViewChange;
         }
