@@ -34,11 +34,14 @@ internal static class EngineChoice
             SimSharp => true,
             _ => throw new InvariantException($"unknown engine {name}"),
         };
+
+        // LadderCalendar is the built-in calendar.
         return usesSimSharp ? () => new SimSharpCalendar() : () => new LadderCalendar();
     }
 
     private static bool IsDominatedByEvents(IReadOnlyList<PlannedRun> runs)
     {
+        // A run's Size is an estimate of its number of events and of its total computing time.
         var events = runs.Sum(run => run.Size.Events);
         var secondsForEvents = new WorkEstimate(events).Seconds;
         var totalSeconds = runs.Sum(run => run.Size.Seconds);

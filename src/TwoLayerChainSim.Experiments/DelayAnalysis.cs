@@ -36,20 +36,24 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
-        // The faster scheme's run of the same replication has the same random numbers.
+        // The faster scheme's run of the same replication has the same random numbers. Swept holds the values of the
+        // axes, so both runs are at the same point.
         var replication = slowRun.Key.Replication;
         var fastRun = runs.First(run => run.Key.Scheme == gap.FastScheme
             && run.Key.Replication == replication
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
         // Simulate the median episode again in both runs. For the slow run, also measure the time that faster resources
-        // would save. With areKindsEnough, only whole kinds, such as all cellular links, are sped up.
+        // would save. To need fewer simulations, speed up only whole kinds of resource, such as all cellular links, and
+        // no single link or node (areKindsEnough).
         var episode = FindMedianEpisode(medianRow);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
             .Explain(episode, threads, CancellationToken.None, areKindsEnough: true, task);
         var fastPath =
             new Explainer(fastRun.Scenario, replication).FindCriticalPath(episode, task, CancellationToken.None);
+
+        // The path is null if the recorded causes do not reach back to the start of the episode.
         if (slow.Path is not { } slowPath)
         {
             return [];
@@ -57,6 +61,8 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
 
         // Words.At is the figure's format for an x value, such as "at {0} devices".
         var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.FormatTick(gap.X));
+
+        // If the comparison has several figures, a prefix such as "Task 1: " names the figure with the gap.
         var panelPrefix = ReportAnswer.GetPanelPrefix(gap.Figure, figures);
         var slower = legend.Label(gap.SlowScheme);
         var faster = legend.Label(gap.FastScheme);

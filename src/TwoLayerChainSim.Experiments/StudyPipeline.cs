@@ -26,7 +26,9 @@ internal sealed class StudyPipeline(
         // Prepare.
         using var programs = new LearningPrograms(cancellation, settings.Location)
         {
-            Notify = notice => progress.Report(new ExperimentProgress(0, 0, "preparing the data") { Notice = notice }),
+            // A total of 0 means that the amount of work is unknown.
+            Notify = notice =>
+                progress.Report(new ExperimentProgress(Done: 0, Total: 0, "preparing the data") { Notice = notice }),
         };
         var study = prepare(programs);
         using var folder = ResultFolder.Create(
@@ -52,13 +54,14 @@ internal sealed class StudyPipeline(
             throw WrapFailure(folder, failure);
         }
 
+        // A part (one machine's share of a study) has only some of the runs, so it is neither analysed nor published.
         if (study.DescribePart(folder) is { } part)
         {
             return new ExperimentOutcome { Folder = folder.Path, TypedFindings = [part] };
         }
 
         // Analyse and publish.
-        progress.Report(new ExperimentProgress(0, 0, "writing tables and figures"));
+        progress.Report(new ExperimentProgress(Done: 0, Total: 0, "writing tables and figures"));
         try
         {
             return Publish(folder, Analyse(folder, study));
@@ -76,6 +79,8 @@ internal sealed class StudyPipeline(
     private static StudyAnalysis Analyse(ResultFolder folder, IPreparedStudy study)
     {
         var analysis = study.Analyse(folder);
+
+        // Results() also lists the runs that never ended. Holds() is true only for completed runs.
         ReplicationResult[] ended = [.. folder.Results().Where(result => folder.Holds(result.Run))];
         var points = ObservedPoint.Collect(study.Points, ended, study.Legend);
         StudyFinding[] inactiveSettings = [.. InactiveSettings.ListWarnings(points)];
@@ -113,6 +118,8 @@ internal sealed class StudyPipeline(
     private static ExperimentOutcome CreateOutcome(ResultFolder folder, StudyAnalysis analysis, ReportContent content)
     {
         var facts = analysis.Facts;
+
+        // If building the tables throws, the outcome has no tables, and optional.LeftOut says why.
         var optional = new OptionalSections();
         var tables = optional.TryBuild(
             "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
@@ -130,6 +137,8 @@ internal sealed class StudyPipeline(
             ],
             Conclusion = content.Conclusion,
             BriefSetup = analysis.BriefSetup,
+
+            // Exact tables have unrounded values for programs. The digest is their rounded summary for people.
             Tables = tables.Exact,
             Digest = tables.Digest,
             Failure = analysis.Failure,
@@ -142,6 +151,8 @@ internal sealed class StudyPipeline(
     {
         var version = manifest.Version == ToolVersion.Text ? string.Empty : $", of version {manifest.Version}";
         var text = $"The results were complete already{version}; nothing was run.";
+
+        // A censored run has no measurements. An overloaded system is a valid reason for that, not an error.
         var errors = manifest.CensoredRuns.Select(run => run.Reason).Where(reason => !Overload.IsReason(reason));
         return new ExperimentOutcome
         {
@@ -164,6 +175,10 @@ internal sealed class StudyPipeline(
         };
     }
 
+    /// <summary>
+    /// Returns whether no verdict contradicts the scenario's expectation. A verdict's <c>IsAsExpected</c> is null if
+    /// the scenario expects nothing.
+    /// </summary>
     private static bool AreAsExpected(IReadOnlyList<Verdict> verdicts) =>
         verdicts.All(verdict => verdict.IsAsExpected != false);
 

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Swarm;
 /// violation although the protocol tolerates them.
 /// </summary>
 /// <param name="Number">The index of the scenario in the campaign.</param>
+/// <param name="Record">The description of the scenario, from which it can be repeated.</param>
 internal sealed record CampaignFailure(long Number, SwarmRecord Record, SwarmResult Result)
 {
     /// <summary>The scenario's number, its verdict and its first five violations.</summary>
@@ -55,8 +56,8 @@ internal sealed class CampaignReport(int failuresMax)
     public ulong TraceHash { get; private set; }
 
     /// <summary>
-    /// Share of inconclusive scenarios: those that decided nothing, with more faults than the protocol tolerates,
-    /// although a quorum was still possible.
+    /// The share of inconclusive scenarios. Such a scenario decided nothing although a quorum was still possible. It
+    /// had more faults than the protocol tolerates, so the lack of a decision does not prove a bug.
     /// </summary>
     public double UnknownShare => (double)Count(SwarmVerdict.Unknown) / Math.Max(1, Scenarios);
 
@@ -159,7 +160,8 @@ internal static class CampaignTables
         [
             new("scenario", failure => failure.Number),
             new("protocol", failure => failure.Record.Protocol),
-            // The signature names the violated rule or, without a violation, the verdict.
+            // Signature is a short text that identifies the kind of failure: the violated rule or, without a violation,
+            // the verdict.
             new("what is wrong", failure => failure.Result.Signature),
         ],
         report.Failures);

@@ -98,6 +98,7 @@ public sealed record VoteCertificate(
     /// <summary>Size of the signatures on the wire in bits.</summary>
     public long SizeBits => Signers.Length * Signature.WireBits;
 
+    /// <summary>The certificate that a message body contains. Here the body is the certificate itself.</summary>
     VoteCertificate? IMessageBody.Certificate => this;
 
     /// <summary>

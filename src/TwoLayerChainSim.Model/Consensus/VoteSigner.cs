@@ -35,8 +35,8 @@ public sealed class VoteSigner
     private readonly bool[]? _voters;
 
     /// <summary>
-    /// A value mixed into every signature, so that a signature of one parallel protocol instance is invalid in the
-    /// others; 0 for instance 0.
+    /// A value mixed into every signature. A replica may run several instances of a protocol side by side, and this
+    /// value makes a signature of one instance invalid in the others. It is 0 for instance 0.
     /// </summary>
     private readonly ulong _domain;
 
@@ -52,12 +52,13 @@ public sealed class VoteSigner
     public int Replica { get; }
 
     /// <summary>Creates the signers of a committee, by replica index.</summary>
-    /// <param name="nodes">Stable numbers of the members, by replica index.</param>
+    /// <param name="nodes">The members' node numbers in the whole simulation, by replica index.</param>
     public static VoteSigner[] ForCommittee(KeyRing keys, IReadOnlyList<int> nodes)
     {
         var secrets = new ulong[nodes.Count];
         for (var i = 0; i < secrets.Length; i++)
         {
+            // Prefix is the first 64 bits of a digest.
             secrets[i] = keys.GetSecret(nodes[i]).Prefix;
         }
 
@@ -116,6 +117,7 @@ public sealed class VoteSigner
         Restate(message, message with { Value = value });
 
     /// <summary>Returns this replica's proposal with another body, signed again if the original was signed.</summary>
+    /// <param name="body">The new body. Its <c>Vote</c> is the digest that replicas vote for.</param>
     public ConsensusMessage Restate(in ConsensusMessage message, IProposalBody body) =>
         Restate(message, message with { Value = body.Vote, Body = body });
 

@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Papers.Games;
 internal abstract class Game(string kind, string description, string source)
 {
     /// <summary>The value of the key <c>kind</c>, which selects the game.</summary>
+    /// <remarks><c>[GameSetting]</c> declares a setting whose allowed words are the games of the catalogue.</remarks>
     [GameSetting]
     public string Kind { get; init; } = kind;
 
@@ -48,7 +49,9 @@ internal sealed record GameResult
     /// <summary>The complete result table, written to CSV.</summary>
     public required ResultTable Table { get; init; }
 
-    /// <summary>The condensed table for display. Default: <see cref="Table"/>.</summary>
+    /// <summary>
+    /// A short table for display; here a digest is a summary, not a hash. Default: <see cref="Table"/>.
+    /// </summary>
     public ResultTable Digest
     {
         get => field ?? Table;

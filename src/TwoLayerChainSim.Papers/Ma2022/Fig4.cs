@@ -12,11 +12,13 @@ internal sealed class Fig4() : Reproduction(
     /// <summary>The label of every finding. The attack "copy" always disguises its copies with 5 % noise.</summary>
     private const string FindingLabel = "copies with 5 % noise";
 
+    /// <summary>The key overrides that make 30 % of the clients lazy.</summary>
     private static readonly string[] Lazy = ["attacks.malicious-fraction=0.3", "attacks.update-attack=copy"];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Three configurations, in the order of the names below.
+        // Run three configurations, in the order of the names below. Each is a list of overrides of the paper's
+        // scenario; the first list is empty.
         var runs = MaSetting.Run(settings, [], Lazy, [.. Lazy, "aggregation.check=watermark"]);
         string[] names = ["no lazy client", "lazy clients", "lazy clients, watermarks"];
         double[][] finalAccuracies = [.. runs.Select(run => run.GetFinalValues(report => report.Accuracy))];
@@ -41,7 +43,8 @@ internal sealed class Fig4() : Reproduction(
                 new Claim(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
                     "the share that is lost, within 0.15 to 0.25",
-                    // A result outside the range counts as undecided, because data and models differ from the paper's.
+                    // The paper used other data and models. The argument "unstated" is a note that says so. With such a
+                    // note, a result outside the range counts as undecided instead of contradicted.
                     Judge.Level(
                         FindingLabel, 1 - (lazy.Average() / honest.Average()), low: 0.15, high: 0.25,
                         unstated: "data and models are others")),
@@ -50,6 +53,10 @@ internal sealed class Fig4() : Reproduction(
             MaSetting.DescribeDeviations(settings));
     }
 
+    /// <summary>Creates the claim that one configuration ends with a higher accuracy than another.</summary>
+    /// <param name="says">The paper's statement.</param>
+    /// <param name="statistic">The description of the difference: which accuracy is subtracted from which.</param>
+    /// <param name="difference">The estimated difference, which must be positive for the claim to hold.</param>
     private static Claim ClaimPositive(string says, string statistic, Estimate difference) => new(
         "Fig. 4", says, $"{statistic}, paired, with 95 % interval",
         Judge.Positive(FindingLabel, difference, "difference"));

@@ -29,7 +29,10 @@ internal sealed class WorldMap : IReportMap
 
     private readonly SimulatedWorld _world;
 
-    /// <summary>The tasks of each cell. Unless tasks share nodes, a task's number is also that of its shard.</summary>
+    /// <summary>
+    /// The numbers of the tasks that have devices in each cell. Unless tasks share MEC nodes, task i runs on shard i,
+    /// so these are also shard numbers.
+    /// </summary>
     private readonly ImmutableArray<ImmutableArray<int>> _tasksOfCells;
     private readonly (int One, int Other)[] _links;
 
@@ -62,6 +65,7 @@ internal sealed class WorldMap : IReportMap
             : "devices talk through their base station.");
 
     /// <summary>True if several tasks share each MEC node, so that a node has no single shard to colour by.</summary>
+    /// <remarks><c>Load.Tasks</c> is the number of such tasks; 0 gives each shard its own task and nodes.</remarks>
     private bool HasSharedNodes => _world.Options.Load.Tasks > 0;
 
     /// <summary>Returns the map of a scenario; null if it would have too many elements to read.</summary>
@@ -144,6 +148,7 @@ internal sealed class WorldMap : IReportMap
                 $"device {device.Id}, {metres:0} m from its base station{suffix}"));
         }
 
+        // An empty name ends the last group, so the legend belongs to no group.
         canvas.BeginGroup(string.Empty);
         DrawLegend(canvas);
         return canvas.ToString();
@@ -181,6 +186,7 @@ internal sealed class WorldMap : IReportMap
             kinds.Add(("malicious device", CreateStyle(SchemeStyle.Black, Marker.Triangle)));
         }
 
+        // A text starts 6 points after its marker. The next marker follows 18 points after the end of the text.
         foreach (var (text, style) in kinds)
         {
             canvas.Marker(x, FigureText.Size, style);
@@ -198,7 +204,7 @@ internal sealed class WorldMap : IReportMap
 
     /// <summary>Returns a marker style without a label or line. Only circles (honest devices) are open.</summary>
     private static PlotStyle CreateStyle(string color, Marker marker) =>
-        new(string.Empty, color, string.Empty, marker, IsOpen: marker == Marker.Circle);
+        new(Label: string.Empty, color, Dash: string.Empty, marker, IsOpen: marker == Marker.Circle);
 
     private PlotStyle GetStyle(Device device) =>
         CreateStyle(GetColor(device.Cell), _world.IsMalicious[device.Id] ? Marker.Triangle : Marker.Circle);

@@ -18,6 +18,8 @@ internal static class SetupSentence
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
         var otherAttacks = DescribeOtherAttacks(points);
+
+        // HasTimedAttack means that a timing-only run has attackers.
         var hasAttackWithoutTraining = points.Any(point => point.HasTimedAttack || point.HasMalfunction);
         if (otherAttacks is null && !hasAttackWithoutTraining && !points.Any(point => point.Run.Trains))
         {
@@ -28,6 +30,8 @@ internal static class SetupSentence
         var trains = points[0].Run.Trains;
         var environment = DescribeIfEqual(points, point => $"environment {point.Settings.Environment}");
         var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
+
+        // Counts holds the numbers of attackers and checks in each finished run. Earlier releases did not record them.
         string?[] clauses = points.Any(point => point.Counts.IsEmpty)
             ? [environment, data, "attacks and checks were not counted, because an earlier release made the runs"]
             :
@@ -73,7 +77,10 @@ internal static class SetupSentence
         return string.Join("; ", clauses.DefaultIfEmpty("no device tampers with its labels"));
     }
 
-    /// <summary>Names the attack on updates and, if it is an informed one, the attackers' knowledge.</summary>
+    /// <summary>
+    /// Names the attack on updates. If the attack is computed from other devices' updates, the text also says whose
+    /// updates the attackers know.
+    /// </summary>
     private static string DescribeUpdateAttack(ObservedPoint point)
     {
         var name = point.Attacks.UpdateAttack;
@@ -98,8 +105,8 @@ internal static class SetupSentence
     }
 
     /// <summary>
-    /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing, skipped
-    /// training and malicious MEC nodes. Returns null if no point has any.
+    /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing (returning
+    /// under a new identity), skipped training and malicious MEC nodes. Returns null if no point has any.
     /// </summary>
     private static string? DescribeOtherAttacks(ImmutableArray<ObservedPoint> points)
     {
@@ -152,7 +159,8 @@ internal static class SetupSentence
 
     private static string DescribeChecks(ImmutableArray<ObservedPoint> points)
     {
-        // Leave out reference schemes, which ignore attacks and so need no check, unless there are no other schemes.
+        // Leave out the ideal baselines, which run without attacks and so need no check, unless there are no other
+        // schemes.
         if (points.Any(point => !point.Scheme.IgnoresAttacks))
         {
             points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);

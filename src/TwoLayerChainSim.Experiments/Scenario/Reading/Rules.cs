@@ -17,7 +17,10 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     /// <summary>Reports an error for <paramref name="key"/> unless <paramref name="holds"/> is true.</summary>
     /// <param name="problem">The reason why the value is invalid.</param>
     /// <param name="allowed">A description of the valid values.</param>
-    /// <param name="others">The other keys of the rule, starting with the one that the user most likely set.</param>
+    /// <param name="others">
+    /// The other keys of the rule. If the user did not set <paramref name="key"/>, the error points to the first of
+    /// these keys that the user did set. List the most likely cause first.
+    /// </param>
     protected void Demand(bool holds, string key, string problem, string allowed, params IEnumerable<string> others)
     {
         string[] keys = [key, .. others];

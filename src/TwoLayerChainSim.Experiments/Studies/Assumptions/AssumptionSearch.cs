@@ -19,7 +19,9 @@ internal sealed class AssumptionSearch
     /// <summary>An alternative that changes the winner's lead by at most this share needs no confirmation.</summary>
     private const double NegligibleShare = 0.1;
 
-    /// <summary>A design that trails the winner's closest rival by this lead is left out of a confirmation.</summary>
+    /// <summary>
+    /// A confirmation leaves out a design if the winner's closest rival leads it by at least this much.
+    /// </summary>
     private const double HopelessLead = 25;
 
     /// <summary>The replications after which a confirmation stops early if the winner is clearly ahead.</summary>
@@ -29,7 +31,10 @@ internal sealed class AssumptionSearch
     private readonly MeasureProbes _measure;
     private readonly Ranking _baseline;
 
-    /// <summary>The baseline's best design. It is also the winner only if it clearly beats all others.</summary>
+    /// <summary>
+    /// The baseline's best design; it is unrelated to a consensus leader. It counts as the winner only if it clearly
+    /// beats all other designs.
+    /// </summary>
     private readonly string _leader;
 
     private AssumptionSearch(RankingQuestion question, MeasureProbes measure, Ranking baseline)
@@ -44,6 +49,7 @@ internal sealed class AssumptionSearch
     public static AssumptionReview Run(
         RankingQuestion question, IReadOnlyList<Alternative> alternatives, MeasureProbes measure)
     {
+        // A probe is a request to simulate and rank designs. Without an alternative, it measures the baseline.
         var baseline = measure([new Probe(Alternative: null, question.Designs.Values, question.Replications)])[0];
         var results = baseline.Ranking is { } ranking
             ? new AssumptionSearch(question, measure, ranking).TryAll(alternatives)
@@ -62,6 +68,8 @@ internal sealed class AssumptionSearch
         if (_baseline.Winner is not null && EarlyReplications < _question.Replications)
         {
             Confirm(EarlyReplications);
+
+            // An alternative is settled if the winner stays, or if its measurement failed and gave no ranking.
             doubtful.RemoveAll(index => results[index].Ranking is not { } ranking || ranking.Winner == _leader);
         }
 
@@ -154,6 +162,7 @@ internal sealed class AssumptionSearch
         var noise = NoiseDeviations * (_baseline.EstimateLead(_leader, rival).StandardDeviation ?? 0);
         if (_baseline.Winner is null)
         {
+            // TiePoints is the lead up to which two designs count as equal.
             return change > Math.Max(Ranking.TiePoints, noise);
         }
 

@@ -13,12 +13,12 @@ internal static class IneffectiveSettings
     public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
         ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
     {
+        // A run with Trials belongs to the command "stress". It tests a single committee and simulates no scheme.
         string[] schemes =
             [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
 
-        // A run with Trials (command stress) always tests a committee under faults. Any other run has faults only if
-        // its scenario lists some.
+        // A run with Trials always has faults. Any other run has faults only if its scenario lists some.
         var injectsFaults = runs.Any(run => run.Trials is not null)
             || points.Any(point => point.Settings.World.Faults.Faults.Any());
         bool IsRelevant(ScenarioDiagnostic diagnostic) =>
@@ -30,6 +30,8 @@ internal static class IneffectiveSettings
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. WarnOfReplacedPartition(read.Scenario!, points),
+
+            // Add the training keys that a user's program ignores, unless reading the scenario has reported them.
             .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
         ];
     }
@@ -65,7 +67,10 @@ internal static class IneffectiveSettings
         }
     }
 
-    /// <summary>Warns if the user asks for IID data, but <c>compare.partition</c> replaces that choice.</summary>
+    /// <summary>
+    /// Warns if the user asks for IID data, but the command <c>compare</c> uses another split. The key
+    /// <c>compare.partition</c> names the split that this command uses in place of IID.
+    /// </summary>
     private static IEnumerable<ScenarioDiagnostic> WarnOfReplacedPartition(
         ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {

@@ -1,4 +1,4 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // Settings need no XML comment, because their attributes describe them.
 
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
@@ -32,7 +32,9 @@ public sealed class TaskBill(TaskRates rates)
     /// <summary>The sum of all amounts due.</summary>
     public Tokens Total { get; private set; }
 
-    /// <summary>Adds the refund of a payment that an edge server made to a device for sensing data.</summary>
+    /// <summary>
+    /// Adds the amount that an edge server paid a device for sensing data. The requestor refunds it to the server.
+    /// </summary>
     public void AddSensing(Account server, Tokens payment) => Add(server, payment);
 
     /// <summary>Adds one round of learning of one edge server.</summary>

@@ -24,7 +24,8 @@ internal sealed class DigitWarp
     private float _xx, _xy, _yx, _yy; // the 2 × 2 matrix of the linear map
     private Vector2 _centre;
 
-    /// <summary>Picks the random distortion for the next image, on a canvas with the given side in pixels.</summary>
+    /// <summary>Draws the random numbers that define the distortion of the next image. It paints nothing.</summary>
+    /// <param name="canvas">The side length of the square image in pixels.</param>
     public void Draw(RandomStream stream, int canvas)
     {
         // NextSigned(b) is a uniform random number between -b and b.
@@ -71,7 +72,8 @@ internal sealed class DigitWarp
             point.Y - 0.5f + above.Y * (1 - lowerWeight) + below.Y * lowerWeight);
     }
 
-    /// <summary>Returns the knot before a coordinate and the smoothstep weight of the next knot.</summary>
+    /// <summary>Returns the knot before a coordinate and the weight of the next knot.</summary>
+    /// <remarks>The weight rises from 0 to 1 along an S-shaped curve (smoothstep), so the field has no kinks.</remarks>
     private static (int Knot, float NextWeight) FindKnot(float coordinate)
     {
         var position = Math.Clamp(coordinate, 0f, 1f) * (Knots - 1);

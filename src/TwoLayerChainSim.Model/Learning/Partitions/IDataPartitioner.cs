@@ -17,7 +17,9 @@ public interface IDataPartitioner
 /// <summary>Helpers that cut a sequence of samples into the devices' shares.</summary>
 internal static class Shares
 {
-    /// <summary>Returns sizes that add up to the total and differ by at most one.</summary>
+    /// <summary>
+    /// Returns the sizes of <paramref name="parts"/> shares that add up to the total and differ by at most one.
+    /// </summary>
     public static int[] EvenSizes(int total, int parts)
     {
         var sizes = new int[parts];
@@ -29,7 +31,7 @@ internal static class Shares
         return sizes;
     }
 
-    /// <summary>Splits the samples into consecutive parts of the given sizes.</summary>
+    /// <summary>Splits the samples into consecutive shares of the given sizes.</summary>
     public static ImmutableArray<ImmutableArray<int>> Cut(ReadOnlySpan<int> samples, ReadOnlySpan<int> sizes)
     {
         var parts = ImmutableArray.CreateBuilder<ImmutableArray<int>>(sizes.Length);

@@ -7,14 +7,15 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>
 /// Updates leave as they arrive; those that arrive during a transfer form the next batch. If most members serve no
 /// cell of the task, their network ports are idle. The source then splits a batch among the members, and each passes
-/// its part on to the others (echoes it), so that all ports share the work.
+/// its piece on to the others (echoes it), so that all ports share the work.
 /// </remarks>
 /// <param name="source">The MEC node that collects the updates.</param>
 /// <param name="members">The MEC nodes of the chain. Those that are down receive nothing.</param>
 internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<int> members)
 {
     /// <summary>
-    /// The other members, starting after the source, so that sources serve different members at once.
+    /// The other running members, starting with the one after the source. Each source thus starts with a different
+    /// receiver, which spreads the load.
     /// </summary>
     private readonly int[] _receivers =
     [
@@ -26,7 +27,7 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
 
     private long _offeredBits;
     private long _waitingBits;
-    private int _partsSent;
+    private int _piecesSent;
 
     /// <summary>Signals that all offered data have arrived; null while nothing is being sent.</summary>
     private Completion? _idle;
@@ -61,8 +62,8 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
             var batchBits = _waitingBits;
             _waitingBits = 0;
 
-            // The task's own MEC nodes are busy sending their updates. Splitting pays off if at least as many other
-            // receivers are free to help.
+            // The task's own MEC nodes are busy sending their updates; the remaining receivers are idle. Split the
+            // batch only if there are at least as many idle receivers as busy nodes.
             var taskNodes = episode.MecNodesUp.Length;
             var hasIdlePorts = _receivers.Length - taskNodes >= taskNodes;
             await (hasIdlePorts ? Disperse(batchBits) : episode.SendBetweenMecNodes(source, _receivers, batchBits));
@@ -73,32 +74,33 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     }
 
     /// <summary>
-    /// Splits a batch into parts of at least one update, and gives each part to the next member to echo.
+    /// Splits a batch into pieces of at least one update, and gives each piece to the next member to echo.
     /// </summary>
     private Task Disperse(long batchBits)
     {
-        var parts = (int)Math.Clamp(batchBits / episode.UpdateBits, 1, _receivers.Length);
-        var partBits = (batchBits + parts - 1) / parts;
-        var firstTurn = _partsSent;
-        _partsSent += parts;
-        return episode.World.ForEach(Enumerable.Range(firstTurn, parts), turn => Echo(turn, partBits));
+        var pieces = (int)Math.Clamp(batchBits / episode.UpdateBits, 1, _receivers.Length);
+        var pieceBits = (batchBits + pieces - 1) / pieces;
+        var firstTurn = _piecesSent;
+        _piecesSent += pieces;
+        return episode.World.ForEach(Enumerable.Range(firstTurn, pieces), turn => Echo(turn, pieceBits));
     }
 
     /// <summary>
-    /// Sends a part to one member, which passes it to the others. The copies of a malfunctioning member do not match
-    /// their digest, so the source then sends the part itself.
+    /// Sends a piece to one member, which passes it to the others. The copies of a malfunctioning member do not match
+    /// their digest, so the source then sends the piece itself.
     /// </summary>
-    /// <param name="turn">The running number of the part, which selects the member.</param>
-    private async Task Echo(int turn, long partBits)
+    /// <param name="turn">The running number of the piece, which selects the member.</param>
+    private async Task Echo(int turn, long pieceBits)
     {
         var index = turn % _receivers.Length;
         int[] others = [.. _receivers[(index + 1)..], .. _receivers[..index]];
-        await episode.SendBetweenMecNodes(source, _receivers[index], partBits);
-        await episode.SendBetweenMecNodes(_receivers[index], others, partBits);
+        await episode.SendBetweenMecNodes(source, _receivers[index], pieceBits);
+        await episode.SendBetweenMecNodes(_receivers[index], others, pieceBits);
         if (episode.Forwarding[_receivers[index]].Malfunctions)
         {
+            // Wait for the repeated transfer, and give the failed verification as its cause in explanations of delays.
             await episode.World.Simulator.Because(
-                EpisodeCauses.NotVerified(_receivers[index]), episode.SendBetweenMecNodes(source, others, partBits));
+                EpisodeCauses.NotVerified(_receivers[index]), episode.SendBetweenMecNodes(source, others, pieceBits));
         }
     }
 }

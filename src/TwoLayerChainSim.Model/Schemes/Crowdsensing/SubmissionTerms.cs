@@ -10,11 +10,14 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// <param name="IsOffered">False if no offer is profitable for the server, so that it stays silent.</param>
 /// <param name="IsAccepted">False if there is no offer, or the device would lose on it and declines.</param>
 /// <param name="Probability">The probability that the device submits the datum after accepting.</param>
-/// <param name="Payment">The price of a submitted datum: its value plus the device's profit.</param>
+/// <param name="Payment">
+/// The price of a submitted datum. It is the sum of two negotiated amounts: the datum's value and the device's profit.
+/// </param>
 public readonly record struct SubmissionTerms(bool IsOffered, bool IsAccepted, double Probability, Tokens Payment)
 {
     /// <summary>Solves the negotiation between one device and its server.</summary>
     /// <param name="options">The parameters of the negotiation, with the privacy leakage of this device's data.</param>
+    /// <param name="solution">The method: the exact optimum, or the formula that the paper publishes.</param>
     public static SubmissionTerms Of(DataSubmissionOptions options, SubmissionSolution solution)
     {
         var game = new SubmissionGame(options);

@@ -14,7 +14,8 @@ internal static class CheckedDistribution
     /// </summary>
     /// <param name="previousModel">The model that devices keep if they get no valid copy.</param>
     /// <param name="receivers">
-    /// Returns the receiving devices of a cell; null for all that have not declined to take part.
+    /// A function that returns the receiving devices of a cell. Without it, all devices that have not declined to take
+    /// part receive the download.
     /// </param>
     public static Task DistributeRecorded(
         this Episode episode, GlobalModel previousModel, long sizeBits, Func<int, IReadOnlyList<int>>? receivers = null)

@@ -21,8 +21,8 @@ public abstract class FlChainChannel : IScheme
         Task = task;
         var nodeCount = world.Options.MecNodes;
 
-        // The members are all MEC nodes. If tasks share them, each task lists its own nodes first, so that the tasks
-        // have different leaders and their proposals leave through different network ports.
+        // The members are all MEC nodes. If tasks share them, WithNeighbours lists the task's own nodes first and then
+        // all others. The tasks thus have different leaders, whose proposals leave through different network ports.
         _mecNodes = world.Shared is null
             ? [.. Enumerable.Range(0, nodeCount)]
             : task.WithNeighbours(least: nodeCount, nodes: nodeCount);
@@ -38,7 +38,9 @@ public abstract class FlChainChannel : IScheme
     /// </summary>
     public GlobalTransfer Transfer { get; init; } = GlobalTransfer.Block;
 
-    /// <summary>True if <see cref="Combine"/> changes nothing, so that each update can leave on arrival.</summary>
+    /// <summary>
+    /// True if <see cref="Combine"/> changes nothing. A MEC node can then forward each update as soon as it arrives.
+    /// </summary>
     internal bool ForwardsEveryUpdate { get; init; }
 
     /// <summary>The simulated world.</summary>
@@ -50,7 +52,9 @@ public abstract class FlChainChannel : IScheme
     /// <inheritdoc/>
     public IReadOnlyList<CertifiedChain> Chains => [_channel.Certified];
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Announces the task, registers the devices of its cells on the channel and sends them the initial model.
+    /// </summary>
     public Task SetUp(Episode episode) => episode.Register(Model, (_channel, Task.Cells));
 
     /// <inheritdoc/>
@@ -66,6 +70,9 @@ public abstract class FlChainChannel : IScheme
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
+
+        // Attach the devices that come back online for the next episode, so that they can receive the new model. Only
+        // the devices that are drawn for that episode (NextSample) download it.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
@@ -115,11 +122,14 @@ public abstract class FlChainChannel : IScheme
         var (next, used) = await episode.AggregateAt(members, Model, collected);
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
 
-        // If the broadcasts have covered all updates, the members hold them and the proposal needs only their digests.
+        // SpreadBits is the size of the updates that were broadcast to all members. If that covers all updates, the
+        // proposal needs only their digests, of RecordBits each.
         var updateBits = collected.Sum(episode.SizeOf);
         var membersHoldUpdates = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
         var payloadBits = (membersHoldUpdates ? (long)collected.Count * Transaction.RecordBits : updateBits)
             + payments.Sum(payment => payment.PayloadBits);
+
+        // Relayed lists the updates as their senders submitted them. The audit compares the block with this list.
         var content = new ModelBlock(
             Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,

@@ -12,6 +12,8 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
 {
     /// <summary>For each episode, the models that have reached all other shards, by shard number.</summary>
     private readonly Dictionary<int, SortedDictionary<int, GlobalModel>> _modelsByEpisode = [];
+
+    /// <summary>For each episode, an awaitable signal that the models of all shards have arrived.</summary>
     private readonly Dictionary<int, Completion> _allArrivedByEpisode = [];
 
     /// <summary>

@@ -64,7 +64,8 @@ public sealed record ChainOptions
         "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
-    // A batch is a group of background transactions that the members exchange outside the blocks.
+    // Background transactions come from users outside the learning tasks. A batch is a group of them that the members
+    // exchange outside the blocks. The source text gives the times of two real systems.
     [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
         "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t", Before = "0 t")]
     public double EntryProcessingUnits { get; init; }
@@ -132,11 +133,13 @@ public sealed record ChainOptions
             + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]
     public string Client { get; init; } = "";
 
+    // In the condition, "none" matches the empty text.
     [Setting("Matching replies the client waits for; 0 means f + 1", "Castro & Liskov 1999, Sec. 4.1",
         0, 1000, When = "consensus.client!=none")]
     public int Replies { get; init; }
 
-    // 35 t is five times the mean duration of a decision over the default links.
+    // The default, 35 t, is five times the mean duration of a decision over the default links. ComputeFirstTimeout
+    // raises the timeout for a committee whose decisions need more work.
     [Setting("First leader timeout, extended if a decision needs longer", "Castro & Liskov 1999, Sec. 4.4; [P] length",
         "0.001 t", "1000000 t")]
     public double ViewTimeoutUnits { get; init; } = 35;
@@ -164,7 +167,9 @@ public sealed record ChainOptions
     public ImmutableArray<CommitteeMember> WithStakes(IEnumerable<CommitteeMember> members) =>
         [.. members.Select((member, k) => member with { Stake = Math.Pow(k + 1, -StakeSkew) })];
 
-    /// <summary>Creates the options for one consensus run, with timeouts that fit its load.</summary>
+    /// <summary>
+    /// Creates a committee's options for one execution of its protocol, with timeouts that fit its load.
+    /// </summary>
     /// <param name="timeUnit">The time unit t.</param>
     /// <param name="load">The load of one decision on the busiest node.</param>
     public CommitteeOptions Committee(string protocol, SimDuration timeUnit, DecisionLoad load)
@@ -179,6 +184,8 @@ public sealed record ChainOptions
             Patience = firstTimeout.Scale(Patience),
             VoteBits = VoteBits,
             ViewsMax = ViewsMax,
+
+            // If a limit on time, views or messages is reached, the block counts as decided if a quorum has decided it.
             QuorumSuffices = true,
         };
     }
@@ -188,8 +195,8 @@ public sealed record ChainOptions
         options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
 
     /// <summary>
-    /// Returns the configured timeout, or twice the busiest node's work for one decision if that is longer. Otherwise a
-    /// large committee would change views without any fault.
+    /// Returns the configured timeout, or twice the busiest node's work for one decision if that is longer. Without
+    /// this extension, a large committee would time out and change views although no node is faulty.
     /// </summary>
     private SimDuration ComputeFirstTimeout(SimDuration timeUnit, DecisionLoad load)
     {

@@ -11,16 +11,14 @@ public enum TaskPlacement
 }
 
 /// <summary>The settings for concurrent learning tasks that share MEC nodes.</summary>
-/// <remarks>
-/// "[P]" is followed by this project's reason for a setting. The number of tasks is a setting because a network planner
-/// wants to know how many tasks a network can carry.
-/// </remarks>
 public sealed record LoadOptions
 {
+    // The source text says why this is a setting: a network planner asks how many tasks a network can carry.
     [Setting("Concurrent learning tasks that share MEC nodes and chains; 0 gives each shard its own task and nodes",
         "[P] as many as a network carries is what a planner asks", 0, 1000)]
     public int Tasks { get; init; }
 
+    // Tasks do not share devices. The key network.devices-per-mec sets the number of a task's devices in each cell.
     [Setting("Cells per task; in each the task has network.devices-per-mec devices of its own", "[P]", 1, 1000,
         When = "load.tasks!=0")]
     public int TaskCells { get; init; } = 3;

@@ -31,6 +31,7 @@ public enum BlockContent
     [Choice("The full updates", "Feng 2022: the block contains the local updates")]
     Updates,
 
+    // The source text means that a block of the local chain (LMUC) also records updates by their digests.
     [Choice("Only their digests, 256 bit each", "[P] as the local block does")]
     Digests,
 }
@@ -52,6 +53,7 @@ public sealed record ShardOptions
         "Feng 2022, task sharding", 1, 100)]
     public int Shards { get; init; } = 1;
 
+    // Null divides the MEC nodes equally among the shards, rounding down.
     [Setting("MEC nodes per shard; the devices of any remaining nodes stay idle",
         "Feng 2022, task sharding; [P] number not given", 1, 1000)]
     public int? ShardMecNodes { get; init; }
@@ -84,6 +86,8 @@ public sealed record ShardOptions
         "Hyperledger Fabric, BatchTimeout", "0 s", "1 h", When = "load.tasks!=0", Before = "0 s")]
     public SimDuration BatchTime { get; init; }
 
+    // A block is full at this number of requests. A request is a task's entry or one background transaction, which
+    // comes from a user outside the learning tasks.
     [Setting("Number of tasks and single transactions at which a block is full; 0 for no limit",
         "Hyperledger Fabric, MaxMessageCount", 0, 1_000_000, When = "load.tasks!=0", Before = "0", SinceRevision = 2)]
     public int BatchCount { get; init; }

@@ -121,7 +121,7 @@ public sealed class BackboneGraph
         IsFullMesh = true,
     };
 
-    /// <summary>Creates a graph with a link between every two sites, the places from a user's list.</summary>
+    /// <summary>Creates a graph with a link between every two sites. The sites come from a user's list.</summary>
     internal static BackboneGraph LinkSites(ImmutableArray<BackboneNode> sites, BackboneOptions options) =>
         new(sites, LinkAllPairs(sites.Length, options)) { IsMeshOfSites = true };
 
@@ -148,8 +148,8 @@ public sealed class BackboneGraph
     }
 
     /// <summary>
-    /// Returns the connected components, largest first and ties by lowest node. Each lists its nodes in ascending
-    /// order.
+    /// Returns the connected components, largest first. Components of equal size are ordered by their lowest node
+    /// index. Each component lists its nodes in ascending order.
     /// </summary>
     public ImmutableArray<ImmutableArray<int>> Components()
     {

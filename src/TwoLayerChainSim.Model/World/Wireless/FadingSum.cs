@@ -1,10 +1,14 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// An approximation of the sum of log2(1 + γ̄·g), the bit/s per Hz of a radio link, over many coherence blocks (periods
-/// of constant fading). Here γ̄ is the mean signal-to-noise ratio, and each block has an independent gain g that is
-/// exponentially distributed with mean 1. It makes a long transfer as cheap to simulate as a short one.
+/// An approximation of the total capacity of a fading radio link over many coherence blocks. It makes a long transfer
+/// as cheap to simulate as a short one.
 /// </summary>
+/// <remarks>
+/// A block here is a period of constant fading, not a block of a ledger. In one block the link carries log2(1 + γ̄·g)
+/// bit/s per Hz, where γ̄ is the mean signal-to-noise ratio and g is the block's gain. The gains are independent and
+/// exponentially distributed with mean 1. "The sum" below is the sum of these rates over the blocks.
+/// </remarks>
 internal static class FadingSum
 {
     /// <summary>

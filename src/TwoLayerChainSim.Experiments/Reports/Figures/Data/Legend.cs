@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </remarks>
 internal sealed class Legend(ImmutableArray<Variant> variants)
 {
+    /// <summary>Dash patterns: alternating lengths of dashes and gaps in points. The empty one is solid.</summary>
     private static readonly string[] Dashes = ["", "5 2.5", "6 2 1.5 2", "9 2", "1.5 2.5"];
 
     /// <summary>The legend of a study without variants.</summary>

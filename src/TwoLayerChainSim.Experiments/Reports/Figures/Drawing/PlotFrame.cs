@@ -25,9 +25,12 @@ internal sealed class PlotFrame
         Bottom = bottom;
         var tickLabelWidth = y.Ticks.Major.Max(tick => FigureText.Width(FigureText.FormatTick(tick)));
         var axisTitleWidth = 1.75 * FigureText.Size;
+
+        // The tick labels end 5 points to the left of the y axis.
         Left = start + axisTitleWidth + 5 + tickLabelWidth;
     }
 
+    /// <summary>The x coordinate of the y axis. The title and tick labels of that axis lie further left.</summary>
     public double Left { get; }
 
     public double Right { get; }
@@ -49,6 +52,7 @@ internal sealed class PlotFrame
     /// <summary>Draws the grid and both axes with their tick labels and titles.</summary>
     public void Draw(IFigureCanvas canvas)
     {
+        // A major tick mark is 3 points long, a minor one 1.5. The x axis title keeps a bottom margin of 3 points.
         foreach (var tick in _y.Ticks.Major)
         {
             canvas.Line(Left, Y(tick), Right, Y(tick), SchemeStyle.Grid);
@@ -81,7 +85,11 @@ internal sealed class PlotFrame
     private List<string> WrapLabel(double tick)
     {
         var lines = new List<string>();
+
+        // Keep 2 points between neighbouring labels.
         var availableWidth = ((Right - Left) / _x.Ticks.Major.Count) - 2;
+
+        // Only an axis of categories has names for its positions.
         var isNumericAxis = _x.Axis.Names.IsEmpty;
         foreach (var word in _x.Axis.TextOf(tick).Split(' '))
         {

@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class CurveSource
 {
     /// <summary>
-    /// The most points per curve at which single runs are drawn. Longer curves are sampled, because TeX has little
-    /// memory.
+    /// The maximum number of a curve's points that get dots for their individual runs. A longer curve gets them only at
+    /// evenly spaced points, because TeX has little memory.
     /// </summary>
     private const int MaximumPointsWithRuns = 50;
 
@@ -13,11 +13,12 @@ internal static class CurveSource
     /// <param name="index">The position of the curve in the figure.</param>
     public static string Write(Figure figure, int index)
     {
+        // BarColors is empty unless the bars are coloured by their x position.
         var plots = figure.BarColors.IsEmpty ? WritePlot(figure, figure.Curves[index]) : WriteBars(figure, index);
         return WriteBand(figure, index) + plots + WriteRuns(figure, index);
     }
 
-    /// <summary>Writes a labelled horizontal line for each of the figure's targets.</summary>
+    /// <summary>Writes a labelled horizontal line for each target, which is a y value that the figure marks.</summary>
     public static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
     {
         // The label is attached to the end of the line, so the line is drawn towards the label's side.
@@ -48,9 +49,10 @@ internal static class CurveSource
         var step = (curve.Points.Count / MaximumPointsWithRuns) + 1;
         var dots =
             from point in curve.Points.Where((_, i) => i % step == 0)
-            from run in point.GetDrawnRuns()
-            where run > 0 || !figure.Y.IsLogarithmic
-            select FormattableString.Invariant($"{command} (axis cs:{point.X + shift},{run}) circle[radius=1pt];\n");
+            from runValue in point.GetDrawnRuns()
+            where runValue > 0 || !figure.Y.IsLogarithmic
+            select FormattableString.Invariant(
+                $"{command} (axis cs:{point.X + shift},{runValue}) circle[radius=1pt];\n");
         return string.Concat(dots);
     }
 
@@ -108,6 +110,7 @@ internal static class CurveSource
         var shift = FormattableString.Invariant($"bar shift={GetBarShift(figure, index):0.####}");
         var bars = curve.Points.Select(point =>
         {
+            // Bars stand at x = 1, 2 and so on.
             var color = Pgfplots.WriteColor(figure.BarColors[(int)point.X - 1]);
             var onlyThisBar = FormattableString.Invariant($"restrict x to domain={point.X}:{point.X}");
             var options = $"draw={color},fill={color},{opacity},{shift},{onlyThisBar},forget plot";

@@ -33,7 +33,7 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
 
     /// <summary>
     /// Whether SkiaSharp's native library is available, found by drawing a tiny image. The build includes it only for
-    /// the usual kinds of machine.
+    /// Linux (x64 and ARM64), Windows (x64) and macOS.
     /// </summary>
     public static bool IsAvailable => Paint(canvas =>
     {
@@ -137,6 +137,9 @@ internal sealed class PngCanvas(Func<string, SKTypeface?>? fontWith = null) : IF
     private static Coordinates[] ToCoordinates(IEnumerable<(double X, double Y)> points) =>
         [.. points.Select(point => new Coordinates(point.X, point.Y))];
 
+    /// <summary>
+    /// Parses alternating lengths of dashes and gaps in points, such as "4 2". An empty text means a solid line.
+    /// </summary>
     private static LinePattern ParseDash(string dash)
     {
         if (dash.Length == 0)

@@ -35,14 +35,16 @@ internal static class PlanFigures
         var delays = targetMetrics.Append(LoadMetrics.DelayOfMost).DistinctBy(metric => metric.Name);
         var speedFigures = DrawSweep(table.Rows, [.. delays, LoadMetrics.Throughput]);
 
-        // Percentiles are measured only when tasks share the MEC nodes. Without them, draw the mean delay.
+        // Percentiles are measured only when tasks share the MEC nodes. Fewer than two figures means that there is no
+        // percentile figure beside that of the throughput, so draw the mean delay instead.
         if (speedFigures.Length < 2)
         {
             return DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);
         }
 
-        // A candidate that was left out has no runs, but a formula gives its capture probabilities. Add them as rows.
-        // There is one capture metric each for 1, 2, 3 and 4 Byzantine nodes.
+        // The planner leaves out some candidates without a run, for example because their chains are unsafe. A formula
+        // still gives their capture probabilities, so add these as rows. There is one capture metric each for 1, 2, 3
+        // and 4 Byzantine nodes.
         var leftOutCaptures =
             from candidate in candidates
             where candidate.Verdict == PlanVerdict.LeftOut
@@ -94,7 +96,8 @@ internal static class PlanFigures
             return target.LimitSeconds;
         }
 
-        // A throughput target asks for the same number of episodes per second with any number of tasks.
+        // The argument of EpisodesPerSecond is the number of tasks. A throughput target does not depend on it, so 1
+        // serves for all candidates.
         var isThroughputTarget = target.Name == "throughput";
         return isThroughputTarget && metric == LoadMetrics.Throughput.Name ? target.EpisodesPerSecond(1) : null;
     }
@@ -107,10 +110,13 @@ internal static class PlanFigures
     {
         var x = PlanWords.Axis(figure.X.Column);
 
-        // The caption of a delay percentile starts with the metric's definition.
+        // The title of a delay percentile derives from its metric's name and starts with "Load delay"; shorten that.
+        // Its caption starts with the metric's definition.
         var (y, meaning) = LoadMetrics.DelayNamed(figure.Y.Column) is { } delay
             ? (figure.Y.Title.Replace("Load delay", "Delay", StringComparison.Ordinal), $"{delay.Meaning} ")
             : (figure.Y.Title, "");
+
+        // FigureForm.Cells is a heat map.
         return figure.Form == FigureForm.Cells ? figure : figure with
         {
             Title = $"{y} by {x.ToLowerInvariant()}",
@@ -135,6 +141,7 @@ internal static class PlanFigures
             yield break;
         }
 
+        // The unit "1" marks a dimensionless number.
         var y = new FigureAxis(id, yTitle, Unit: "1") { Lowest = 0, Highest = 1 };
         yield return figures.Any(figure => figure.Curves.Count > 1)
             ? highest with { Y = y, Title = $"{title}: {getLabel(figures.IndexOf(highest)).ToLowerInvariant()}" }

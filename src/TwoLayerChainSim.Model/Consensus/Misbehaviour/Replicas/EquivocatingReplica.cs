@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </remarks>
 /// <param name="coalition">The colluding replicas, which this replica joins.</param>
 /// <param name="other">Derives the second half's proposal from the original one.</param>
+/// <param name="window">The period in which the replica misbehaves.</param>
 public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Proposal> other, FaultWindow window)
     : TamperingReplica(window)
 {
@@ -18,7 +19,8 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
         "equivocating-leader",
         "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
-        // Variant derives a second valid proposal from the original one.
+        // The scene describes the fault and its committee. Committee.Variant is the function that derives a second
+        // valid proposal from the original one; it is unrelated to the variants of a study.
         scene => new EquivocatingReplica(scene.Coalition, scene.Committee.Variant, scene.Fault.Window))
     {
         // The replica sends false messages, which a protocol that tolerates only crashes cannot withstand.
