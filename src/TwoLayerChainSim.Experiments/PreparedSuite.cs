@@ -59,10 +59,14 @@ internal sealed class PreparedSuite : IPreparedStudy
         // WithProgramInfo and WithScenario copied the runs, in the same order. The series must refer to these copies.
         var copies = experiment.Runs.Zip(Points).ToDictionary(pair => pair.First.Key, pair => pair.Second);
         _suite = experiment.Suite!.WithRuns(run => copies[run.Key]);
+
+        // Share is set only if the study is split over machines. It names the part that this machine executes.
         _ownSeries = settings.Share is { } share ? _suite.SelectPart(share.Part) : _suite.Series;
 
-        // The plan is open: it lists no runs in advance, because the search chooses them.
+        // OwnParts.ConfigComment names the extensions, such as schemes, that a user's C# program has added.
         var configYaml = OwnParts.ConfigComment + recorded.Scenario.ToYaml();
+
+        // The plan is open: it lists no runs in advance, because the search chooses them.
         Plan = new ResultPlan(recorded.Scenario.Name, configYaml, recorded.SweptKeys, runs: [])
         {
             IsOpen = true,
@@ -73,15 +77,18 @@ internal sealed class PreparedSuite : IPreparedStudy
     public ResultPlan Plan { get; }
 
     /// <summary>All runs. <see cref="Analyse"/> removes those that stalled.</summary>
-    /// <remarks>The pipeline warns of a defence that never acted in a run. After a stall, that is expected.</remarks>
+    /// <remarks>
+    /// A run stalls if an attack makes its episodes too slow or leaves too many of them without an update. A defence
+    /// may then get no chance to act. The removal keeps the pipeline from warning that the defence never acted.
+    /// </remarks>
     public IReadOnlyList<PlannedRun> Points { get; private set; }
 
     public Legend Legend { get; }
 
     public void Run(ResultFolder folder)
     {
-        // The command collect accepts a part once it has as many runs as its note says. Until the search ends, the
-        // note therefore gives the maximum number.
+        // Each part of a split study has a note, a file that states its number of runs. The command collect accepts the
+        // part once it has that many runs. Until the search ends, the note therefore gives the maximum number.
         WritePartNote(folder, runs: SuitePlan.ListRuns(_ownSeries).Length);
 
         var search = new BreakingSearch(_suite.Settings, folder.Find);

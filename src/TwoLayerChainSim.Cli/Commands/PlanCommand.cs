@@ -91,7 +91,8 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
             return OperatorQuestion.Expand(ScenarioReader.ReadFile(file, overrides));
         }
 
-        var read = ScenarioReader.ReadText("name: plan", "plan", overrides);
+        // Without a file, the options change a scenario that has only a name. Messages call this text "plan".
+        var read = ScenarioReader.ReadText(text: "name: plan", file: "plan", overrides);
         if (read.Scenario is { Settings.Plan.Vary.IsEmpty: true } scenario && !OperatorQuestion.IsAsked(scenario))
         {
             throw new InputException(scenario.Settings.World.BackboneFile is null
@@ -134,7 +135,9 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         var symbol = text[number.Length..].Trim();
         var unit = Dimension.Time.Units.FirstOrDefault(candidate => candidate.Symbol == symbol);
         var isValidNumber = NumberText.FindProblem(number) is null;
-        return isValidNumber && unit?.ToSi(number, 0) is > 0 and <= MaximumSeconds and var seconds
+
+        // The scenario's time unit t is not known yet. Its length is given as 0, so a time in t is rejected.
+        return isValidNumber && unit?.ToSi(number, timeUnitSeconds: 0) is > 0 and <= MaximumSeconds and var seconds
             ? TimeSpan.FromSeconds(seconds)
             : throw new InputException(
                 $"{Time.Name}: found '{text}'; allowed: a time with its unit up to 1000 h, such as 90s or 5min");
@@ -164,6 +167,7 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
             return interruption.ExitCode ?? ExitCodes.Done;
         }
 
+        // Tell the user about any external training program that the scenario or a value in plan.vary names.
         ProgramNotice.Write([scenario, .. ProgramAlternatives.ListAxisValues(scenario, "plan.vary")]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))

@@ -226,6 +226,8 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         Console.Error.WriteLine(path);
     }
 
-    /// <summary>A scheme or variant to explain, with its name for data and its label for readers.</summary>
+    /// <summary>
+    /// A scheme or variant to explain. Name is its id, as in JSON and CSV. Label is its display name.
+    /// </summary>
     private sealed record Subject(string Name, string Label, ResolvedScenario Scenario);
 }

@@ -39,7 +39,10 @@ internal sealed record ExperimentFacts
     /// <summary>The outcomes of the tested claims, the most important first.</summary>
     public IReadOnlyList<Verdict> Verdicts { get; init; } = [];
 
-    /// <summary>Whether the verdicts answer a user's question, for which no outcome is the expected one.</summary>
+    /// <summary>
+    /// Whether the verdicts answer a user's question, as in the command <c>plan</c>. The report then does not call a
+    /// verdict "not as expected", even if its <c>IsAsExpected</c> is false.
+    /// </summary>
     public bool AnswersQuestion { get; init; }
 
     /// <summary>The final state of each ledger of each finished run, in any order.</summary>

@@ -27,6 +27,7 @@ internal sealed class ComparisonConclusion(
     /// <param name="figures">The report's figures, one of which is chosen to stand beside the verdict.</param>
     public Conclusion? Build(IReadOnlyList<Figure> figures)
     {
+        // A comparison of incentives has its own verdict, taken from the figure that compares several quantities.
         if (table.SweptKeys.Contains(ParetoFigures.Incentive))
         {
             var tradeOffs = figures.FirstOrDefault(figure => !figure.Quantities.IsDefaultOrEmpty);
@@ -35,8 +36,9 @@ internal sealed class ComparisonConclusion(
                 : PaymentConclusion.Build(tradeOffs, legend) ?? ParetoAnswer.Conclude(tradeOffs);
         }
 
-        // The verdict rests neither on what-if runs nor on runs with only the delays that the paper states. It takes
-        // the accuracy from the training runs, and the delay from the timing-only runs with the most devices.
+        // The verdict ignores what-if runs. It also ignores "stated" runs, which count only the delays that Feng et al.
+        // (2022) state. It takes the accuracy from the training runs, and the delay from the timing-only runs with the
+        // most devices.
         PlannedRun[] main = [.. runs.Where(run => !run.IsWhatIf && run.Key.GetSweptValue("delays") != "stated")];
         var trainingRun = main.FirstOrDefault(run => run.Key.GetSweptValue(Study.PurposeColumn) == "accuracy");
         var timingRun = main.Where(run => run.Key.GetSweptValue(Study.PurposeColumn) == "delay")
@@ -69,6 +71,8 @@ internal sealed class ComparisonConclusion(
         var incentive = settings.Incentive;
         var isPaid = incentive != NoIncentive.Entry.Name && incentive != PlainDeadline.Entry.Name;
         var isCommon = runs.All(run => run.Scenario.Settings.Incentive == incentive);
+
+        // Share is the fraction of devices that can meet the plain deadline. The value 1 switches the baseline off.
         var hasBaseline = settings.Incentives.PlainDeadline.Share < 1;
         return isPaid && isCommon && hasBaseline
             ? $"These runs have no unpaid baseline. Run compare with --incentive none,{incentive} to see what the "

@@ -16,6 +16,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// decides whether the mean score reaches the required mean. A sensitivity analysis then repeats one candidate with
 /// failed sites (an outage) and with changed assumptions. Formatting helpers such as <c>Names</c>, <c>Number</c> and
 /// <c>Achieved</c> come from <see cref="PlanWords"/>.
+/// <para>
+/// <c>state.Best</c> is the answer or, without one, the cheapest open candidate whose runs meet the targets so far.
+/// An operator's question is a plan that is given as devices, sites and a deadline. Only such a plan has a sensitivity
+/// analysis, and <c>state.Varied</c> is the candidate that it repeats.
+/// </para>
 /// </remarks>
 internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 {
@@ -86,7 +91,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
 
-        // If the deadline is missed, better conditions that still miss it are not worth a sentence.
+        // Choice is the cheapest candidate that meets the deadline under the changed assumption, or null. If no
+        // candidate meets the deadline before or after the change, the assumption gets no sentence.
         .. state.Assumptions.Where(effect => state.Best is not null || effect.Choice is not null)
             .Take(MaxSentences).Select(DescribeAssumption),
         new StudyFinding("run-count", Importance.Setup, RunCount),
@@ -167,6 +173,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             if (candidate.Bound is (_, var members, { BlocksPerSecond: > 0 and < double.PositiveInfinity } capacity))
             {
                 var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
+
+                // In PartsPerBlock, a part is one task's model.
                 var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
 
                 // Binding names the bottleneck. Asked is the number of episodes per second that the targets imply.

@@ -63,8 +63,8 @@ internal static class PlanWords
             _ => $"A shard tolerates up to {safety.Byzantine} Byzantine validators.",
         };
 
-        // For example: "2 % with 2 Byzantine MEC nodes, 9 % with 3". Repeated probabilities are left out; the cast to
-        // float makes those equal that differ only by rounding.
+        // For example: "2 % with 2 Byzantine MEC nodes, 9 % with 3". If several numbers of nodes have one probability,
+        // such as 100 %, only the smallest is listed. The cast to float hides differences from rounding errors.
         var risks = safety.Risks.DistinctBy(risk => (float)risk.Probability).Select((risk, index) =>
         {
             var percent = risk.Probability < 1e-4 ? "below 0.01" : Number(100 * risk.Probability);

@@ -54,7 +54,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         foreach (var recording in recordings)
         {
             RecordedEvent[] events = [.. recording.Events];
-            var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, 3);
+            var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, digits: 3);
             html.Add($"<div class=\"episode\" data-episode=\"{CreateData(recording, events).ToJsonString()}\">")
                 .Add($"<h3>{recording.Label}: {seconds} s</h3>");
 

@@ -15,7 +15,7 @@ internal static class ReportPage
     public const string FileName = "report.html";
 
     /// <summary>Starts a page, up to the opening body tag. Only the given scripts are allowed to run in it.</summary>
-    public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, default, scripts);
+    public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, css: default, scripts);
 
     /// <summary>Starts a page like <see cref="Begin"/>, with additional style rules.</summary>
     public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
@@ -59,14 +59,15 @@ internal static class ReportPage
         var mainFigure = AddShortAnswer(html, content);
         AddWarnings(html, content.Warnings);
 
-        // Unexpected verdicts come early, unless the short answer has just given them.
+        // If a verdict is unexpected, the verdicts come before the findings. A study that answers a user's question is
+        // an exception, because its short answer already gives the outcome.
         var hasSurprise = !facts.AnswersQuestion && facts.Verdicts.Any(verdict => verdict.IsAsExpected == false);
         if (hasSurprise)
         {
             AddVerdicts(html, facts);
         }
 
-        AddAnswer(html, facts, content);
+        AddFindings(html, facts, content);
         AddFigures(html, content with { Figures = [.. content.Figures.Where(figure => figure != mainFigure)] });
         content.Player?.AddSection(html);
         if (!hasSurprise)
@@ -92,10 +93,10 @@ internal static class ReportPage
     {
         double?[] completed = [.. table.GetRows(Metrics.Completed).Select(row => row.Measurement.Value)];
         var state = facts.IsInterrupted ? "Interrupted: " : string.Empty;
-        var share = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
+        var allOrCount = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
         html.Add($"<header><h1>{facts.Title}</h1>");
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
-            .Add($"{state}{share} {completed.Length} planned runs completed.</p></header>");
+            .Add($"{state}{allOrCount} {completed.Length} planned runs completed.</p></header>");
     }
 
     /// <summary>Appends the first screen, and returns the figure that it shows; null if it shows none.</summary>
@@ -154,7 +155,7 @@ internal static class ReportPage
         html.Add($"</ul></section>");
     }
 
-    private static void AddAnswer(Html html, ExperimentFacts facts, ReportContent content)
+    private static void AddFindings(Html html, ExperimentFacts facts, ReportContent content)
     {
         // The first screen has room for only some of the caveats.
         var otherCaveats = (content.ShortAnswer?.Caveats ?? []).Skip(ShortAnswer.MaxCaveats)

@@ -6,7 +6,12 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the attack suite: each design's weakest point, the chart and the tables.</summary>
-/// <remarks>A design is a scheme or a variant. Its baseline is its result without attackers.</remarks>
+/// <remarks>
+/// A design is a scheme or a variant. Its baseline is its result without attackers. A share is a percentage of
+/// attackers. A breaking point is the smallest share at which a design becomes inaccurate, backdoored, stalled or
+/// unsafe. A point's <c>Cell</c> is no radio cell: it names the design, the partition of the data and the attack. A
+/// point's <c>Worst</c> is the replication that broke at the smallest share.
+/// </remarks>
 /// <param name="points">The breaking point of each design, partition of the data and attack.</param>
 internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
 {
@@ -40,6 +45,8 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         return new ReportContent([SuiteChart.Build(suite, points, legend, breakingPoints)], findings)
         {
             Conclusion = new Conclusion(verdict, summary),
+
+            // Exact has the unrounded tables for CSV and JSON. Digest has the rounded summary; it is not a hash.
             Tables = new OutcomeTables(Exact: [breakingPoints, baselines], Digest: [summary]),
         }.WithLegend(legend);
     }
@@ -61,7 +68,8 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         points.Where(point => point.Cell.Design == design && point.Cell.Attack == attack);
 
     /// <summary>
-    /// Names the weakest point of each design, the strongest design first. Equal ones share a clause.
+    /// Names the weakest point of each design, the strongest design first. Designs with the same weakest point are
+    /// named in one clause.
     /// </summary>
     private string DescribeWeakestPoints()
     {

@@ -47,6 +47,8 @@ internal static class BriefSetup
         var cellSizes = scenarios.SelectMany(
             scenario => DeviceFile.CountDevicesByCell(scenario).DefaultIfEmpty(scenario.Settings.World.DevicesPerMec));
         var range = FormatRange(cellSizes.Select(size => (double)size));
+
+        // If each replication draws other sites, the cell sizes vary. They were counted in replication 0 only.
         var scope = worlds.Any(DeviceFile.VariesByReplication) ? " in replication 0" : string.Empty;
         return $"{nodes} and {total} ({range} per node{scope})";
     }
@@ -67,6 +69,8 @@ internal static class BriefSetup
         // A reference scheme that is never attacked would extend every range to zero.
         var runs = points.Where(point => !point.Scheme.IgnoresAttacks).SelectMany(point => point.Counts).ToArray();
         var trains = points[0].Run.Trains;
+
+        // One device may change both its labels and its update, so the sum of the two counts could count it twice.
         int CountMalicious(RunActivity run) =>
             trains ? Math.Max(run.LabelTamperers, run.UpdateFalsifiers) : run.Attackers;
 
@@ -80,6 +84,8 @@ internal static class BriefSetup
                 let identities = (double)point.Attacks.SybilIdentities
                 let extraIdentities = run.MaliciousDevices - (run.MaliciousDevices / identities)
                 select 100.0 * CountMalicious(run) / identities / (run.Devices - extraIdentities);
+
+            // KnownScope says whose updates the attackers know. It is null for an attack that needs no such knowledge.
             string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
             var knowledge = scopes.Length > 0 ? $" that know {string.Join(" or ", scopes)}" : string.Empty;
             yield return $"{FormatRange(percentages)} % malicious devices{knowledge}";

@@ -19,7 +19,9 @@ internal sealed record ShortAnswer(
     /// <summary>The id of the finding that gives the success of a backdoor.</summary>
     public const string BackdoorId = "backdoor";
 
-    /// <summary>The ids of the most serious caveats, in order: missing results, then a backdoor.</summary>
+    /// <summary>
+    /// The ids of the most serious caveats, in order: an interruption, failed runs, overload, divergence, a backdoor.
+    /// </summary>
     private static readonly string[] UrgentIds =
         ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId];
 

@@ -32,7 +32,8 @@ internal sealed class DependentDefaults
 
     /// <summary>
     /// The keys whose defaults depend on other keys: those that this class adjusts and those that an environment sets.
-    /// It also has the keys that replace an environment's value (<see cref="EnvironmentValue.Unless"/>).
+    /// The set also has the keys in <see cref="EnvironmentValue.Unless"/>. Setting such a key switches off one of the
+    /// environment's values.
     /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
@@ -180,7 +181,8 @@ internal sealed class DependentDefaults
         const double minHz = 1e3, maxHz = 1e12, unitPerSlowestSpeed = 1.4;
         var slowestHz = Math.Max(minHz, Math.Round(ProcessorSpeeds.GetSlowestHz(world)));
 
-        // Listed devices may all be faster than the speed distribution, whose maximum is the highest valid pace.
+        // A valid pace is at most FastestHz, the maximum of the speed distribution. The devices in a device file may
+        // all be faster than that, so the pace is capped.
         Set(StackelbergPace, Math.Min(slowestHz, Math.Max(minHz, world.Devices.FastestHz)));
         Set(ContractFrequencyUnit, Math.Min(Math.Round(unitPerSlowestSpeed * slowestHz), maxHz));
     }

@@ -25,6 +25,8 @@ internal static class ScenarioWork
         // Each multiply-add of the model takes 2 operations in the forward pass and 4 in the backward pass.
         const double OperationsPerMultiplyAdd = 6;
         var multiplyAddsPerSample = world.Learning.SizeOfModel().OperationCount;
+
+        // Passes is the number of epochs per episode. It is 1 for a user's program, whose count covers all epochs.
         return OperationsPerMultiplyAdd * multiplyAddsPerSample
             * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
     }

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <remarks>
 /// A committee's cost grows faster than its size, so the mean cell size would underestimate cells of unequal size.
 /// </remarks>
-/// <param name="Count">The number of committees.</param>
+/// <param name="Kind">The kind of committee: its layer (local or global), protocol and types of members.</param>
+/// <param name="Count">The number of committees. It is an estimate and may be fractional.</param>
 /// <param name="Members">The number of members of each.</param>
 /// <param name="CellDevices">The devices in the cell of each local committee; 0 for global committees.</param>
 internal sealed record CommitteeGroup(CommitteeOf Kind, double Count, int Members, int CellDevices)

@@ -43,6 +43,7 @@ internal static class BackboneFile
     /// <summary>Counts the nodes of <c>backbone.file</c> that can host a MEC node.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int CountSites(ResolvedScenario scenario) =>
+        // Unlinked is a graph of the listed sites without links. Places are the possible hosts of MEC nodes.
         (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
 
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
@@ -116,8 +117,9 @@ internal static class BackboneFile
                 $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
         }
 
-        // The site rule selects the backbone nodes that host MEC nodes. Only for the rule "first" are they checked
-        // here: they are the first entries of graph.Places, the list of all nodes that are able to host one.
+        // The site rule (backbone.sites) selects the hosts of the MEC nodes from graph.Places, the possible hosts. The
+        // rule "first" takes the first entries, so the named node must be among them. Under any other rule, the named
+        // node only has to exist.
         bool CanHostMecNode(string name) => graph.Find(name) is { } node
             && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
     }

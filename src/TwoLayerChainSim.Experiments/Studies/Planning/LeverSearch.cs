@@ -2,9 +2,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>The search for the first step of a <see cref="PlanLever"/> that meets an operator's deadline.</summary>
 /// <remarks>
-/// The search first estimates the step with few runs. They repeat the replications that were the slowest without any
-/// change: equal replications share their random draws, so these are likely to be slow again. The estimate is then
-/// confirmed on new replications, which makes the confirmation independent of it.
+/// A lever is something that an operator can change, and a step is one of its values. The steps are ordered from slow
+/// to fast episodes. The search first estimates the step with a few screening runs. They repeat the replications that
+/// were the slowest without any change: equal replications share their random draws, so these are likely to be slow
+/// again. The estimate is then confirmed on new replications, which makes the confirmation independent of it.
 /// </remarks>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="baseline">The runs without any change.</param>
@@ -120,6 +121,8 @@ internal sealed class LeverSearch(
 
             var weakest = evidence.Min();
             var isMet = weakest >= 1 / error;
+
+            // The test gives up on the step once the evidence for a target is below error, or at the limit of runs.
             if (isMet || weakest < error || samples.Count == MaxConfirmationRuns)
             {
                 return (isMet, [.. samples]);

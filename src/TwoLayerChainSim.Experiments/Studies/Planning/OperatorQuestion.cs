@@ -42,9 +42,13 @@ internal static class OperatorQuestion
     [
         ("environment", EnvironmentCatalog.Metro.Name), ("learning.mode", "timing-only"),
         ("network.placement", "uniform"),
-        ("load.tasks", "1"), ("gmuc.chains", "area"), ("gmuc.shared-sending", "true"),
-        ("two-layer.lmuc-committee", "4"),
-        ("d2d.enabled", "false"), ("radio.fading", "ergodic"), ("attacks.malicious-fraction", "0"),
+        ("load.tasks", "1"),
+        ("gmuc.chains", "area"), // Each shard is the chain of one group of sites.
+        ("gmuc.shared-sending", "true"), // The sites of a shard divide the sending of a model to other shards.
+        ("two-layer.lmuc-committee", "4"), // Four devices vote in each cell.
+        ("d2d.enabled", "false"),
+        ("radio.fading", "ergodic"), // A radio link always has its mean rate, which suits very large runs.
+        ("attacks.malicious-fraction", "0"),
         ("attacks.malfunctioning-mec-nodes", "0"), ("plan.runs", "800"),
         ("consensus.patience", "0"), // A committee that gave up would end its episode early, without a model.
     ];
@@ -104,6 +108,7 @@ internal static class OperatorQuestion
 
             // In a network file, a router sends on all its links at once: it has a port for each pair of nodes. In a
             // full mesh, a server's links share its one network card.
+            // Concurrent tasks delay each other, so their runs need several episodes, the first of which is warm-up.
             .. Assume(
                 scenario, ("backbone.port", hasRouters ? "pair" : "shared"),
                 ("episodes", tasks > 1 ? "5" : "1"),
@@ -121,7 +126,7 @@ internal static class OperatorQuestion
 
         if (plan.ModelSizeBits > 0)
         {
-            var bitsPerParameter = ChainOptions.ModelBits(1);
+            var bitsPerParameter = ChainOptions.ModelBits(parameterCount: 1);
             var parameters = ((plan.ModelSizeBits - 1) / bitsPerParameter) + 1;
             values.Add(Derive(source: "plan.model-size", ParametersKey, $"{parameters}"));
         }
@@ -150,7 +155,7 @@ internal static class OperatorQuestion
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
     public static string FormatModelSize(double parameters)
     {
-        var kilobytes = parameters * ChainOptions.ModelBits(1) / 8e3;
+        var kilobytes = parameters * ChainOptions.ModelBits(parameterCount: 1) / 8e3; // 1 kB has 8000 bits.
         return kilobytes < 1000 ? Invariant($"{kilobytes:0.#} kB") : Invariant($"{kilobytes / 1000:0.##} MB");
     }
 

@@ -22,6 +22,10 @@ internal sealed record PlanAdvice
 }
 
 /// <summary>Finds the changes that would meet a missed deadline, or the headroom of a deadline that is met.</summary>
+/// <remarks>
+/// A lever is something that an operator can change, such as the size of the model. A remedy is a value of a lever
+/// that meets the deadline. Headroom is how far the model or the number of devices can grow within the deadline.
+/// </remarks>
 /// <param name="scenario">The scenario of the candidate that the advice is about.</param>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="runs">Enumerates the runs of that candidate with a change, from a given replication on.</param>
@@ -36,10 +40,12 @@ internal sealed class PlanAdvisor(
     /// <summary>The usual number of runs that the search for the headroom takes.</summary>
     public const int TypicalHeadroomRuns = 95;
 
-    /// <summary>The number of remedies after which the others stay estimates, to limit the wait.</summary>
+    /// <summary>
+    /// The maximum number of confirmed remedies. Further remedies are only estimated, which saves time.
+    /// </summary>
     private const int MaxConfirmed = 3;
 
-    /// <summary>The number of remedies below which pairs of changes are tried too.</summary>
+    /// <summary>Pairs of changes are tried as long as fewer than this number of remedies are confirmed.</summary>
     private const int MinRemedies = 2;
 
     /// <summary>
@@ -100,13 +106,16 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Remedies = [.. results.OrderByDescending(result => result.Status)] };
     }
 
-    /// <summary>Finds how large the model, or else the number of devices, may become.</summary>
+    /// <summary>
+    /// Finds how large the model may become and, separately, how large the number of devices may become.
+    /// </summary>
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
     public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline)
     {
         var search = new LeverSearch(targets, baseline, RunWithOutage);
 
-        // A part of the delay does not depend on the model, so the model can grow by a larger factor than the delay.
+        // Some of the delay does not depend on the model, so the model can grow by a larger factor than the delay. The
+        // search therefore tries up to 4 times the allowed slowdown, but at most 1000 times the model's size.
         var allowedSlowdown = targets[0].LimitSeconds / targets[0].Measure(baseline);
         var model = search.Estimate(_levers.CreateLargerModel(maxFactor: Math.Min(4 * allowedSlowdown, 1000)));
         if (model is { Status: LeverStatus.Estimated })

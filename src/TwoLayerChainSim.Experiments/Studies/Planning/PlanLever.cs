@@ -10,7 +10,10 @@ internal sealed record PlanLever(string Name, ImmutableArray<PlanVariation> Step
     /// <summary>Whether the change can affect the accuracy of the model.</summary>
     public bool AffectsLearning { get; init; } = true;
 
-    /// <summary>The minimum share of the original updates that a useful step keeps.</summary>
+    /// <summary>
+    /// The share of updates that a step must keep, relative to the runs without any change. It stops a step from
+    /// meeting the deadline by dropping most updates. The default, 0, sets no such limit.
+    /// </summary>
     public double MinUpdateShare { get; init; }
 
     /// <summary>Returns a lever that makes a second change in every step.</summary>

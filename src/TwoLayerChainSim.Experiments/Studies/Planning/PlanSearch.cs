@@ -52,8 +52,8 @@ internal sealed class PlanSearch(
     /// <summary>Searches until the answer is certain, the budget is spent, or no verdict is within reach.</summary>
     public void Run()
     {
-        // The guess is count if no candidate looks good. It starts at the cheapest candidate, because a candidate that
-        // misses the demands takes only a few runs, and one that meets them takes a whole batch.
+        // The guess is count if no candidate looks good. Guessing begins with the cheapest candidate, because a
+        // candidate that misses the demands takes only a few runs, and one that meets them takes up to a whole batch.
         var guess = BoundarySearch.Gallop(start: 0, count, IsGoodOnAverage);
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
@@ -143,6 +143,8 @@ internal sealed class PlanSearch(
         foreach (var scores in runs(candidate, Batch + trial.Runs).Take(Math.Min(Batch, budget - Spent)))
         {
             RecordRun(candidate, scores);
+
+            // A candidate cannot pass while the mean of all its runs, including those for the guess, misses a demand.
             trial.Add(scores, mayPass: _surplus[candidate].Min() >= 0);
             if (trial.Meets is { } meets)
             {
@@ -185,7 +187,7 @@ internal sealed class PlanSearch(
     /// <returns>False if the remaining budget is far too small for any verdict.</returns>
     private bool TestOneOf(int[] open, bool isSeekingOver)
     {
-        var next = open.LastOrDefault(k => _trials[k].Runs == 0, -1);
+        var next = open.LastOrDefault(k => _trials[k].Runs == 0, defaultValue: -1);
         if (next < 0)
         {
             next = open.MinBy(k => _trials[k].RunsToGo());

@@ -42,15 +42,16 @@ internal sealed class PlanSession
         _clock = clock;
         _cancellation = cancellation;
         _candidates = study.Candidates();
-        _tried = [.. Enumerable.Range(0, _candidates.Length).Where(k => _candidates[k].Verdict != PlanVerdict.LeftOut)];
+        _tried =
+            [.. Enumerable.Range(0, _candidates.Length).Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
-            study.Targets, [.. _tried.Select(k => study.Points[k].Work)], _budget.Runs - _reserved);
+            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved);
     }
 
     /// <summary>The state before any run.</summary>
-    public PlanState Beforehand => new(_candidates, 0);
+    public PlanState Beforehand => new(_candidates, Runs: 0);
 
     /// <summary>Times a few runs, which are not kept, and predicts the work on each candidate.</summary>
     /// <param name="enough">
@@ -100,7 +101,7 @@ internal sealed class PlanSession
         }
 
         var runs = new PlanRuns(
-            [.. _tried.Select(k => _candidates[k].Key)], (k, key) => RunTimed(k, key, threads), folder, threads,
+            [.. _tried.Select(i => _candidates[i].Key)], (k, key) => RunTimed(k, key, threads), folder, threads,
             _budget);
 
         // The search's callback reports progress on the search itself, so the variable must exist first.

@@ -187,6 +187,8 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
+
+            // This assumes that each task has its own chain. If tasks share chains, it is computed again below.
             Safety = ChainSafety.Compute(point.Scenario, shared: []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
         };
@@ -230,7 +232,7 @@ internal sealed class PlanStudy
             Safety = safety,
             Bound = groups.MinBy(group => group.Bound.BlocksPerSecond),
 
-            // The capture probability with 1, 2, ... Byzantine MEC nodes, for as many numbers as there are metrics.
+            // The capture probability with 1 to 4 Byzantine MEC nodes. LoadMetrics.Captures has a metric for each.
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }

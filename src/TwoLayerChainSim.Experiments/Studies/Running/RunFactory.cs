@@ -32,7 +32,7 @@ internal sealed class RunFactory(
     private readonly WorldOptions _world = DeviceFile.Validate(scenario, scenario.Settings.World with
     {
         BackboneGraph = BackboneFile.Load(scenario),
-        Trace = TraceFile.Load(scenario),
+        Trace = TraceFile.Load(scenario), // The recorded movement of the devices, if any.
     });
 
     /// <summary>The warnings about the input files and about heavily loaded links.</summary>
@@ -53,7 +53,8 @@ internal sealed class RunFactory(
 
     /// <summary>
     /// A value that is equal for two factories if they place devices in the same way, whatever their numbers of
-    /// devices. A factory with listed devices and random sites shares its value with no other.
+    /// devices. Among such factories, only the one with the most devices needs <c>CheckPlacement</c>. A factory with
+    /// listed devices and random sites shares its value with no other.
     /// </summary>
     internal object PlacementKey => DeviceFile.VariesByReplication(_world)
         ? this
@@ -113,6 +114,7 @@ internal sealed class RunFactory(
         // are treated like faults: a run of only the setup and a scheme that ignores faults do not get them.
         if (episodes > 0 && !entry.IgnoresAttacks)
         {
+            // After returns the given built-in entries, here none, followed by the registered ones.
             foreach (var process in OwnEntries.After<IWorldProcess>())
             {
                 process.Start(world);

@@ -131,6 +131,7 @@ internal sealed record SuitePlan
                 .ToArray();
             foreach (var (index, baseline) in baselines.Index())
             {
+                // A SuiteCell is one combination of design, partition and attack. It is not a radio cell.
                 var cell = new SuiteCell(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
                 var steps = runsByShare.Select(share => new AttackStep(share.Percent, share.Runs[index]));
                 yield return new AttackSeries(cell, baseline, [.. steps]);
@@ -140,7 +141,8 @@ internal sealed record SuitePlan
 
     /// <summary>Lists the shares of attackers to try, each with all settings of the attack.</summary>
     /// <remarks>
-    /// MEC nodes are few, so their share is rounded down to whole nodes, at least one. The rounded share is reported.
+    /// MEC nodes are few, so the number of malicious ones is rounded down, to at least one. The reported share is
+    /// the share of that number, rounded up to a whole percent.
     /// </remarks>
     private IEnumerable<(int Percent, string[] Settings)> ListShares(SuiteAttack attack)
     {

@@ -54,7 +54,9 @@ public sealed record WorldOptions
     /// <summary>The global chain (GMUC) and its shards. By default each shard has its own learning task.</summary>
     public ShardOptions Gmuc { get; init; } = new();
 
-    /// <summary>The concurrent tasks that share MEC nodes, if any.</summary>
+    /// <summary>
+    /// The concurrent tasks that share MEC nodes. <c>Load.Tasks</c> is 0 if each shard has its own task instead.
+    /// </summary>
     [Section("load")]
     public LoadOptions Load { get; init; } = new();
 
@@ -80,6 +82,8 @@ public sealed record WorldOptions
                 return ShardSize;
             }
 
+            // With Area, the MEC nodes are divided into one group per shard, and each group runs one chain. Otherwise
+            // each task has its own chain, run by the task's MEC nodes and, if they are too few, their neighbours.
             return Gmuc.Chains == ChainMembers.Area
                 ? MecNodes / Shards
                 : Math.Min(MecNodes, Math.Max(Gmuc.Members, Load.TaskCells));
@@ -174,9 +178,10 @@ public sealed record WorldOptions
 
     /// <summary>True in the measured environments; false under the papers' conditions, the default.</summary>
     /// <remarks>
-    /// A measured world counts all processing of updates, incoming traffic at ports and the whole power of phones. Its
-    /// schemes also use the scarce resources as an implementation would: blocks name updates by digest, devices take
-    /// the faster link, and no MEC node is trusted to validate what it has corrupted.
+    /// A measured world also counts the time to process updates, the incoming traffic at network ports and the total
+    /// power of phones. Its schemes behave like real implementations in several ways. Blocks hold digests in place of
+    /// full updates. A device takes the faster of its cellular and D2D links. A malfunctioning MEC node does not
+    /// validate the updates that it has corrupted.
     /// </remarks>
     internal bool IsMeasured { get; init; }
 

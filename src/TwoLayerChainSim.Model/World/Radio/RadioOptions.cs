@@ -16,6 +16,7 @@ public enum CellularPathLoss
     [Choice("128.1 + 37.6 log10(d/km) dB at 2 GHz", "3GPP TR 36.814")]
     Macro,
 
+    // The model is for small cells in city streets. The chance of a line of sight falls with the distance.
     [Choice("Urban micro street canyon with line of sight by distance", "3GPP TR 38.901")]
     UrbanMicro,
 }
@@ -62,6 +63,7 @@ public sealed record RadioOptions
         "[P] Feng 2022 mentions none", "0 dB", "30 dB")]
     public double ShadowingDb { get; init; }
 
+    // The default, Block, is block fading: a new gain is drawn every coherence time. It is unrelated to ledger blocks.
     [Setting("Small-scale fading: exponential power gain (Rayleigh)", Feng + ": exponential channel gain")]
     public FadingMode Fading { get; init; } = FadingMode.Block;
 

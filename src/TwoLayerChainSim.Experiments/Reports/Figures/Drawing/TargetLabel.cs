@@ -10,7 +10,8 @@ internal static class TargetLabel
     {
         if (figure.Form == FigureForm.Stacks)
         {
-            // A stacked curve has a point in every bar. The label goes above the lower of the two outer bars.
+            // The figure has stacked bars, and each curve is one layer of all bars. The label goes to the right if the
+            // last bar is shorter than the first.
             return figure.Curves.Sum(curve => curve.Points[^1].Y) < figure.Curves.Sum(curve => curve.Points[0].Y);
         }
 
