@@ -44,7 +44,7 @@ internal sealed class Planner(TimeProvider clock)
         var answer = new PlanAnswer(study, stateBeforeRuns);
         trial.CancelAfter(MaxTrialTime);
 
-        // A time of zero means no trial runs.
+        // A dry run must not train, so scenarios that train get no trial runs. A time of zero requests none.
         var trialTime = study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
         return (answer.Known, answer.Tables.Work(session.Estimate(trialTime)));
     }
@@ -59,14 +59,14 @@ internal sealed class Planner(TimeProvider clock)
         CancellationToken cancellation) =>
         new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
-            // Add the facts that the user's training program reports, if the scenario has one.
+            // If the user supplies a training program, add the model size and training work that it reports.
             var withPrograms = programs.Introduce(scenario);
             var study = new PlanStudy(withPrograms, settings.Calendar, programs);
             return new PreparedPlan(withPrograms, study, folder =>
             {
                 var session = new PlanSession(study, clock, cancellation);
 
-                // Before the first run, show the sentences of the answer that need no search.
+                // Before the first run, show the sentences of the answer that need no search. There is no table yet.
                 Show(new PlanAnswer(study, session.Beforehand).Known, null);
                 return session.Run(folder, settings.Threads, CreateProgressCallback(study, progress));
             });
@@ -79,7 +79,7 @@ internal sealed class Planner(TimeProvider clock)
         var start = clock.GetTimestamp();
         var nextForecast = ForecastInterval;
         var nextTable = FirstTableDelay;
-        progress.Report(new ExperimentProgress(0, 1, "first runs")); // 0 of 1 seconds done: no forecast yet.
+        progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs")); // There is no forecast yet.
         return (getState, getSecondsLeft) =>
         {
             var elapsed = clock.GetElapsedTime(start);
@@ -100,6 +100,8 @@ internal sealed class Planner(TimeProvider clock)
             if (elapsed >= nextTable)
             {
                 nextTable = elapsed + TableInterval;
+
+                // Tables.Digest is the short table of candidates, with rounded values.
                 var candidateTable = answer.Tables.Digest;
                 Show([], candidateTable with { Title = $"After {answer.SoFar}" });
             }
@@ -124,6 +126,8 @@ internal sealed class Planner(TimeProvider clock)
             var state = _state ?? throw new InvalidOperationException("the search has not run");
             var answer = new PlanAnswer(study, state);
             var results = folder.Results();
+
+            // With null, the audits of the ledgers are reported but not compared with an expected result.
             var ledgers = new LedgerVerdicts(results, expected: null);
             var facts = StudyFacts.Collect(scenario, study.Points, study.Data) with
             {
@@ -134,6 +138,7 @@ internal sealed class Planner(TimeProvider clock)
             };
 
             // An operator's question (plan --devices) gets its own title, unless the scenario has a description.
+            // Without a description, the title so far is the scenario's name.
             if (OperatorQuestion.IsAsked(scenario) && facts.Title == scenario.Name)
             {
                 facts = facts with { Title = OperatorQuestion.Title(scenario) };

@@ -35,7 +35,8 @@ internal sealed class SweepCommand(Interruption interruption, IExperimentRunner 
     /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
     private static string? FindMetricError(string name)
     {
-        // Former metric names remain valid. The metrics of a user's training program are known only by their prefix.
+        // Former metric names remain valid. The metrics of a user's training program are unknown before it runs, so
+        // they are recognised by the prefix score_.
         string[] builtIn = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
         var isValid = builtIn.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
         return isValid

@@ -8,7 +8,10 @@ internal static class ShortAnswerText
 {
     private const int Width = 80;
 
-    /// <summary>The maximum number of lines. Standard error adds the result folder and may add an error.</summary>
+    /// <summary>
+    /// The maximum number of lines of the answer. Two of the terminal's 30 lines stay free for the path of the result
+    /// folder and a possible error message, which go to standard error.
+    /// </summary>
     private const int MaxLines = 28;
 
     // A longer text is cut, so that the table always keeps some rows.

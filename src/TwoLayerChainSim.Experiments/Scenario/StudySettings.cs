@@ -68,6 +68,8 @@ internal sealed record CompareSettings
     [Setting("Devices per MEC node on the x axis of the delay figure", "Feng 2022, Fig. 5b", 1, 10_000)]
     public ImmutableArray<int> DelayDevices { get; init; } = [2, 5, 10, 15, 20, 30, 40, 50];
 
+    // The delay figure can use another total of MEC nodes, while the task's shard keeps its size. With 0, the figure
+    // uses network.mec-nodes.
     [Setting("Total MEC nodes in the delay figure, while a task keeps its size; 0 adds none",
         "[P] not given by Feng 2022 for Fig. 5b", 0, 1000)]
     public int DelayMecNodes { get; init; }
@@ -80,6 +82,8 @@ internal sealed record CompareSettings
         "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]", Before = "{}")]
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
+    // This key selects a measured edge environment, such as metro-5g. The "paper's conditions", here and below, are the
+    // setup of Feng et al. 2022, which includes the environment feng2022.
     [EnvironmentSetting(
         "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the "
             + "paper's conditions", "[P]",
@@ -114,7 +118,7 @@ internal sealed record SweepSettings
     public ImmutableArray<string> Metrics { get; init; } = [];
 }
 
-/// <summary>The criterion by which the command <c>map</c> picks the winner of a cell.</summary>
+/// <summary>The criterion by which the command <c>map</c> picks the winner at each point of its grid.</summary>
 internal enum MapGoal
 {
     [Choice("Shortest mean episode", "[P]")]
@@ -152,6 +156,8 @@ internal sealed record MapSettings
 /// </summary>
 internal sealed record PlanSettings
 {
+    // This key and the next four form an operator's question. The planner then tries several numbers of shards and
+    // assumes values for keys that the user has not set. Without such a question, plan.vary lists what to try.
     [Setting(
         "Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask "
             + "with plan.vary",
@@ -170,6 +176,8 @@ internal sealed record PlanSettings
         "[P]", 0, 1000, Before = "0")]
     public int Outages { get; init; }
 
+    // The model's size is written in bytes and stored in bits. With 0, the size is that of the model that the user
+    // chose with the key environment or in the section learning. If the user chose none, 100 kB is assumed.
     [Setting(
         "Size of their model; 0 for that of a written environment or section learning, else 100 kB", "[P]", "0 B",
         "4 GB", Unit = "B", Before = "0 B")]
@@ -185,6 +193,7 @@ internal sealed record PlanSettings
     [Setting("Targets to meet, such as delay p95 <= 5 s or throughput >= 2; see docs/planning.md", "[P]")]
     public ImmutableArray<string> Targets { get; init; } = [];
 
+    // The target "capture" limits the probability that a shard gets more Byzantine validators than it tolerates.
     [Setting("Number of randomly placed Byzantine MEC nodes that the capture target assumes", "[P]", 0, 1000)]
     public int ByzantineMecNodes { get; init; } = 1;
 
@@ -207,10 +216,13 @@ internal sealed record StressSettings
     [TrialSetting("What Byzantine validators do; each gets its own figure", "[P]")]
     public ImmutableArray<string> Misbehaviours { get; init; } = ["silent", "equivocate", "collude"];
 
+    // A full run simulates the whole scheme with training, whereas a trial simulates one decision of a committee. The
+    // key faults.on has the same choices of groups.
     [Setting("Groups to corrupt in full runs of the first scheme, as in faults.on; one figure per misbehaviour",
         "[P]")]
     public ImmutableArray<FaultTarget> Targets { get; init; } = [];
 
+    // These are the numbers of nodes that the attacker takes over in each group of stress.targets.
     [Setting(
         "How many to corrupt: in total for devices and MEC nodes, per cell on average for malicious devices, otherwise "
             + "per committee",

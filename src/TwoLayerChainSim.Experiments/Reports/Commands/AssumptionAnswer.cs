@@ -7,10 +7,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of <c>compare --assumptions</c>: the winner, and the alternatives that change it.</summary>
 /// <remarks>
-/// The baseline is the comparison with its own settings, and the leader is its best design (scheme or variant). The
-/// rival is the design with which the leader is compared under an alternative. A reversal changes their order.
+/// The baseline is the comparison with its own settings, and the leader is its best design (scheme or variant). An
+/// alternative is another plausible value of one setting. The rival is the design with which the leader is compared
+/// under an alternative. The lead is the leader's advantage over the rival. A reversal changes their order.
 /// </remarks>
-/// <param name="reviews">The review of delay and, if the scenario trains, that of accuracy.</param>
+/// <param name="reviews">
+/// The results of all alternatives: one review for delay and, if the scenario trains, one for accuracy.
+/// </param>
 internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews, Legend legend)
 {
     private const int MaxBars = 20;
@@ -39,6 +42,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         ];
         return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], findings)
         {
+            // The Exact tables are written as CSV and JSON. The Digest tables are summaries for display.
             Tables = new OutcomeTables(
                 Exact: [BuildCsvTable()], Digest: reversals.Length > 0 ? [BuildDisplayTable(reversals)] : []),
         };
@@ -51,11 +55,12 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         text.Replace(',', ';').Replace('"', '\'').ReplaceLineEndings(" ");
 
     private static string FormatValue(AssumptionReview review, DesignResult design) =>
-        EstimateText.Significant(design.Mean, 3) + (review.Question.IsDelay ? " s" : "");
+        EstimateText.Significant(design.Mean, digits: 3) + (review.Question.IsDelay ? " s" : "");
 
     /// <summary>Returns the condition of a reversal, such as "backbone.rate above 3 Gbit/s".</summary>
     private static string FormatCondition(AlternativeResult result)
     {
+        // The crossover is the value of a numeric setting at which the leader loses its lead.
         if (result.Crossover is not { } crossover)
         {
             return result.Alternative.ToString();
@@ -71,7 +76,8 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             (false, false) => "below",
         };
 
-        // Whole numbers below 1000 are exact; a bisection supports only two digits of any other number.
+        // The crossover was found by bisection. It is exact for a whole number below 1000, and otherwise reliable to
+        // two digits.
         var digits = isWhole && crossover.Number < 1000 ? 3 : 2;
         return $"{key} {relation} {SettingText.Format(key, crossover.Number, digits)}";
     }
@@ -157,6 +163,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             new("rival", "string", "The best other design or, in a tied baseline, the tied design that differs most.",
                 row => row.Rival?.Id),
             new("rival_mean", "number", "Its mean.", row => row.Rival?.Mean),
+
+            // The column n below is the number of replications. A single replication is noisy, so it measures only the
+            // change that the alternative causes. This change is added to the baseline's lead.
             new("lead", "number", "The leader's lead in percent of the longer delay, or in percentage points of "
                 + "accuracy. If n is 1, the baseline's lead plus the change in that replication.",
                 row => row.Result.Lead),
@@ -175,10 +184,13 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         ],
         Rows) with
     {
-        KeyColumns = 3,
+        KeyColumns = 3, // The first three columns identify a row.
     };
 
-    /// <summary>Draws the settings that move the lead most; null if none moves it by more than a tie.</summary>
+    /// <summary>
+    /// Draws a tornado chart, in which each setting has a bar that spans the leads under its alternatives. Returns null
+    /// if no bar is longer than <c>Ranking.TiePoints</c>, the lead up to which two designs count as equal.
+    /// </summary>
     private Figure? DrawTornado(AssumptionReview review)
     {
         if (review.Baseline.Ranking is not { } baseline)

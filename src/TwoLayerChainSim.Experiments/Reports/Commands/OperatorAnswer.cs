@@ -12,12 +12,15 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// the deadline is met, what would meet it, and how much headroom there is.
 /// </summary>
 /// <remarks>
-/// A lever is something that the operator can change, and a remedy is a value of a lever that meets a missed deadline.
+/// A candidate is one configuration that the plan tries. A lever is something that the operator can change, and a
+/// remedy is a value of a lever that meets a missed deadline. Headroom is the growth, in devices or model size, with
+/// which the deadline is still met.
 /// <c>Names</c>, <c>FullName</c>, <c>Achieved</c> and <c>Safety</c> come from <see cref="PlanWords"/>.
 /// </remarks>
 /// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
 internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
 {
+    /// <summary>The first target of an operator's question is its deadline.</summary>
     private readonly PlanTarget _deadline = study.Targets[0];
 
     /// <summary>The main sentence; null if the general one of <see cref="PlanAnswer"/> applies.</summary>
@@ -25,6 +28,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
+            // A candidate is open while its runs are inconclusive.
             var isAnyOpen = state.Candidates.Any(candidate => candidate.Verdict == PlanVerdict.Open);
             var deadline = $"your {DeadlineText} deadline";
             var targets = study.Scenario.Settings.Plan.Targets.Length > 1
@@ -67,7 +71,8 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
-            // For a recommended candidate, PlanAnswer gives the risk of capture.
+            // Capture means that a shard gets more Byzantine validators than it tolerates. PlanAnswer reports this risk
+            // for a recommended candidate, so it is added here only if there is none.
             if (state.Best is null && chosen.Safety is { } safety)
             {
                 yield return new StudyFinding("capture", Importance.Caveat, Safety(safety));
@@ -95,6 +100,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
+            // These are extra runs of the chosen candidate, without a change, made if it misses the deadline.
             var unchanged = state.Advice.Unchanged;
             List<DeadlineOption> options = [];
             if (OutageWords is null)
@@ -130,6 +136,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
+            // The statuses are ordered Insufficient < Estimated < Confirmed, so the maximum is the strongest evidence.
             var sufficient = state.Advice.Remedies.Where(remedy => remedy.Status != LeverStatus.Insufficient).ToArray();
             return [.. sufficient.Where(remedy => remedy.Status == sufficient.Max(other => other.Status))];
         }

@@ -24,7 +24,10 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
-    /// <summary>The tables for CSV and JSON, and the table for display.</summary>
+    /// <summary>
+    /// The tables for CSV and JSON (<c>Exact</c>) and their summaries for display (<c>Digest</c>). Both lists end with
+    /// the table of changes, if it has rows.
+    /// </summary>
     public OutcomeTables All =>
         new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Digest: [Digest])
             .Append(Changes, ChangeDigest);
@@ -38,6 +41,8 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             // The price is shown only if the candidates' prices differ.
             .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
                 ? (Column<PlanCandidate>[])[new("price", candidate => candidate.Price)] : [],
+
+            // A candidate that is left out was excluded without a run. Reason says why a candidate was rejected.
             new("verdict", candidate => candidate.Verdict switch
             {
                 PlanVerdict.Dearer => "more expensive",
@@ -88,7 +93,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             ]),
         ],
         state.Candidates) with
-    { KeyColumns = _keys.Length };
+    { KeyColumns = _keys.Length }; // The varied keys identify a row.
 
     /// <summary>The sensitivity analysis: one row for each assumption that was changed.</summary>
     private ResultTable Assumptions => ResultTable.Of(
@@ -103,7 +108,10 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         state.Assumptions);
 
-    /// <summary>The changes that were searched to meet a missed deadline, or to find the headroom.</summary>
+    /// <summary>
+    /// The changes that were searched to meet a missed deadline, or to find the headroom (the room to grow). They exist
+    /// only for <c>plan --devices</c>, where <c>targets[0]</c> is the deadline.
+    /// </summary>
     private ImmutableArray<LeverResult> LeverResults => [.. state.Advice.Remedies, .. state.Advice.Headroom];
 
     private ResultTable Changes => ResultTable.Of(
@@ -171,7 +179,8 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             ColumnName(target) + unit, "number", $"Measured over all runs: {target.Name} {target.Unit}".TrimEnd() + ".",
             candidate => candidate.Samples.Count == 0 ? ResultCell.Missing : target.Measure(candidate.Samples));
 
-        // A candidate's trial has one sequential test (a bet) per target. A negative mean score is written as 0.
+        // Trial.Bets holds the candidate's sequential statistical tests, one per target. A mean delay above twice its
+        // limit gives a negative mean score, which is written as 0.
         yield return new(
             ColumnName(target) + "_score", "number",
             FormattableString.Invariant($"Mean score for '{target.Text}'; {target.Least} is needed."),

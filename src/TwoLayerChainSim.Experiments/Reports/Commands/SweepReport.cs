@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="table">The rows of metrics.csv.</param>
 /// <param name="axes">The swept keys, the horizontal axis first.</param>
 /// <param name="planned">The runs, in the order in which the user gave the values.</param>
-/// <param name="names">The display names of variants; null for those of the schemes.</param>
+/// <param name="names">The display names of the schemes and variants; null for a study without variants.</param>
 internal sealed class SweepReport(
     MetricTable table, IReadOnlyList<string> axes, IEnumerable<RunKey> planned, Legend? names = null)
 {
@@ -21,8 +21,8 @@ internal sealed class SweepReport(
     private const int MaxVerdictMetrics = 2;
 
     /// <summary>
-    /// The maximum number of series in a bar chart by scheme for which each scheme's bars are drawn in shades of its
-    /// own colour.
+    /// If the first axis is the scheme, each scheme's bars are drawn in shades of its colour. This is done only for up
+    /// to this number of bars per scheme.
     /// </summary>
     private const int MaxShadedSeries = 4;
 
@@ -34,7 +34,7 @@ internal sealed class SweepReport(
 
     private readonly Legend _legend = names ?? Legend.OfSchemes;
 
-    /// <summary>The values of the first axis, as text.</summary>
+    /// <summary>The values of the first axis, as text. Each is one place on the x axis.</summary>
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
 
     /// <summary>The combinations of values on all axes, as text.</summary>
@@ -145,6 +145,8 @@ internal sealed class SweepReport(
         });
         var suffix = otherValues.Length == 0 ? "" : $", {otherValues}";
         var idParts = otherValues.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
+
+        // FigureForm.Cells is a heat map with one curve per row. The unit "1" marks an axis without a unit.
         return DrawFigure(metric, [.. curves]) with
         {
             Id = string.Join('-', [metric.Name.Replace('_', '-'), "map", .. idParts]),
@@ -203,6 +205,8 @@ internal sealed class SweepReport(
         const int colors = 5;
         const int lineStyles = 3;
         var line = (CurveLine)(index / colors % lineStyles);
+
+        // Create the curve without points, to get its id and style. The points are added below.
         var curve = CurveChart.Curve(
             DescribeCurve(runs, withUnits: false), index % colors, line, Array.Empty<(double, double)>());
 
@@ -214,6 +218,7 @@ internal sealed class SweepReport(
             Style = ChooseStyle(runs[0].Key, curve.Style with { Label = DescribeCurve(runs) }),
             Points =
             [
+                // One point per x value. Its Censored counts the replications that gave no value.
                 .. from run in runs
                    group run.Value by run.X into point
                    let known = point.OfType<double>().ToArray()
@@ -258,6 +263,7 @@ internal sealed class SweepReport(
     /// Describes the change of a curve between its ends; null if it has one point or no paired values.
     /// </summary>
     /// <remarks>A replication has the same random numbers at both ends, so the comparison is paired.</remarks>
+    /// <param name="comparisons">The number of curves, whose intervals must hold together with 95 % confidence.</param>
     private string? DescribeChange(Metric metric, SweptRun[] runs, int comparisons)
     {
         var first = runs.Min(run => run.X);

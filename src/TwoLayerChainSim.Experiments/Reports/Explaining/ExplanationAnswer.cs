@@ -31,6 +31,7 @@ internal static class ExplanationAnswer
 
         if (FindLargestSaving(first) is { } saving)
         {
+            // Condition names the change, for example "if no MEC node malfunctioned".
             verdict += $" It would take {FormatSeconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
 
@@ -64,7 +65,10 @@ internal static class ExplanationAnswer
         ],
         explanations);
 
-    /// <summary>Returns the changes that noticeably shorten or lengthen an episode, the largest saving first.</summary>
+    /// <summary>
+    /// Returns the changes that noticeably shorten or lengthen an episode. They keep the order of
+    /// <c>Explanation.Savings</c>, in which the largest saving comes first.
+    /// </summary>
     private static IEnumerable<Saving> ListNotableSavings(Explanation explanation) => explanation.Savings
         .Where(saving => Math.Abs(saving.Time.TotalSeconds) > MinSavingShare * GetDelay(explanation));
 

@@ -17,7 +17,8 @@ internal static class ReportLimitations
     private const int FewReplications = 30;
 
     /// <summary>
-    /// One predicate on the number of replications for each note of <see cref="List"/> about small samples.
+    /// The tests for the small numbers of replications about which <see cref="List"/> warns. When summary.csv is loaded
+    /// for a report, most rows are dropped, but the first row that passes each test is kept.
     /// </summary>
     public static ImmutableArray<Func<int, bool>> NotableSampleSizes { get; } = [IsSingle, IsFew];
 
@@ -27,7 +28,7 @@ internal static class ReportLimitations
     /// </summary>
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
     {
-        // Reference schemes, which ignore attacks, need no defence and are left out.
+        // Idealised schemes that ignore attacks need no defence and are left out.
         var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.IsWhatIf)
             .Select(run => run.Scenario.Settings)
             .Where(settings => !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks)

@@ -7,8 +7,15 @@ internal static class ReportStyle
 {
     /// <summary>The CSS text.</summary>
     /// <remarks>
+    /// <para>
+    /// The class <c>brief</c> marks the short answer, and <c>curves</c> a row of buttons that show or hide curves. The
+    /// class <c>player</c> marks the animation of an episode, and <c>lanes</c> its timelines. The selector with
+    /// <c>nth-last-child</c> gives the first figure a whole row if the number of narrow figures is odd.
+    /// </para>
+    /// <para>
     /// In dark mode, white in a figure becomes the page colour and black becomes light grey; curve colours keep a 3:1
     /// contrast on both backgrounds. CSS overrides SVG presentation attributes, so the SVG files need no dark version.
+    /// </para>
     /// </remarks>
     public static Markup Css { get; } = new($$"""
         :root { color-scheme: light dark; }

@@ -5,6 +5,10 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The CSV tables of the attack suite.</summary>
+/// <remarks>
+/// A breaking point is the smallest share of attackers with which an attack breaks a design. Its <c>Cell</c> is no
+/// radio cell, but a combination of a design, a partition of the data and an attack.
+/// </remarks>
 internal static class SuiteTables
 {
     /// <summary>Builds breaking-points.csv. Its measurements are those of the worst replication.</summary>
@@ -43,7 +47,7 @@ internal static class SuiteTables
         ];
         var table = ResultTable.Of(
             SuiteChart.Id, "The smallest share of attackers that breaks each design", columns, points);
-        return table with { KeyColumns = 3 };
+        return table with { KeyColumns = 3 }; // The first three columns identify a row.
     }
 
     /// <summary>Builds without-attack.csv, which shows what a defence costs while nobody attacks.</summary>
@@ -59,7 +63,7 @@ internal static class SuiteTables
         ];
         return ResultTable.Of("without-attack", "Accuracy and delay without attack", columns, baselines) with
         {
-            KeyColumns = 2,
+            KeyColumns = 2, // The first two columns identify a row.
         };
     }
 
@@ -74,7 +78,8 @@ internal sealed record DesignBaseline(string Design, string Partition, double? A
     /// <summary>Returns the baseline of each design and partition.</summary>
     public static ImmutableArray<DesignBaseline> Collect(IEnumerable<BreakingPoint> points) =>
     [
-        // An attack with a precondition changes the system, so its baseline is used only if there is no other.
+        // A precondition is a setting that an attack needs. It also changes the attack-free run, so the baseline of
+        // such an attack is used only if there is no other.
         .. from point in points
            group point by (point.Cell.Design, point.Cell.Partition) into cells
            let runs = cells.OrderBy(cell => cell.Cell.Attack.Precondition is not null).First().Replications

@@ -13,7 +13,10 @@ internal sealed record Conclusion(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
     public string? FigureId { get; init; }
 
-    /// <summary>The study's own description of what it simulated; null for the usual one.</summary>
+    /// <summary>
+    /// The study's own description of what it simulated; null for the brief description that is derived from the
+    /// scenario.
+    /// </summary>
     public string? Setup { get; init; }
 
     /// <summary>Caveats about this verdict, in addition to those among the study's findings.</summary>

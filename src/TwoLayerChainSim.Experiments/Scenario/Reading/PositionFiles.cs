@@ -15,7 +15,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// </remarks>
 internal static class PositionFiles
 {
-    /// <summary>The word in a key's condition, <c>backbone.file=site-list</c>, that matches a list of sites.</summary>
+    /// <summary>
+    /// The word that stands for any list of sites in a setting's <c>When</c> condition, as in
+    /// <c>backbone.file=site-list</c>.
+    /// </summary>
     public const string SiteListWord = "site-list";
 
     public const string DeviceKey = "network.device-file";
@@ -49,6 +52,7 @@ internal static class PositionFiles
             return world;
         }
 
+        // Count at least one cell, to avoid a division by zero.
         var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
         return world with { DeviceList = list, DevicesPerMec = (int)Math.Ceiling((double)list.Devices.Length / cells) };
     }

@@ -62,22 +62,24 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             [.. scheme.Committees.SelectMany(kind => CommitteeGroup.List(scenario, plan, kind))];
         var consensusEvents = committeeGroups.Sum(group => EstimateCommitteeEvents(scenario, group));
         var events = episodes * (scheme.Cost(plan) + consensusEvents);
-        WorkEstimate size = scenario.Trains
+        WorkEstimate estimate = scenario.Trains
             ? new WorkEstimate(
                 events,
                 episodes * plan.Devices * plan.SamplesPerDevice * scenario.Settings.World.Learning.Training.LocalEpochs,
                 ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
             : new WorkEstimate(events);
+
+        // Only local chains that are not relayed by base stations have the extra costs of direct links.
         foreach (var group in committeeGroups.Where(group => group.Kind.Layer != ChainLayers.Global))
         {
-            size = group.Kind.IsRelayed ? size : size.AddLocalChains(scenario, group);
+            estimate = group.Kind.IsRelayed ? estimate : estimate.AddLocalChains(scenario, group);
         }
 
         // Shared MEC nodes cost an extra 1.5 microseconds per event and 35 microseconds per device and episode. Both
         // numbers are fitted to runs of 72 to 8,000 devices.
         return plan.World.Load.Tasks == 0
-            ? size
-            : size with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
+            ? estimate
+            : estimate with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
     }
 
     /// <summary>
@@ -86,15 +88,15 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     public static WorkEstimate EstimateTrials(ResolvedScenario scenario, TrialPoint point)
     {
         var world = scenario.Settings.World;
-        var schemes = scenario.Settings.Schemes.TwoLayer;
+        var twoLayer = scenario.Settings.Schemes.TwoLayer;
         var messages = point.Committee switch
         {
-            TrialCommittees.Gmuc => CountMessages(schemes.Gmuc.Consensus, world.MecNodes),
-            TrialCommittees.Shard => CountMessages(schemes.Gmuc.Consensus, world.ShardSize),
+            TrialCommittees.Gmuc => CountMessages(twoLayer.Gmuc.Consensus, world.MecNodes),
+            TrialCommittees.Shard => CountMessages(twoLayer.Gmuc.Consensus, world.ShardSize),
 
             // A whole episode: the shard, and the local chain of each of its cells (the devices and their MEC node).
-            _ => CountMessages(schemes.Gmuc.Consensus, world.ShardSize)
-                + (world.ShardSize * CountMessages(schemes.LocalConsensus, world.DevicesPerMec + 1)),
+            _ => CountMessages(twoLayer.Gmuc.Consensus, world.ShardSize)
+                + (world.ShardSize * CountMessages(twoLayer.LocalConsensus, world.DevicesPerMec + 1)),
         };
         return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages)); // The 1 keeps the estimate above 0.
     }
@@ -150,6 +152,7 @@ internal static class WorkLimits
     /// <exception cref="InputException">A limit is exceeded.</exception>
     public static void Check(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
     {
+        // A run with Trials consists of many separate consensus decisions, so the limit on one run does not apply.
         var schemeRuns = runs.Where(run => run.Trials is null);
         ReadOnlySpan<(double Estimate, double Limit, string Quantity)> sizes =
         [

@@ -59,7 +59,10 @@ internal static class DeviceFile
     public static bool VariesByReplication(WorldOptions world) =>
         world.DeviceList is not null && world.Sites.Rule == SiteRule.Random;
 
-    /// <summary>Checks that in one replication every listed device is near a site and every task has one.</summary>
+    /// <summary>
+    /// Checks for one replication that every listed device is near a site. If tasks share MEC nodes, it also checks
+    /// that every task has a device.
+    /// </summary>
     /// <param name="world">The scenario's world, with its backbone loaded.</param>
     /// <exception cref="InputException">The devices do not fit the replication's sites.</exception>
     public static void ValidateReplication(ResolvedScenario scenario, WorldOptions world, int replication)
@@ -135,7 +138,8 @@ internal static class DeviceFile
                 + "remove these devices");
         }
 
-        // Validate has rejected an empty task under load.tasks. Otherwise each task is one shard of the global chain.
+        // With load.tasks above 0, Validate has already rejected a task without devices. With load.tasks 0, each task
+        // is one shard of the global chain, so the warning speaks of a shard.
         if (FindTaskWithoutDevices(topology, world) is { } shard)
         {
             yield return CreateWarning(

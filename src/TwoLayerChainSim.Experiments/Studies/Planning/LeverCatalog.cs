@@ -9,6 +9,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// The levers of an operator's question: the changes that may meet a missed deadline (remedies), and the ways in which
 /// a system that meets its deadline may grow (headroom).
 /// </summary>
+/// <remarks>
+/// A lever is something that the operator can change. Its steps are the values to try, ordered from the slowest
+/// episodes to the fastest.
+/// </remarks>
 /// <param name="scenario">The scenario of the configuration to change.</param>
 internal sealed class LeverCatalog(ResolvedScenario scenario)
 {
@@ -37,13 +41,17 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
     ];
 
-    /// <summary>Lists the changes that are added to other remedies, unless the scenario already goes as far.</summary>
+    /// <summary>
+    /// Lists the fixed changes that are added to a remedy that does not suffice alone. A change is omitted if the
+    /// scenario already samples as few devices or uses as few bits.
+    /// </summary>
     public IEnumerable<SecondChange> ListSecondChanges()
     {
         const double Share = 0.2;
         if (_world.Collection.Sample > Share)
         {
-            yield return new SecondChange(SamplingName, CreateSamplingStep(Share), Share / _world.Collection.Sample);
+            var keptShare = Share / _world.Collection.Sample;
+            yield return new SecondChange(SamplingName, CreateSamplingStep(Share), UpdateShare: keptShare);
         }
 
         const int Bits = 4;
@@ -74,7 +82,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         var low = Math.Min(start, end);
         var high = Math.Max(start, end);
 
-        // The arithmetic is decimal, so that a number such as 0.14 is written without rounding errors.
+        // The exponents run from -6 to 13. The arithmetic is decimal, so that a number such as 0.14 is written without
+        // rounding errors.
         var numbers =
             from exponent in Enumerable.Range(-6, 20)
             from digits in RoundDigits
@@ -122,7 +131,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
 
     private PlanLever CreateFasterBackhaul()
     {
-        // In a network file, backbone.rate applies only to the links without a rate of their own.
+        // In a network file, backbone.rate applies only to the unrated links, which have no rate of their own. The
+        // count is null if the scenario has no file with links.
         var unratedLinks = BackboneFile.CountUnratedLinks(scenario);
         if (unratedLinks == 0)
         {
@@ -171,7 +181,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     /// <summary>Creates the lever that draws a random share of the devices for each episode.</summary>
     private PlanLever CreateSampling()
     {
-        // Shares that round up to the same number of devices in an average cell would give the same runs.
+        // Shares that round up to the same number of devices in an average cell would give the same runs. The current
+        // share is put first to eliminate its equivalents, and is then skipped.
         var current = _world.Collection.Sample;
         var perCell = (double)_world.DeviceCount / (_world.Tasks * _world.CellsPerTask);
         var shares = ListRoundNumbers(start: current, end: current / 100).Prepend(current)

@@ -3,8 +3,9 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>: it simulates the outage,
-/// changes the assumptions, and finds the remedies for a missed deadline or the headroom of one that is met.
+/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>. They simulate the failure of
+/// sites (an outage) and change the assumptions. Then they find changes that meet a missed deadline (remedies), or the
+/// room to grow within a deadline that is met (headroom).
 /// </summary>
 /// <param name="runs">Enumerates the runs of a candidate with a change, from a given replication on.</param>
 internal sealed class OperatorAnalysis(
@@ -33,6 +34,8 @@ internal sealed class OperatorAnalysis(
         }
 
         var chosen = state.Best ?? ChooseAmongFastest(ran);
+
+        // The changed runs start at replication 0, so that they can be paired with the runs of the search.
         var sensitivity = new PlanSensitivity(
             study.Scenario, _deadline, chosen, (candidate, variation) => runs(candidate, variation, 0));
         var outage = state.Best is null ? null : sensitivity.Outage();
@@ -53,7 +56,9 @@ internal sealed class OperatorAnalysis(
     private PlanAdvice Advise(PlanCandidate chosen, OutageEffect? outage)
     {
         var advisor = new PlanAdvisor(
-            study.ScenarioOf(chosen), study.Targets, (variation, first) => runs(chosen, variation, first));
+            study.ScenarioOf(chosen),
+            study.Targets,
+            (variation, firstReplication) => runs(chosen, variation, firstReplication));
         if (outage?.Seconds > _deadline.LimitSeconds)
         {
             return advisor.FindRemedies(outage.Samples);
@@ -65,6 +70,7 @@ internal sealed class OperatorAnalysis(
         }
 
         // If no episode was late, the plan stopped early or misses another target. Remedies help with neither.
+        // Otherwise the advisor finds the deadline that can be met without a change, and then the remedies.
         var hasLateEpisodes = chosen.Samples.Any(run => _deadline.Score(run) < 1);
         return hasLateEpisodes ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
     }

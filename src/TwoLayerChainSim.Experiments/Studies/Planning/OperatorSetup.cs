@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>The sentences that list the assumptions of an expanded <see cref="OperatorQuestion"/>.</summary>
+/// <summary>The sentences that list the assumptions of an <see cref="OperatorQuestion"/>.</summary>
+/// <remarks>The question must have been expanded: its scenario already holds the assumed values.</remarks>
 internal static class OperatorSetup
 {
     /// <summary>Describes all main assumptions, and says how to change them.</summary>
@@ -50,6 +51,7 @@ internal static class OperatorSetup
     /// <summary>Says where the cells of a network file with links lie; nothing for other scenarios.</summary>
     private static IEnumerable<string> DescribeCells(ResolvedScenario scenario)
     {
+        // The count is null unless backbone.file is a network with links.
         if (BackboneFile.CountUnratedLinks(scenario) is not null)
         {
             var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
@@ -68,6 +70,8 @@ internal static class OperatorSetup
         }
 
         var file = Path.GetFileName(world.BackboneFile);
+
+        // An unrated link has no rate in the file. The count is null if the file lists only sites, without links.
         return BackboneFile.CountUnratedLinks(scenario) is { } unratedLinks
             ? DescribeNetwork(scenario, file, unratedLinks)
             : $"{uniformLinks} between the sites of {file}";

@@ -37,6 +37,7 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     public double SecondsPerRun(int candidate)
     {
         // Use the later half of the times: the candidate's own if there are any, and otherwise those of all candidates.
+        // Without any measured time, a ratio of 1 leaves the estimated work unchanged.
         var recent = _times.TakeLast(Math.Min(RecentTimes, (_times.Count + 1) / 2)).ToArray();
         var own = recent.Where(time => time.Candidate == candidate).ToArray();
         double[] ratios = [.. (own.Length > 0 ? own : recent).Select(time => time.PerWork).DefaultIfEmpty(1).Order()];
@@ -51,6 +52,8 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     public int[] Runs(Func<bool, int> countLaterRuns)
     {
         var counts = new int[work.Length];
+
+        // A target's Demand is the mean score that it requires, with a margin for the statistical test.
         var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
         search.Run();
 
@@ -60,6 +63,7 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
             counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
         }
 
+        // The later runs are counted for the answer or, if there is none, for the cheapest candidate (index 0).
         counts[search.Best ?? 0] += countLaterRuns(search.Best is not null);
         return counts;
 

@@ -43,12 +43,17 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == TrainingStage).Seconds;
 
-    /// <summary>The metrics that each give the duration of one stage of an episode.</summary>
+    /// <summary>
+    /// The metrics that each give the duration of one stage of an episode. For any other metric, <c>Stage</c> is empty.
+    /// </summary>
     private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
     /// <summary>Executes a run and returns its run-level measurements, without rows for single episodes.</summary>
-    /// <param name="asked">The delay quantiles that the targets need, in addition to the usual load metrics.</param>
+    /// <param name="asked">
+    /// The delay quantiles that the targets ask for. If tasks share MEC nodes, these are measured in addition to
+    /// <c>LoadMetrics.All</c>.
+    /// </param>
     public static ReplicationResult Execute(
         RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, CancellationToken cancellation)
     {

@@ -87,7 +87,10 @@ internal sealed class PlanSensitivity(
                 (Candidate: candidate, Seconds: candidate == chosen ? chosenSeconds : Estimate(candidate, variation)));
 
             // Stop at the first candidate within the deadline, or at the first NaN, which means that no run is left.
+            // Unlike <=, the negated > is true for NaN. If nothing matches, the choice is null, with 0 s.
             var (choice, choiceSeconds) = estimates.FirstOrDefault(tried => !(tried.Seconds > deadline.LimitSeconds));
+
+            // The sum is NaN if either estimate is.
             var isComplete = !double.IsNaN(chosenSeconds + choiceSeconds);
             if (isComplete)
             {

@@ -27,13 +27,13 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
 
     /// <summary>
     /// The candidate that <see cref="Assumptions"/> and <see cref="Advice"/> are about; null unless the plan answers an
-    /// operator's question and has runs.
+    /// <c>OperatorQuestion</c> (<c>plan --devices</c>) and has runs.
     /// </summary>
     public PlanCandidate? Varied { get; init; }
 
     /// <summary>The effect of each assumption that the sensitivity analysis changed.</summary>
     public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
 
-    /// <summary>The ways to meet a missed deadline, or the headroom of one that is met.</summary>
+    /// <summary>The ways to meet a missed deadline, or the room to grow within a deadline that is met.</summary>
     public PlanAdvice Advice { get; init; } = new();
 }

@@ -24,12 +24,16 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
                 "faults", $"[{others}{(others.Length > 0 ? ", " : "")}{{kind: mec-down, count: {count}}}]"));
     }
 
-    /// <summary>Returns one variation for each fact about the deployment in <see cref="AssumptionCatalog"/>.</summary>
+    /// <summary>
+    /// Returns one variation for each assumption of <see cref="AssumptionCatalog"/> for which it is known whether a
+    /// higher or a lower value slows episodes down.
+    /// </summary>
     /// <param name="areWorse">True for changes that slow episodes down, false for changes that speed them up.</param>
     public static IEnumerable<PlanVariation> OfAssumptions(ResolvedScenario scenario, bool areWorse)
     {
         foreach (var assumption in AssumptionCatalog.All.Where(one => one.SlowerWhen != SlowerWhen.Unknown))
         {
+            // Skip a value of 0, which no factor changes, and a setting that has no effect in this scenario.
             var current = assumption.GetNumber(scenario);
             if (current != 0 && assumption.ActsIn(scenario) && !IsGiven(assumption.Key, scenario))
             {

@@ -7,10 +7,19 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The effect of an attack on a run. The four ways to break are ordered by increasing severity.</summary>
 internal enum AttackOutcome
 {
+    /// <summary>The run is not broken in any of the four ways.</summary>
     Holds,
+
+    /// <summary>The attack costs too much accuracy.</summary>
     Inaccurate,
+
+    /// <summary>The backdoor succeeds too often.</summary>
     Backdoored,
+
+    /// <summary>Too many episodes add no update to the model, or episodes take too long.</summary>
     Stalled,
+
+    /// <summary>A ledger diverged, or attackers got their own block decided.</summary>
     Unsafe,
 
     /// <summary>A run failed or is missing, so the effect is not known.</summary>
@@ -26,7 +35,9 @@ internal enum AttackOutcome
 internal sealed record RunHealth(
     double Accuracy, double? BackdoorSuccess, double UndecidedShare, double DelaySeconds, bool IsUnsafe)
 {
-    /// <summary>The number of final episodes that count. The last one alone would hide an on-off attack.</summary>
+    /// <summary>
+    /// The number of final episodes that count. The last one alone could miss attackers who pause at times.
+    /// </summary>
     public const int LastEpisodes = 5;
 
     /// <summary>Keeps a value that equals a threshold from exceeding it through a rounding error.</summary>

@@ -16,10 +16,12 @@ public sealed record CollectionOptions
     /// </summary>
     private const string IsSynchronous = "scheme!=flchain or flchain.mode=synchronous";
 
+    // McMahan et al. call this share C in their algorithm FedAvg.
     [Setting("Share of each cell's devices that is drawn at random for an episode, rounded up",
         "McMahan 2017: the fraction C", 0.0001, 1, Before = "1", SinceRevision = 2)]
     public double Sample { get; init; } = 1;
 
+    // Bonawitz et al. select 130 % of the devices that they need, so they wait for a share of 1 / 1.3 = 0.77.
     [Setting(
         "Stop waiting when this share of the selected updates has arrived, rounded up; per cell, but per task in "
             + "vanilla FL, BLADE-FL and crowdsensing",

@@ -18,7 +18,10 @@ internal static class TraceTable
     /// Returns true if a line looks like a table row: it has a separator, or it begins with a letter and contains
     /// whitespace, as a header like "time id x y" does, or one of its tab-separated cells is a date.
     /// </summary>
-    /// <remarks>A tab alone is not enough, because it may also separate the numbers of a BonnMotion trace.</remarks>
+    /// <remarks>
+    /// A tab alone is not enough. It may also separate the numbers in a trace of the mobility generator BonnMotion,
+    /// which is no table.
+    /// </remarks>
     public static bool IsRow(string line) =>
         line.AsSpan().IndexOfAny(",;|") >= 0
             || (char.IsLetter(line.Trim('"').FirstOrDefault()) && line.Any(char.IsWhiteSpace))
@@ -34,7 +37,7 @@ internal static class TraceTable
         using var csv = CsvReader.Create(table, new CsvReaderOptions
         {
             CommentPrefix = '#',
-            HasHeader = false,
+            HasHeader = false, // FindColumns locates the header, which may follow title rows or be missing.
             Separator = first.AsSpan().IndexOfAny(",;\t|") < 0 ? ' ' : null, // Null lets the parser detect it.
             TrackLineNumbers = true,
             TrimWhitespace = true,

@@ -15,6 +15,8 @@ internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> S
     public ImmutableArray<(string Stage, double Seconds)> ListStagesAtQuantile(PlanTarget deadline)
     {
         var delay = deadline.Measure(Samples);
+
+        // A stage that the run did not measure is NaN and counts as 0 s.
         var stages = Samples.First(run => run.Delays.Contains(delay)).Stages
             .Select(stage => stage with { Seconds = double.IsNaN(stage.Seconds) ? 0 : stage.Seconds })
             .ToArray();
@@ -28,7 +30,7 @@ internal static class DeadlineFigure
 {
     public const string Id = "deadline";
 
-    /// <summary>The minimum share of some option's delay for a stage to be shown.</summary>
+    /// <summary>A stage is shown only if it takes at least this share of the delay of one or more options.</summary>
     private const double MinimumShare = 0.005;
 
     /// <param name="options">At least one option.</param>
@@ -60,10 +62,12 @@ internal static class DeadlineFigure
                 + "Each stage is counted from the end of the previous one. The dashed line is the deadline.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Stacks,
+
+            // The unit "1" marks an axis without a unit.
             X = new FigureAxis("option", "Option", Unit: "1") { Names = [.. options.Select(option => option.Label)] },
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
             Curves = curves,
-            Targets = [deadline.LimitSeconds],
+            Targets = [deadline.LimitSeconds], // Each of these values is drawn as a line across the chart.
             HasSummaryTable = false,
         };
     }
