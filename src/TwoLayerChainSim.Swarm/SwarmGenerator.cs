@@ -93,6 +93,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         };
     }
 
+    /// <summary>
+    /// Draws the network's faults. Until <c>HealUs</c>, messages are randomly lost, duplicated or held. A held message
+    /// gets an extra delay of at most <c>HoldMaxUs</c>.
+    /// </summary>
     private static SwarmRecord WithNetworkFaults(SwarmRecord record, SwarmDraws draws, long horizon) => record with
     {
         HealUs = horizon,
@@ -103,6 +107,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         Partitions = draws.IsOn() && record.Replicas > 1 ? DrawPartitions(record, draws, horizon) : [],
     };
 
+    /// <summary>
+    /// Draws the periods in which the network is split in two. A <c>PartitionEpisode</c> is one such period, and is
+    /// unrelated to an episode of learning.
+    /// </summary>
     private static ImmutableArray<PartitionEpisode> DrawPartitions(SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var partitions = ImmutableArray.CreateBuilder<PartitionEpisode>();
@@ -134,7 +142,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     private static SwarmRecord WithReplicaFaults(SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var entry = ConsensusCatalog.Find(record.Protocol);
-        var tolerated = entry.Committee!.Faults(record.Replicas);
+        var tolerated = entry.Committee!.Faults(record.Replicas); // The number f of tolerated faulty replicas.
 
         // The replicas are assigned in this order: Byzantine ones, permanently crashed ones, then recovering ones.
         var order = draws.NextPermutation(record.Replicas);
@@ -142,6 +150,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         // At least one replica stays free of faults.
         var maxFaulty = record.Replicas - 1;
         var byzantineTolerated = entry.FaultModel == FaultModel.Byzantine ? tolerated : 0;
+
+        // A few records have more Byzantine replicas than the protocol tolerates, to cover that case too.
         var exceedsTolerance = draws.IsRare();
         var byzantine =
             exceedsTolerance ? draws.NextInt(byzantineTolerated + 1, maxFaulty) : draws.NextInt(0, byzantineTolerated);

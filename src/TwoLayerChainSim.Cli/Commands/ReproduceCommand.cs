@@ -25,8 +25,8 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
         Description = $"All figures; updates {ReproductionPage.FileName} of a checkout",
     };
 
-    private readonly Option<long?> _seed =
-        SharedOptions.CreateIntegerOption("--seed", "Seed of all random streams (default: 1)", 0, long.MaxValue);
+    private readonly Option<long?> _seed = SharedOptions.CreateIntegerOption(
+        "--seed", "Seed of all random streams (default: 1)", minimum: 0, maximum: long.MaxValue);
 
     private readonly Option<bool> _quick = new("--quick") { Description = $"{QuickReplications} replications" };
 

@@ -35,7 +35,7 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
 
         Count++;
         _waiting.Add(item);
-        BeginIfFull();
+        BeginIfBatchIsFull();
         return true;
     }
 
@@ -44,7 +44,7 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
     {
         var server = new IdleServer(new Completion(simulator));
         _idleServers.Add(server);
-        BeginIfFull();
+        BeginIfBatchIsFull();
         if (limits.Timeout is { } timeout && !server.BatchReady.IsCompleted)
         {
             simulator.After(timeout, () => Begin(server));
@@ -61,10 +61,11 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
     public void Return(ImmutableArray<T> batch)
     {
         _waiting.InsertRange(0, batch);
-        BeginIfFull();
+        BeginIfBatchIsFull();
     }
 
-    private void BeginIfFull()
+    /// <summary>Hands a batch to the longest-idle server, if enough items wait to fill a batch.</summary>
+    private void BeginIfBatchIsFull()
     {
         if (_waiting.Count >= limits.Size && _idleServers.Count > 0)
         {

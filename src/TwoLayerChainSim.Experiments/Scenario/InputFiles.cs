@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// The record of the files that a scenario's runs read. Each item of the list <see cref="Key"/> is a file's SHA-256, a
-/// space and the file's name.
+/// The record of the files that a scenario's runs read. It is a list under the scenario key <c>input-files</c>. Each
+/// item consists of a file's SHA-256, a space and the file's name.
 /// </summary>
 /// <remarks>Names are relative to the scenario, so that a study and its results can be moved together.</remarks>
 internal static class InputFiles

@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// <remarks>
 /// The latencies are first simulated with link delays alone. A processing time per message is then fitted to the
 /// leader's measured latency and used to predict the clients' latencies.
+/// The measurements come from the folder datasets/data of the repository Delphi-BFT/tool, at revision d4b501e9.
 /// </remarks>
 internal sealed class BftSmartAws() : Reproduction(
     "real/bft-smart-aws", "Times of BFT-SMaRt between four regions of AWS",
@@ -45,6 +46,8 @@ internal sealed class BftSmartAws() : Reproduction(
         // Judge.Text formats a number with four significant digits.
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
             .Select(region => $"{region} {Judge.Text(SimulateClientMs(fittedProcessing, region))} ms");
+
+        // Each description names the event whose time was measured. It is the beginning of a sentence in the report.
         return MeasuredTime.CreateResult(
             Id, source: "Delphi-BFT/tool",
             [
@@ -63,7 +66,8 @@ internal sealed class BftSmartAws() : Reproduction(
             $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The "
                 + $"clients are predictions.",
             $"Predicted for clients in the other regions: {string.Join(", ", otherPredictions)}.",
-            // Link delays are half the AWS round-trip times that the scenario key backbone.regions also uses.
+            // Link delays are half the AWS round-trip times that the scenario key backbone.regions also uses. The YAML
+            // file describes this deployment as a scenario.
             "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as "
                 + "a scenario.");
     }

@@ -24,7 +24,7 @@ internal sealed class Fig5a() : FengFigure(
         ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
     /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
-    private const string SameCheck = ", every scheme checks updates";
+    private const string SameCheckSuffix = ", every scheme checks updates";
 
     private const string FinalAccuracy = "accuracy of the two-layer scheme after the last episode";
 
@@ -35,7 +35,7 @@ internal sealed class Fig5a() : FengFigure(
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
         // "reference" is the quality check of the two-layer scheme; this override turns it on in every scheme.
         var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
-        var (_, withSameCheck) = Measure(allChecking, settings, SameCheck);
+        var (_, withSameCheck) = Measure(allChecking, settings, SameCheckSuffix);
         SchemeResults[] results = [.. withOwnChecks, .. withSameCheck];
         var lastEpisode = scenario.Settings.Episodes;
         return new ReproductionResult(
@@ -96,6 +96,7 @@ internal sealed class Fig5a() : FengFigure(
     private static (Figure[] Figures, SchemeResults[] Results) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
+        // Plan a study of accuracy by episode. Each scheme runs with 0 and with 1 malfunctioning MEC node.
         var runs = Comparison.Accuracy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),

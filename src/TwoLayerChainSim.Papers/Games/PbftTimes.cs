@@ -20,7 +20,8 @@ internal sealed class PbftTimes() : Game(
     /// <summary>The maximum number of curves in the figure. The table still lists every combination.</summary>
     private const int MaxCurves = 5;
 
-    // Whether the nodes have their own machines (the default) or share one, and whether votes carry the whole block.
+    // By default, each node has its own machine. In the two other modes, all nodes share one machine. In one of these,
+    // every vote also carries the whole block.
     [Setting("What the nodes share", "[P]")]
     public PbftTimingMode Mode { get; init; }
 
@@ -79,8 +80,10 @@ internal sealed class PbftTimes() : Game(
         var curves = times.GroupBy(point => isByNodes ? point.EdgeServers : point.Nodes)
             .Take(MaxCurves)
             .Select((points, i) => CurveChart.Curve(
-                isByNodes ? $"{points.Key} edge servers" : $"{points.Key} nodes", i, CurveLine.Solid,
+                isByNodes ? $"{points.Key} edge servers" : $"{points.Key} nodes", color: i, CurveLine.Solid,
                 points.Select(point => (GetX(point), point.Times.ReplyQuorum.TotalSeconds))));
+
+        // The unit "1" marks a number without dimension.
         return CurveChart.Create(
             "times", "Time of the consensus",
             "Time until f+1 replies have reached the requestor.",

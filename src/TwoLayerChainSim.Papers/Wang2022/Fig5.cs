@@ -9,9 +9,10 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// frequencies, by the amount of training work.
 /// </summary>
 /// <remarks>
-/// The paper leaves open how the budget is shared, so there are four readings (interpretations): its formulas with
-/// equal shares, with shares by work and with shares by Shapley value (a client's mean marginal contribution), and the
-/// exact optimum.
+/// Each client trains and mines, and the owner pays for both. The paper leaves open how the budget is shared among the
+/// clients, so there are four readings (interpretations). Three use the paper's formulas, with equal shares, shares by
+/// work, or shares by Shapley value (a client's mean marginal contribution). The fourth, "exact", has equal shares, and
+/// the owner and the clients use their true optima instead of the formulas.
 /// </remarks>
 internal sealed class Fig5() : Reproduction(
     "wang2022/fig5", "Unit prices and CPU frequencies by the work of training", $"{WangSetting.Paper}, Fig. 5")
@@ -24,7 +25,8 @@ internal sealed class Fig5() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Each client has a different training work, so the clients are the points of the x axis.
+        // The training works are evenly spaced up to the maximum. Each client has one of them, so the clients are the
+        // points of the x axis.
         var works = WangSetting.Positions(MaxWorkGhzMinutes, Setting.Clients);
 
         // The leader is the model owner. PublishedComplete is the paper's pricing rule for complete information, where
@@ -37,7 +39,7 @@ internal sealed class Fig5() : Reproduction(
             Play(
                 "as published, Shapley shares", works, i => ComputeShapley(works).Shares[i], published,
                 ClientRule.Published),
-            Play(Finding.Exact, works, _ => 1.0 / works.Length, exact, ClientRule.Exact),
+            Play(name: Finding.Exact, works, _ => 1.0 / works.Length, exact, ClientRule.Exact),
         ];
         return new ReproductionResult(
             [
@@ -174,6 +176,10 @@ internal sealed class Fig5() : Reproduction(
             [.. readings.Select(CheckMiningIsSteady)]),
     ];
 
+    /// <summary>
+    /// Returns the least and the greatest value of a quantity over all clients. <c>At</c> is the trade at one point of
+    /// the x axis.
+    /// </summary>
     private static (double Min, double Max) GetRange(Reading<Trade> reading, Func<Trade, double> quantity) =>
         (reading.Points.Min(point => quantity(point.At)), reading.Points.Max(point => quantity(point.At)));
 

@@ -35,14 +35,16 @@ internal sealed record StrategyPairs(
         var work = setting.Client; // The workload, deadline and CPU of one client.
         var bounds = setting.EqualBounds(clients);
 
-        // The published prices are those of Theorem 3.2, with its exponent corrected. They also serve as the upper
-        // limits of random prices. The exact prices are the owner's optimum.
+        // The published prices are those of Theorem 3.2, after correcting a misprinted exponent of the chip's energy
+        // constant. They also serve as the upper limits of random prices. The exact prices are the owner's optimum.
         var published = LeaderRule.PublishedComplete.Quote(work, bounds)!.Value;
         var exact = LeaderOptimum.Of(work, bounds)!.Value.Prices;
 
         PairUtility PlayOnce(ClientRule strategy, Prices prices)
         {
             var reply = strategy.Reply(work, prices, bounds);
+
+            // ClientUtility is the reply's utility, except that a rounding error around 0 becomes exactly 0.
             return new PairUtility(
                 ToExactEstimate(clients * WangSetting.ClientUtility(reply)),
                 ToExactEstimate(clients * setting.OwnerUtility(work, reply)));

@@ -20,7 +20,7 @@ internal sealed class PointNumbers(RunKey first)
     private readonly List<double> _values = [];
 
     /// <summary>The rows of all runs that record when a target accuracy was reached.</summary>
-    private readonly List<MetricRow> _targets = [];
+    private readonly List<MetricRow> _targetRows = [];
 
     /// <summary>The labels of the previous run.</summary>
     private List<Measurement> _previousLabels = [];
@@ -38,9 +38,10 @@ internal sealed class PointNumbers(RunKey first)
             _run = row.Run;
         }
 
+        // A measurement without an episode describes the whole run, as the metrics of a target accuracy do.
         if (row.Measurement.Episode is null && AccuracyTarget.FindByMetric(row.Measurement.Metric.Name) is not null)
         {
-            _targets.Add(row);
+            _targetRows.Add(row);
         }
 
         // At the first label that differs from the previous run's, start a new list with the labels that matched.
@@ -74,9 +75,11 @@ internal sealed class PointNumbers(RunKey first)
             {
                 Median = ComputeMedian(values),
             };
+
+            // The time to reach a target accuracy needs its own summary, because some runs never reach the target.
             if (episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target && metric == target.Time)
             {
-                var targetRows = _targets.Where(other => other.Measurement.Task == task);
+                var targetRows = _targetRows.Where(other => other.Measurement.Task == task);
                 row = SummariseTimes(row, TargetTimes.FromRows(target, targetRows));
             }
 

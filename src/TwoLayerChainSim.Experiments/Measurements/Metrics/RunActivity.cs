@@ -50,6 +50,7 @@ internal sealed record RunActivity(
             UpdateFalsifiers: CountDevices(counter => counter.UpdateFalsifiers),
             // Each counter holds its largest number in one episode, so the counters are not added up.
             MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
+            // KeyChoice.Word spells a name as in a scenario: in lower case, with hyphens.
             Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],
             Aggregations: counters.Sum(counter => counter.Aggregations));
     }

@@ -25,7 +25,7 @@ internal static class RunColumns
     /// <summary>Returns the columns that identify a point of a study: the scheme, then the swept keys.</summary>
     /// <remarks>
     /// A swept column usually holds a key's value without its unit. It may instead hold a label for the purpose of the
-    /// run, such as a what-if. It is empty for a run to which it does not apply.
+    /// run, such as a what-if. It is empty for a run to which it does not apply ("where nothing is to say").
     /// </remarks>
     public static IEnumerable<Column<TRow>> Point<TRow>(
         IEnumerable<string> sweptKeys, Func<TRow, string> scheme, Func<TRow, string, string> valueOf) =>
@@ -39,6 +39,7 @@ internal static class RunColumns
     public static Column<TRow> Task<TRow>(Func<TRow, string> task) =>
         new("task", "string", "name of the learning task; empty for all tasks together", row => task(row));
 
+    /// <summary>Returns the column of episode numbers. It is empty for a value that describes the whole run.</summary>
     public static Column<TRow> Episode<TRow>(Func<TRow, int?> episode) =>
         new("episode", "integer", "episode; empty for a number of the whole run", row => episode(row));
 

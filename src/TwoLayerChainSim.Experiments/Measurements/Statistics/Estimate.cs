@@ -74,6 +74,8 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
     {
         // "token" is the unit of money in the incentive mechanisms.
         var canBeNegative = metric.Unit == "token" || metric.Name.StartsWith("payoff", StringComparison.Ordinal);
+
+        // If the mean itself is negative, the lower end is kept, so that the interval still contains the mean.
         return this with
         {
             Low = Low < 0 && Mean >= 0 && !canBeNegative ? 0 : Low,

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>A column of a table.</summary>
 /// <param name="Name">The name, with the unit last, such as <c>delay_s</c>.</param>
 /// <param name="Type">
-/// The type in the data dictionary, datapackage.json: <c>string</c>, <c>integer</c> or <c>number</c>. It is empty for
-/// a column that is only displayed and never written to a file.
+/// The type of the values: <c>string</c>, <c>integer</c> or <c>number</c>. It is written to the data dictionary, the
+/// file datapackage.json that describes the CSV files. It is empty for a column that is only displayed.
 /// </param>
 /// <param name="Description">The meaning and unit of the values; empty for a column that is only displayed.</param>
 public record Column(string Name, string Type = "", string Description = "")
@@ -20,6 +20,7 @@ public record Column(string Name, string Type = "", string Description = "")
 /// <param name="Name">The name, with the unit last, such as <c>delay_s</c>.</param>
 /// <param name="Type">The type in the data dictionary: <c>string</c>, <c>integer</c> or <c>number</c>.</param>
 /// <param name="Description">The meaning and unit of the values.</param>
+/// <param name="Cell">The function that computes the column's value in a row.</param>
 public sealed record Column<TRow>(string Name, string Type, string Description, Func<TRow, ResultCell> Cell)
     : Column(Name, Type, Description)
 {

@@ -35,7 +35,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool HasUpdateAttack =>
         Run.Trains && Attacks is { MaliciousFraction: > 0, UpdateStrength: > 0 } && IsAttack(Attacks.UpdateAttack);
 
-    /// <summary>True if the scenario asks for attackers in a timing-only run.</summary>
+    /// <summary>True if the scenario asks for attackers in a timing-only ("timed") run.</summary>
     /// <remarks>
     /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random, with the
     /// scenario's detection rates. If these rates are all 0, nobody attacks in such a run.
@@ -50,7 +50,11 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         }
     }
 
-    /// <summary>True if the scenario asks MEC nodes to malfunction.</summary>
+    /// <summary>True if the scenario asks MEC nodes to corrupt the data that pass through them.</summary>
+    /// <remarks>
+    /// Malfunctioning nodes are drawn anew in each episode. Malicious nodes stay the same for the whole run, and count
+    /// here only if their attack is to corrupt data.
+    /// </remarks>
     public bool HasMalfunction
     {
         get

@@ -25,6 +25,9 @@ internal sealed class CrowdsensingRules(
     private const string Solution = "crowdsensing.solution";
     private const string MaxValue = "crowdsensing.max-value";
 
+    /// <summary>
+    /// The scheme's options. <c>Submission</c> sets up the submission game, and <c>Settlement</c> the payment game.
+    /// </summary>
     private CrowdsensingOptions Market => Settings.Schemes.Crowdsensing;
 
     /// <summary>Whether the scenario runs or compares the crowdsensing scheme.</summary>
@@ -78,7 +81,8 @@ internal sealed class CrowdsensingRules(
     /// </summary>
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
-        // The closed-form solution that Hu et al. 2021 published exists only for these parameters.
+        // The closed-form solution that Hu et al. 2021 published exists only for these parameters. Demand reports an
+        // error unless its first argument is true.
         var isDefined = datum.LossPerValue > 1 && datum.ValueWeight > 0;
         Demand(
             isDefined || Market.Solution != SubmissionSolution.Published,

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// The values of the keys that a scenario omits. They come from its environment (a preset of measured values), or else
-/// from the keys' own defaults.
+/// The values of the keys that a scenario omits. They come from its environment (a named set of values for links,
+/// devices and model), or else from the keys' own defaults.
 /// </summary>
 internal sealed class ScenarioDefaults
 {

@@ -10,7 +10,9 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 {
     /// <summary>Parses an axis written as <c>key=a,b,c</c>.</summary>
     /// <param name="origin">The file and line, or the command-line option, in which the text was written.</param>
-    /// <param name="list">The scenario key that holds the text; empty for a command-line option.</param>
+    /// <param name="list">
+    /// The scenario key whose list of axes holds the text, such as <c>sweep.axes</c>; empty for a command-line option.
+    /// </param>
     /// <exception cref="InputException">The text has another form.</exception>
     public static Axis Parse(string text, ValueOrigin origin, string list = "")
     {
@@ -72,10 +74,11 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>Warnings about former names that the user wrote.</summary>
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
-    /// <summary>
-    /// Returns this axis if a study can vary its key. Otherwise the error advises the option <c>--seed</c> or
-    /// <c>--replications</c>, which sets one number for all points.
-    /// </summary>
+    /// <summary>Returns this axis if a study can vary its key, and throws otherwise.</summary>
+    /// <remarks>
+    /// All points of a study have the same seed and the same number of replications. The error message says so, and
+    /// advises the option <c>--seed</c> or <c>--replications</c> instead of an axis.
+    /// </remarks>
     /// <exception cref="InputException">The key is the seed or the replications, which all points share.</exception>
     public Axis RequireVariable() => Key is "seed" or "replications"
         ? throw new InputException(

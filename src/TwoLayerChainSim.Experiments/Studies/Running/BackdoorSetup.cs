@@ -28,7 +28,8 @@ internal static class BackdoorSetup
 
         if (world.Learning.Data == ImageOrigin.Program)
         {
-            // The advice is for the author of a Python training program. "train" is that program's training function.
+            // The advice is for the author of a Python training program: set the attack to "none", and stamp the
+            // trigger in the program's training function, "train".
             throw CreateError(
                 AttackKey,
                 "found backdoor, but the simulator cannot stamp samples that only the program has (learning.data)",

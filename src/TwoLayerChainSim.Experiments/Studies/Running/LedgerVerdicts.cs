@@ -26,6 +26,9 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>
     /// The report's one conclusion on the claim that every ledger is safe and live; empty if there are no ledgers.
     /// </summary>
+    /// <remarks>
+    /// This conclusion covers the whole study. A row's <c>Verdict</c> is the audit result of one ledger.
+    /// </remarks>
     public IReadOnlyList<Verdict> Verdicts
     {
         get
@@ -35,7 +38,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
                 return [];
             }
 
-            var problems = Rows.Where(entry => entry.Verdict.Problem is not null).ToArray();
+            var problems = Rows.Where(row => row.Verdict.Problem is not null).ToArray();
             bool? isAsExpected = expected is null ? null : AreAllExpected;
             var failureText = isAsExpected == true ? "does not hold, as the scenario expects" : "does not hold";
             var outcome = problems.Length == 0 ? "holds" : failureText;
@@ -44,16 +47,16 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     }
 
     /// <summary>The table of all ledgers with their verdicts, for JSON and CSV output.</summary>
-    public ResultTable Table => CreateTable(Rows.Select(entry => entry.Verdict));
+    public ResultTable Table => CreateTable(Rows.Select(row => row.Verdict));
 
     /// <summary>
-    /// The table for text output. It lists each ledger that failed, lost submitted entries or had a stall. A stall is a
-    /// period without progress.
+    /// The table for text output. It lists each ledger that failed. It also lists each ledger that passed, but lost
+    /// submitted entries or had a stall. A stall is a period without progress.
     /// </summary>
-    public ResultTable Failed => CreateTable(Rows.Select(entry => entry.Verdict).Where(
+    public ResultTable Failed => CreateTable(Rows.Select(row => row.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
 
-    private bool AreAllExpected => expected is { } kinds && Rows.All(entry => kinds.Contains(entry.Verdict.Kind));
+    private bool AreAllExpected => expected is { } kinds && Rows.All(row => kinds.Contains(row.Verdict.Kind));
 
     private static ResultTable CreateTable(IEnumerable<ChainVerdict> verdicts) => ResultTable.Of(
         "ledgers", // The table's id, followed by its title.
@@ -74,7 +77,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         if (problems.Length == 0)
         {
             var subject = Rows.Length == 1 ? "The ledger is" : $"All {Rows.Length:N0} ledgers are";
-            var blocks = Rows.Sum(entry => entry.Verdict.Blocks);
+            var blocks = Rows.Sum(row => row.Verdict.Blocks);
             return $"{subject} safe and live ({blocks:N0} blocks verify){remarks}";
         }
 
@@ -96,8 +99,8 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     private string DescribeStallsAndCaptures()
     {
         // A ledger that stopped, or whose last decision malicious devices blocked, did not recover from its last stall.
-        var unrecovered = Rows.Count(entry => entry.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
-        var recovered = Rows.Sum(entry => entry.Verdict.Stalls) - unrecovered;
+        var unrecovered = Rows.Count(row => row.Verdict.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted);
+        var recovered = Rows.Sum(row => row.Verdict.Stalls) - unrecovered;
         var stalls = recovered switch
         {
             0 => string.Empty,

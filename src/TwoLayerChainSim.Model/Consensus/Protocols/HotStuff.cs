@@ -71,6 +71,10 @@ internal class HotStuff : ViewReplica
 
     protected override void Propose() => Propose(Application.Propose(Height), justification: null);
 
+    /// <summary>
+    /// Proposes as the leader of a new view. The leader repeats the value that was prepared in the highest view. If no
+    /// view-change message reports a prepared value, it proposes a new one.
+    /// </summary>
     protected override void OpenView(ImmutableArray<ViewChange> viewChanges)
     {
         var highest = ViewChange.Highest(viewChanges);
@@ -276,5 +280,6 @@ internal sealed record JustifiedProposal(Proposal Proposal, VoteCertificate? Cer
 
     public long SizeBits => Proposal.SizeBits + (Certificate?.SizeBits ?? 0);
 
+    /// <summary>Returns a copy that proposes another value with the same certificate.</summary>
     public IProposalBody Replace(Proposal proposal) => this with { Proposal = proposal };
 }

@@ -53,7 +53,8 @@ public sealed class ReputationTrial
             var (accepted, rejected) = SimulateTasks(publisher, worker, week);
             if (publisher < HonestPublishers)
             {
-                // A week is one time slot of the reputation model. Each accepted update is paid one token.
+                // The reputation model counts good and bad interactions per period (slot). Here a slot is one week.
+                // Each accepted update is paid one token.
                 _book.RecordSlot(publisher, worker, accepted, rejected);
                 selected[(int)group]++;
                 paid[(int)group] += accepted;
@@ -122,12 +123,16 @@ public sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
     /// </summary>
     public static ReputationScheme MultiWeight { get; } = new("multi-weight", new());
 
-    /// <summary>The multi-weight logic without recommendations: publishers use only their own opinions.</summary>
+    /// <summary>
+    /// The multi-weight logic without recommendations, which are the opinions of other publishers. Each publisher uses
+    /// only its own opinions.
+    /// </summary>
     public static ReputationScheme DirectOnly { get; } =
         new("direct-only", new() { Recommendations = Recommendations.Ignored });
 
     /// <summary>
-    /// Traditional subjective logic, which the paper compares with: all slots and all recommenders count the same.
+    /// Traditional subjective logic, which the paper compares with. All recommendations count the same. A freshness of
+    /// 1 makes old weeks count as much as recent ones.
     /// </summary>
     public static ReputationScheme Unweighted { get; } = new(
         "unweighted", new() { Freshness = 1, Recommendations = Recommendations.Equally });

@@ -3,13 +3,14 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>The kind of a client's best response to prices, or the reason why it takes no part.</summary>
 /// <remarks>
 /// In the Stackelberg game of Wang et al. 2022 (arXiv:2202.10938), a client splits its deadline between training and
-/// mining. It is paid per minute of each and pays for its energy. Equation numbers refer to that paper.
+/// mining. It is paid per minute of each, and each of the two payments has an upper limit. The client pays for its own
+/// energy. Equation numbers refer to that paper.
 /// </remarks>
 public enum ReplyKind
 {
     /// <summary>
-    /// The client trains at the highest frequency whose energy the price still covers, Eq. (8), and that its CPU
-    /// allows. This is the solution of Theorem 3.1.
+    /// The client trains as fast as it can. Its CPU limits the frequency, and the price must cover the energy, Eq. (8).
+    /// This is the solution of Theorem 3.1.
     /// </summary>
     ShortestTraining,
 
@@ -20,7 +21,7 @@ public enum ReplyKind
     Interior,
 
     /// <summary>
-    /// The client mines at the highest frequency whose energy the price still covers, Eq. (9), and that its CPU allows.
+    /// The client mines as fast as it can. Its CPU limits the frequency, and the price must cover the energy, Eq. (9).
     /// </summary>
     ShortestMining,
 
@@ -65,6 +66,7 @@ public readonly record struct ClientReply(
     /// <summary>Sum of the payments for training and mining.</summary>
     public double Payment => TrainingPaid + MiningPaid;
 
+    /// <summary>Creates the reply of a client that takes no part. All amounts are 0.</summary>
     internal static ClientReply Decline(ReplyKind kind) => new(kind, 0, 0, 0, 0, 0, 0, 0);
 
     /// <summary>Creates a reply that pays training and mining by price times duration, with no upper limit.</summary>

@@ -18,7 +18,10 @@ public readonly record struct PaymentRound(PaymentOutcome Outcome, double Leader
 /// An outcome such as <c>Cd</c> names the leader's move and then the requestor's: c is cooperate, and d is defect.
 /// </remarks>
 /// <param name="leader">The leader's probability of cooperating after each outcome.</param>
-/// <param name="firstMix">A new requestor's probabilities of paying; if the two are equal, they stay equal.</param>
+/// <param name="firstMix">
+/// A new requestor's two probabilities of paying: after the leader publishes, and after it withholds. If they start
+/// equal, they stay equal.
+/// </param>
 /// <param name="streams">The run's random streams; "payment" is used, by requestor and round.</param>
 /// <param name="rate">Step size with which requestors adapt their mix, positive.</param>
 public sealed class PaymentContract(
@@ -29,7 +32,9 @@ public sealed class PaymentContract(
 
     /// <summary>Returns the stored state of a requestor, or the initial state for a new one.</summary>
     public PaymentState StateOf(int requestor) =>
-        _states.TryGetValue(requestor, out var state) ? state : new PaymentState(0, PaymentOutcome.Cc, firstMix);
+        _states.TryGetValue(requestor, out var state)
+            ? state
+            : new PaymentState(Rounds: 0, Last: PaymentOutcome.Cc, Mix: firstMix);
 
     /// <summary>Restores the state of a requestor that a previous leader stored on the chain.</summary>
     public void Resume(int requestor, PaymentState state) => _states[requestor] = state;

@@ -24,6 +24,7 @@ internal sealed class BlockCutter(WorldOptions options)
     /// <summary>True if tasks share chains. The setting <c>load.tasks: 0</c> gives each task its own chains.</summary>
     private bool DoTasksShareChains => options.Load.Tasks > 0;
 
+    // The section Gmuc is named after two-layer's global chain, but its block limits apply to every ModelChain.
     private int MaxCount => options.Gmuc.MaxRequestsPerBlock;
 
     private long MaxPayloadBits => options.Gmuc.BlockLimitBits - options.Chain.BlockHeaderBits;
@@ -77,10 +78,13 @@ internal sealed class BlockCutter(WorldOptions options)
     }
 }
 
-/// <summary>A request for room in a block: a learning task's model, or one transaction of another user.</summary>
+/// <summary>
+/// A request for room in a block. It holds a learning task's model, or one transaction of another user of the chain.
+/// </summary>
 /// <param name="PayloadBits">The size that the request adds to a block.</param>
 /// <param name="Part">
-/// The task's next model and the transactions to record with it; null for another user's transaction.
+/// One task's share of the block: its next model and the transactions to record with it. It is null for another
+/// user's transaction.
 /// </param>
 internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part);
 

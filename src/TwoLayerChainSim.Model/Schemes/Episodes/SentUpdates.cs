@@ -35,9 +35,9 @@ internal static class SentUpdates
                 delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
             }
 
-            // Attacks are scaled to the size of what was learned, not to the noise. So keep the root mean square (RMS)
-            // that the update has after privacy clipping and before the noise is added. Factor returns the multiplier,
-            // at most 1, with which clipping shrinks the update.
+            // An attack scales its change by the update's root mean square (RMS), which must exclude privacy noise.
+            // The RMS is therefore stored as it is after clipping and before the noise. Factor is the multiplier, at
+            // most 1, by which clipping shrinks the update. If the RMS is null, an attack computes it from the update.
             double? clippedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null;
             return LocalUpdate.Of(update.Device, update.Samples, delta) with { LearnedRms = clippedRms };
         }

@@ -54,10 +54,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
             Options = CreateCommitteeOptions(round, honest.SizeBits),
             Members = CreateMembers(round, honest),
             Transport = new LocalTransport(round.Radio, [.. round.FullDevices, LocalRadio.Mec]),
+            // The poisoned block does not depend on the argument, which is the strength of the attack.
             Poisoned = _ => ToProposal(proposePoisoned()),
             Votes = votes,
             Relayed = submitted,
-            StoredAt = [cell],
+            StoredAt = [cell], // Only the cell's MEC node stores the block.
         });
         var blamedIndices = votes?.Blamed ?? [];
         return (block, [.. blamedIndices.Select(index => round.FullDevices[index])]);
@@ -145,7 +146,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var start = world.Simulator.Now;
         var outcome = await new Mining(world, miners).Run(_ => GetStartTimes(), MaxMiningAttempts);
         var miningSeconds = (world.Simulator.Now - start).TotalSeconds;
-        episode.Energy.Process(miningSeconds * round.FullDevices.Length, miningSeconds);
+        episode.Energy.Process(deviceSeconds: miningSeconds * round.FullDevices.Length, mecSeconds: miningSeconds);
         episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + outcome.Forks };
         return outcome.Winner is not null;
     }

@@ -12,6 +12,7 @@ internal static class EpisodeCauses
 {
     private const string Processor = "the processor of device {0}";
 
+    /// <summary>The time to store a block, if the block does not queue at a MEC node's shared store.</summary>
     public static Cause Stored { get; } = new("a block was stored", With: "the storing of blocks");
 
     /// <summary>The wait of a committee that cannot decide because the network is down.</summary>
@@ -42,21 +43,24 @@ internal static class EpisodeCauses
     public static Cause ReferenceTrained(int cell) =>
         new("MEC node {0} trained the reference", cell, With: "the processor of MEC node {0}");
 
+    /// <summary>The time that a block spends in a MEC node's store, which all chains of that node share.</summary>
     public static Cause StoredAt(int cell) =>
         new("MEC node {0} stored blocks", cell, With: "the store of MEC node {0}");
 
     public static Cause Relayed(int cell) =>
         new("MEC node {0} relayed messages", cell, With: "the relay of MEC node {0}");
 
+    /// <summary>The reason, for <c>Because</c>, why an update is forwarded between MEC nodes.</summary>
     public static Cause Moved(int device) => new("because device {0} had moved to another cell", device);
 
+    /// <summary>The reason, for <c>Because</c>, why a transfer is repeated: a MEC node's data failed a check.</summary>
     public static Cause NotVerified(int cell) => new("because what MEC node {0} relayed did not verify", cell);
 
     /// <summary>Awaits work that has just started and labels its duration with the reason why it was needed.</summary>
     public static async Task Because(this Simulator simulator, Cause reason, Task work)
     {
-        // Causes is null unless the run records the causes of its delays. Note attaches the reason to the steps that
-        // led from the start of the work to its end.
+        // Causes is null unless the run records the causes of its delays. It is a chain of steps, and each step is the
+        // end of one delay. Note attaches the reason to all steps between the start and the end of the work.
         var startStep = simulator.Causes?.Current;
         await work;
         simulator.Causes?.Note(reason, startStep!);

@@ -27,7 +27,7 @@ internal static class BonnMotion
             }
         }
 
-        RejectLog(lines);
+        ThrowIfPositionLog(lines);
         var numbersPerWaypoint = hasHeights ? 4 : 3;
         return [.. lines.Select(line => ParseNode(line.FileAndLine, line.Numbers, numbersPerWaypoint).GetWaypoints())];
     }
@@ -46,10 +46,11 @@ internal static class BonnMotion
     }
 
     /// <summary>
-    /// Rejects a position log without a header, which has one position per line and would be misread as many nodes that
-    /// never move. Its lines have 3 to 5 numbers (time, x, y, perhaps id and height), and their times differ.
+    /// Throws if the file is a position log without a header. Such a log has one position per line, so it would be
+    /// misread as many nodes that never move. Its lines have 3 to 5 numbers (time, x, y, perhaps id and height), and
+    /// their times differ.
     /// </summary>
-    private static void RejectLog(List<(string FileAndLine, string[] Numbers)> lines)
+    private static void ThrowIfPositionLog(List<(string FileAndLine, string[] Numbers)> lines)
     {
         var hasOnePositionPerLine = lines.TrueForAll(line => line.Numbers.Length is 3 or 4 or 5);
         var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any(); // at least two distinct times

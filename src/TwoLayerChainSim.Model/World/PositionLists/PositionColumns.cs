@@ -64,6 +64,7 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
         [.. Word().Matches(heading).Select(word => word.Value.ToLowerInvariant())];
 
     /// <summary>Returns the texts of a row's latitude and longitude; each is empty if the row lacks it.</summary>
+    /// <param name="cells">The row's table cells, one text for each column.</param>
     public (string Latitude, string Longitude) GetTexts(string[] cells)
     {
         var latitude = cells.ElementAtOrDefault(Latitude) ?? "";
