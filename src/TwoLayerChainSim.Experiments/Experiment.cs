@@ -36,6 +36,7 @@ internal sealed record Experiment
 
     internal IReadOnlyList<PlannedRun> Runs { get; private init; }
 
+    /// <summary>The keys that the axes vary. Their values are called swept values.</summary>
     internal IReadOnlyList<string> SweptKeys =>
         [.. Runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
 
@@ -44,14 +45,19 @@ internal sealed record Experiment
     /// </summary>
     internal ImmutableArray<RankingQuestion> Questions { get; private init; } = [];
 
-    /// <summary>
-    /// The runs that a dry run lists. For <c>compare --assumptions</c>, these are the baseline and one run per
-    /// alternative; the runs that confirm a changed ranking are planned later.
-    /// </summary>
+    /// <summary>The runs that a dry run lists.</summary>
+    /// <remarks>
+    /// For <c>compare --assumptions</c>, these are the screening runs. They simulate the unchanged scenario (the
+    /// baseline) and one replication of each alternative setting. If an alternative seems to change the ranking,
+    /// further runs are planned later to confirm that.
+    /// </remarks>
     private IReadOnlyList<PlannedRun> KnownRuns =>
         Questions.IsEmpty ? Runs : [.. Questions.SelectMany(question => question.PlanScreening())];
 
-    /// <summary>The table of a dry run: one row for each point, with its estimated time on one core.</summary>
+    /// <summary>
+    /// The table of a dry run, with one row for each point. A run's <c>Work</c> is its estimated time on one core, in
+    /// seconds.
+    /// </summary>
     internal ResultTable Plan => ResultTable.Of(
         "runs",
         (Suite is null ? string.Empty : "At most ") + FormattableString.Invariant(
@@ -110,8 +116,8 @@ internal sealed record Experiment
     {
         var compare = scenario.Settings.Compare;
 
-        // The key compare.edge can name a measured edge network as a second environment beside the paper's. HasEdge is
-        // true if it does, and MoveToEdge returns the scenario in that environment.
+        // The key compare.edge can name a second environment, with measured values, beside feng2022. HasEdge is true if
+        // it does. MoveToEdge returns the scenario in that environment.
         var secondEnvironment = compare.HasEdge ? Comparison.MoveToEdge(scenario)["environment"].Value.Text : null;
         var runs = Comparison.PlanRuns(scenario);
         var report = new ComparisonReport(compare, secondEnvironment, runs);
@@ -138,6 +144,8 @@ internal sealed record Experiment
     /// <summary>Creates the study of <c>run</c>: the replications of one scheme, episode by episode.</summary>
     public static Experiment CreateSingleScheme(ResolvedScenario scenario)
     {
+        // Collect the means for the terminal's tables. The "Shown" lists are the columns of the table of episodes.
+        // SetUp and LoadMetrics fill the tables "setup" and "load".
         var schemeMetrics = SchemeCatalog.Find(scenario.Settings.Scheme).Metrics?.Shown ?? [];
         var means = new RunMeans(
             [.. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All]);
@@ -259,8 +267,8 @@ internal sealed record Experiment
         {
             if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
             {
-                // A figure has one curve per scheme or one per variant, so a sweep cannot vary both. The message shows
-                // the option that removes the variants.
+                // A figure has one curve per scheme or one per variant, so a sweep cannot vary both. The message asks
+                // the user to remove either the axis of schemes or the variants.
                 var clearVariants = "--set \"" + Variant.Key + "={}\"";
                 throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
                     + $"or the variants by {clearVariants}");

@@ -26,7 +26,7 @@ internal static class TrainingRuns
     /// </summary>
     /// <param name="file">The scenario's name in error messages.</param>
     /// <param name="changes">
-    /// Overrides, each as <c>key=value</c>, applied before those of the settings. The last value of a key wins.
+    /// Overrides, each as <c>key=value</c>. If the user overrides the same key, the user's value wins.
     /// </param>
     public static ResolvedScenario ReadScenario(
         this ReproductionSettings settings, string text, string file, params IEnumerable<string> changes)
@@ -38,7 +38,8 @@ internal static class TrainingRuns
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
 
-        // Use the user's images, if any; "idx" reads them from files. "--data" is the origin that error messages name.
+        // If the user gave a folder of images, read them from its files (learning.data=idx). Error messages name the
+        // option --data as the origin of these two overrides.
         ScenarioOverride[] images = settings.Data is null
             ? []
             :
@@ -87,7 +88,7 @@ internal static class TrainingRuns
         Estimate.OfMean([.. values.Zip(others, (value, other) => value - other)]);
 
     /// <summary>Creates a figure of the test accuracy by round.</summary>
-    /// <param name="runs">The name and the replications of each curve; at most 5 curves.</param>
+    /// <param name="runs">The name and the replications of each curve; at most 5, one per available colour.</param>
     public static Figure PlotAccuracyByRound(
         string id, string title, string description, params IEnumerable<(string Name, EpisodeReport[][] Runs)> runs)
     {

@@ -7,9 +7,13 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// The YAML reader and writer for one of the C# record types that together describe a campaign scenario. In this file,
-/// a record is an instance of such a type. Its fields are the type's writable scalar properties, found by reflection.
+/// The YAML reader and writer for a C# record type that describes a campaign scenario or an item of it, such as a
+/// fault.
 /// </summary>
+/// <remarks>
+/// In this file, "record" means an instance of <typeparamref name="T"/>. Its fields are the writable scalar properties,
+/// which are found by reflection.
+/// </remarks>
 /// <param name="defaults">The default values. Fields that equal them are not written.</param>
 internal sealed class RecordFields<T>(T defaults)
     where T : class
@@ -213,6 +217,7 @@ internal sealed class RecordField(PropertyInfo property)
 
         if (IsReplicaSet)
         {
+            // Each of the 64 bits stands for one replica.
             return string.Join(' ', Enumerable.Range(0, 64).Where(index => ((ulong)value >> index & 1) != 0));
         }
 
@@ -259,6 +264,7 @@ internal sealed class RecordField(PropertyInfo property)
         var set = 0UL;
         foreach (var word in text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
+            // The set has no bit for an index above 63.
             if (!int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var index) || index > 63)
             {
                 return null;
@@ -274,6 +280,7 @@ internal sealed class RecordField(PropertyInfo property)
     {
         if (property.PropertyType == typeof(ulong))
         {
+            // Apart from the set of replicas, the only field of this type is the seed, which may have any value.
             return ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : null;
         }
 

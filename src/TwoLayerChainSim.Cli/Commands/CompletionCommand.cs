@@ -49,6 +49,8 @@ internal sealed class CompletionCommand : ICliCommand
             end
             complete -c twolayerchain -f -a '(__twolayerchain_suggest)'
             """,
+        // $at is the cursor position. The command's text is padded or cut to that length, and "-replace" removes the
+        // program name. This script relies on PowerShell itself to offer file names.
         ["pwsh"] = """
             # twolayerchain completion pwsh | Out-String | Invoke-Expression
             Register-ArgumentCompleter -Native -CommandName twolayerchain -ScriptBlock {

@@ -23,9 +23,11 @@ public enum PartitionKind
     [Choice("Class shares of a device from a Dirichlet distribution", "Hsu 2019")]
     Dirichlet,
 
+    // The samples are sorted by label and cut into slices, here called shards. Each device gets a few slices.
     [Choice("A few shards of the set sorted by label", "McMahan 2017")]
     LabelShards,
 
+    // The number of samples per device follows a log-normal distribution.
     [Choice("Log-normal sizes", "[P]")]
     QuantitySkew,
 
@@ -85,11 +87,12 @@ public sealed record LearningOptions
         When = "learning.data=idx")]
     public string DataName { get; init; } = "none";
 
-    // The value "any" accepts all files.
+    // The hash ensures that a repeated study uses the same data. The value "any" turns this check off.
     [Setting("SHA-256 of the data files, as recorded in results; other files are refused", "[P] results hold no path",
         When = "learning.data=idx")]
     public string DataSha256 { get; init; } = "any";
 
+    // If the scenario does not set this key, the default is raised to the number of samples that the run needs.
     [Setting("Training samples in the generated set; the default grows if devices need more", "[P]", 10, 1e6,
         When = "learning.data=generated")]
     public int TrainSamples { get; init; } = 10_000;
@@ -144,7 +147,7 @@ public sealed record LearningOptions
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
-    // The value "any" accepts all files.
+    // The hash ensures that a repeated study uses the same program. The value "any" turns this check off.
     [Setting(
         "SHA-256 of the files in learning.program, as recorded in results; other files are refused",
         "[P] results hold no path")]

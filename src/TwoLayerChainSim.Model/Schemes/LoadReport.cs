@@ -35,8 +35,8 @@ public sealed record LoadReport
     public required long Updates { get; init; }
 
     /// <summary>
-    /// Number of models that those episodes submitted to chains. A submission is called a part, because one block can
-    /// hold those of several tasks.
+    /// Number of models that those episodes submitted to chains. One block can hold the models of several tasks, so
+    /// each submitted model is called a part of a block.
     /// </summary>
     public required long Parts { get; init; }
 
@@ -55,16 +55,21 @@ public sealed record LoadReport
     /// <summary>Number of chains of MEC nodes.</summary>
     internal int ChainCount { get; init; }
 
-    /// <summary>The utilisation of the busiest resource of each <see cref="StationKind"/>, in [0, 1].</summary>
+    /// <summary>
+    /// The utilisation of the busiest resource of each kind, in [0, 1], indexed by <see cref="StationKind"/>.
+    /// </summary>
     public required ImmutableArray<double> Busy { get; init; }
 
     /// <summary>Mean number of busy chains.</summary>
     public required double ChainsAtWork { get; init; }
 
     /// <summary>
-    /// The probability that some chain has more Byzantine members than it tolerates. Element i is for i + 1 Byzantine
-    /// MEC nodes (1 to 4), chosen at random. If chains share nodes, only the smallest chain is considered.
+    /// The probabilities that some chain is captured, that is, has more Byzantine members than it tolerates.
     /// </summary>
+    /// <remarks>
+    /// The four elements are for 1, 2, 3 and 4 Byzantine nodes, drawn at random among all MEC nodes. If chains share
+    /// nodes, each element is the probability for the smallest chain alone.
+    /// </remarks>
     public required ImmutableArray<double> CaptureProbabilities { get; init; }
 
     /// <summary>Episodes completed per second by all tasks together.</summary>

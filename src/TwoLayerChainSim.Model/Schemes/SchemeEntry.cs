@@ -19,6 +19,7 @@ public sealed record SchemeEntry(
     string Name, string Description, string Source, Func<SchemeContext, IEnumerable<IScheme>> Create) : ICatalogueEntry
 {
     /// <summary>The label, colour, dash pattern and marker in figures.</summary>
+    /// <remarks>The default is a dashed purple line with outlined diamonds.</remarks>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>
@@ -28,10 +29,11 @@ public sealed record SchemeEntry(
     /// <summary>True for an ideal baseline that runs without attacks and malfunctions. Default false.</summary>
     public bool IgnoresAttacks { get; init; }
 
-    /// <summary>
-    /// True if every device trains from the global model in every episode. Runs of such schemes often need identical
-    /// updates, which a study then computes only once. Default false.
-    /// </summary>
+    /// <summary>True if every device trains from the global model in every episode. Default false.</summary>
+    /// <remarks>
+    /// Paired runs of such schemes compute identical updates until their global models diverge. A study therefore lets
+    /// them share these updates.
+    /// </remarks>
     public bool TrainsAll { get; init; }
 
     /// <summary>The committees that decide in an episode. Default none.</summary>
@@ -81,7 +83,7 @@ public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params Imm
     internal static CommitteeOf CreateForShards(string consensus) =>
         new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
         {
-            // ChainSize is the minimum number of members of a chain in the global layer.
+            // Chains in the global layer can differ in size. The estimate uses their minimum size, ChainSize.
             Sizes = plan => (plan.World.Tasks, plan.World.ChainSize),
         };
 }

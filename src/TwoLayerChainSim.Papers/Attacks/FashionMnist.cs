@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Papers.Attacks;
 /// flip labels.
 /// </summary>
 /// <remarks>
+/// The experiment used Fashion-MNIST. The reproduction uses generated digits unless the user supplies images. The
+/// source text below names the experiment's GitHub repository, folder and commit.
 /// The arrays of episode reports are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.
 /// </remarks>
 internal sealed class FashionMnist() : Reproduction(
@@ -17,6 +19,7 @@ internal sealed class FashionMnist() : Reproduction(
 {
     // The scheme vanilla-plain is federated learning with a central server. Validation samples serve only the quality
     // check, which is not under test here, so their number is the minimum.
+    // By default one MEC node malfunctions. That is turned off, so that label flipping is the only attack.
     private const string Scenario = """
         scheme: vanilla-plain
         episodes: 40
@@ -94,6 +97,9 @@ internal sealed class FashionMnist() : Reproduction(
             ("last round", run => run[^1].Accuracy!.Value),
             ("best round", run => run.Max(report => report.Accuracy!.Value)),
         ];
+
+        // Judge.Positive checks that the whole confidence interval of a difference is above 0. A "reading" is one way
+        // to interpret the claim: here, one rule and one measure.
         return
         [
             .. from rule in Enumerable.Range(1, Rules.Length - 1)

@@ -37,14 +37,18 @@ internal static class SubmissionClaims
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
             // The claim holds if the published pair is within the bounds and optimal for over 99 % of the parameter
-            // sets. ηξ is the device's privacy loss per unit of value. The paper's formulas are defined only for
-            // ηξ > 1. "(exact)" is the kind of confidence interval.
+            // sets. The test uses share.Low, the lower end of the share's confidence interval. In the text, "(exact)"
+            // means a Clopper-Pearson interval, and ηξ is the device's privacy loss per unit of value. The paper's
+            // formulas are defined only for ηξ > 1.
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
                 + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
     }
 
-    /// <summary>Checks Theorem IV.1: the server cannot gain by making the offer that belongs to a false θ.</summary>
+    /// <summary>
+    /// Checks Theorem IV.1: the server cannot gain by lying about its leakage θ. To lie is to compute the offer from
+    /// another θ than the true one.
+    /// </summary>
     public static Claim CheckTruthfulness(DataSubmissionOptions options, ReproductionSettings settings)
     {
         // The shares of random parameter sets in which lying gains nothing (beyond rounding), if the server computes

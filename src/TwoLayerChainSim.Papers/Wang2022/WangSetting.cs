@@ -4,8 +4,8 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 namespace TwoLayerChainSim.Papers.Wang2022;
 
 /// <summary>
-/// The parameters of the experiments of Wang et al. 2022 (Sec. 5.1), in which a model owner pays clients per minute of
-/// training and mining. Work is in GHz min: one minute of computing at 1 GHz.
+/// The parameters of the experiments of Wang et al. 2022 (Sec. 5.1). Each client both trains a model and mines blocks.
+/// The model's owner pays it per minute of each activity. Work is in GHz min: one minute of computing at 1 GHz.
 /// </summary>
 public sealed record WangSetting
 {
@@ -29,7 +29,7 @@ public sealed record WangSetting
     /// <summary>Budget η of a round. Default 1500.</summary>
     public double Budget { get; init; } = 1500;
 
-    /// <summary>Bound R_m on the payment for mining of one client. Default 5.</summary>
+    /// <summary>Upper bound R_m on one client's payment for mining. Default 5.</summary>
     public double MiningBound { get; init; } = 5;
 
     /// <summary>Weight ξ of time and payments against the model's worth in the owner's utility. Default 0.1.</summary>
@@ -58,7 +58,7 @@ public sealed record WangSetting
     /// taken to equal its training work, minus its weighted time and payment.
     /// </summary>
     /// <param name="reply">The client's response to the prices, with its training and mining times.</param>
-    /// <param name="paid">The payment to count, in place of the one in the reply.</param>
+    /// <param name="paid">The owner's payment to the client. The payment in the reply is ignored.</param>
     public double OwnerUtility(ClientWork client, ClientReply reply, double paid) =>
         client.TrainingGhzMinutes - (Weight * (reply.TrainingMinutes + reply.MiningMinutes + paid));
 
@@ -83,7 +83,9 @@ public sealed record WangSetting
 
     internal static FigureAxis Utility { get; } = new("utility", "Utility", "money");
 
-    /// <summary>Returns evenly spaced positions from above 0 up to and including <paramref name="last"/>.</summary>
+    /// <summary>
+    /// Returns evenly spaced values for a figure's x axis. They exclude 0 and end with <paramref name="last"/>.
+    /// </summary>
     internal static double[] Positions(double last, int count) =>
         [.. Enumerable.Range(1, count).Select(i => last * i / count)];
 }

@@ -46,13 +46,13 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>The name, configuration and intended runs of the study.</summary>
     /// <remarks>
-    /// A resumed folder may already hold all runs, made by another build of the simulator. The plan then has that
-    /// build's config.yaml.
+    /// A build is one compiled version of the simulator. If another build made all runs of a resumed folder, the plan
+    /// has that build's config.yaml.
     /// </remarks>
     public ResultPlan Plan { get; private set; }
 
     /// <summary>
-    /// True if all runs were made by a build whose simulation model may differ from this one's. Reports must then not
+    /// True if all runs were made by a build whose simulation code may differ from this build's. Reports must then not
     /// simulate a run again, for an animation or to explain a delay, because it could turn out differently.
     /// </summary>
     public bool HasRunsOfAnotherModel { get; private set; }
@@ -117,7 +117,7 @@ internal sealed class ResultFolder : IDisposable
         var line = ReplicationJournal.EncodeLine(result);
         lock (_gate)
         {
-            // An open plan lists no runs in advance, so it accepts any run.
+            // A search chooses each run from the results so far. Its plan is "open": it lists no runs and accepts any.
             Require.That(
                 _results.TryGetValue(result.Run, out var before) || Plan.IsOpen,
                 $"run {result.Run.RunId} was not planned");
@@ -157,8 +157,8 @@ internal sealed class ResultFolder : IDisposable
         });
 
     /// <summary>
-    /// Returns the rows that answers and figures need: those that describe a whole run, and the last ones of each
-    /// series over the episodes. See <see cref="LastRows{TRow}"/>.
+    /// Returns the rows that reports need. These are the rows that describe a whole run, and the rows with the final
+    /// value of each metric and task. See <see cref="LastRows{TRow}"/>.
     /// </summary>
     public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
 
@@ -258,7 +258,7 @@ internal sealed class ResultFolder : IDisposable
         earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
 
         // A finished folder is left unchanged. The commands reproduce and game are the exception: they keep no runs in
-        // the journal, so their folder is written again. Their plan has no runs and is not open to further ones.
+        // the journal, so their folder is written again. Their plans are empty and not open.
         if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
         {
             Finished = earlier.Finished;
@@ -278,8 +278,8 @@ internal sealed class ResultFolder : IDisposable
             ReplicationResult[] results = [.. kept.Select(run => run.Result)];
             var needsMoreRuns = Plan.IsOpen || Plan.Runs.Except(results.Select(result => result.Run)).Any();
 
-            // Runs of two builds must not be mixed. Nor may the kept runs be reported under the default of a newer key
-            // that would have changed their results.
+            // The build must be the same in two cases. First, more runs are needed, and runs of two builds must not be
+            // mixed. Second, a key that the earlier build lacked now has a value that would have changed the kept runs.
             if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
             {
                 earlier.RequireSameBuild(

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// the extra metrics of a user's training program, with which users measure attacks of their own.
 /// </summary>
 /// <remarks>A point is one scheme with one combination of swept values.</remarks>
-/// <param name="summary">The rows of summary.csv. For the backdoor's success, they must cover all episodes.</param>
+/// <param name="summary">The rows of summary.csv. They must include the backdoor's success in every episode.</param>
 /// <param name="legend">The display names of schemes and variants.</param>
 internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
 {
@@ -43,6 +43,8 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
         }
 
         var text = $"Final backdoor success: {List(finalRows, FormatPercent)}.";
+
+        // The study's short answer recognises this finding by its id and treats it as urgent.
         var finding = new StudyFinding(ShortAnswer.BackdoorId, Importance.Caveat, text);
         return content with
         {
@@ -75,13 +77,13 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
     /// <param name="rows">At least one row, the highest value first.</param>
     private string List(SummaryRow[] rows, Func<double, string> format)
     {
-        // Name only the swept values and tasks that differ between the rows.
-        var commonParts = rows.Select(row => GetPanel(row).Split(", ").AsEnumerable())
-            .Aggregate((common, parts) => common.Intersect(parts).ToArray());
+        // A panel's name lists swept values and a task. Omit the labels that all rows have in common.
+        var commonLabels = rows.Select(row => GetPanel(row).Split(", ").AsEnumerable())
+            .Aggregate((common, labels) => common.Intersect(labels).ToArray());
         string Describe(SummaryRow row)
         {
-            var ownParts = string.Join(", ", GetPanel(row).Split(", ").Except(commonParts));
-            var suffix = ownParts.Length > 0 ? $" ({ownParts})" : string.Empty;
+            var ownLabels = string.Join(", ", GetPanel(row).Split(", ").Except(commonLabels));
+            var suffix = ownLabels.Length > 0 ? $" ({ownLabels})" : string.Empty;
             return $"{format(row.Estimate.Mean!.Value)} in {legend.Label(row.Scheme)}{suffix}";
         }
 

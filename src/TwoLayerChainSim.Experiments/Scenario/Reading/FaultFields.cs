@@ -50,13 +50,15 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
-        // Start from the defaults. Set then overwrites properties in place, including those of Select (the selection of
-        // victims). Each fault therefore gets a new, empty Select.
+        // The fault starts with the defaults. The loop below overwrites its properties in place, including those of
+        // Select, the selection of victims. Each fault therefore needs a Select of its own.
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
+
+        // The field "kind" is skipped because it is already set.
         var writtenSettings =
             FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path));
 
-        // The default length of the time unit t, 0.1 s.
+        // Set requires the length of the time unit t. The scenario's t is unknown here, so pass the default, 0.1 s.
         var defaultTimeUnit = DelayDistribution.UsualUnit;
         foreach (var setting in writtenSettings)
         {

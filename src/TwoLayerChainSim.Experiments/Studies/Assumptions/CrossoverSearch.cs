@@ -7,14 +7,17 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// The baseline is the scenario with its own settings. Its winner is the best design, where a design is a scheme or a
 /// variant. The lead is the winner's advantage over the best other design; it is negative if the winner is behind.
 /// </remarks>
-/// <param name="Number">The value in SI units. For a whole number, the nearest one at which the lead is lost.</param>
+/// <param name="Number">
+/// The value in SI units. For an integer setting, it is rounded towards the side on which the lead is lost.
+/// </param>
 /// <param name="IsAbove">True if the lead is lost above the value, and false if it is lost below.</param>
 internal sealed record Crossover(double Number, bool IsAbove);
 
 /// <summary>The search for the value at which a numeric setting changes the winner of a comparison.</summary>
 /// <remarks>
-/// The winner leads at the baseline's value and is behind at the alternative's. A few bisections narrow this interval,
-/// and the lead is then interpolated linearly to 0.
+/// An alternative is another plausible value of the setting. The search applies if the winner leads at the baseline's
+/// value and is behind at the alternative. A few bisections narrow the interval between the two values. The lead is
+/// then interpolated linearly to 0.
 /// </remarks>
 internal static class CrossoverSearch
 {
@@ -43,11 +46,11 @@ internal static class CrossoverSearch
         var winner = baseline.Winner!;
         var isWhole = ScenarioKeys.Get(assumption.Key).Kind == KeyKind.Whole;
         ImmutableArray<string> designs = [.. reversal.Ranking!.Designs.Select(design => design.Id)];
-        Point CreatePoint(Alternative alternative, Ranking ranking) => new(
+        LeadAtValue GetLead(Alternative alternative, Ranking ranking) => new(
             assumption.GetNumber(question.Baseline.Changed(alternative.Changes)), ranking.ComputeLead(winner));
 
-        var ahead = new Point(assumption.GetNumber(question.Baseline), baseline.ComputeLead(winner));
-        var behind = CreatePoint(reversal.Alternative, reversal.Ranking);
+        var ahead = new LeadAtValue(assumption.GetNumber(question.Baseline), baseline.ComputeLead(winner));
+        var behind = GetLead(reversal.Alternative, reversal.Ranking);
         for (var step = 0; step < Bisections; step++)
         {
             if (isWhole && Math.Abs(ahead.Number - behind.Number) <= 1)
@@ -67,14 +70,14 @@ internal static class CrossoverSearch
                 return null;
             }
 
-            var point = CreatePoint(alternative, ranking);
-            if (point.Lead > 0)
+            var atMiddle = GetLead(alternative, ranking);
+            if (atMiddle.Lead > 0)
             {
-                ahead = point;
+                ahead = atMiddle;
             }
             else
             {
-                behind = point;
+                behind = atMiddle;
             }
         }
 
@@ -87,5 +90,5 @@ internal static class CrossoverSearch
     }
 
     /// <summary>A value of the setting, and the winner's lead there over the best other design.</summary>
-    private sealed record Point(double Number, double Lead);
+    private sealed record LeadAtValue(double Number, double Lead);
 }

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
 /// <remarks>
 /// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
-/// cannot pass between runs. The state is also independent of the number of threads. Only the quality checks of the
-/// task's cells call concurrently, and their requests (a reference update, a validation loss) change no state.
+/// cannot pass between runs. Only the quality checks of the task's cells call concurrently. Their requests, for a
+/// reference update or a validation loss, change no state. Results thus do not depend on the number of threads.
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="devices">Number of devices in the run.</param>
@@ -27,10 +27,11 @@ internal sealed class ProgramSession(
     /// <inheritdoc/>
     public IModelSize Model => facts;
 
-    /// <summary>
-    /// The task's process, started on first use. It gets the seed of the initial model, so that it creates that same
-    /// model: the program's strategy (Flower's term for server-side aggregation) may keep a copy of it.
-    /// </summary>
+    /// <summary>The task's process, started on first use.</summary>
+    /// <remarks>
+    /// The program's strategy (Flower's term for server-side aggregation) may keep a copy of the initial model. The
+    /// process therefore gets the seed from which the run's initial model was created.
+    /// </remarks>
     private ProgramProcess Process
     {
         get
@@ -120,6 +121,8 @@ internal sealed class ProgramSession(
         }
     }
 
+    /// <summary>Trains one model in the program.</summary>
+    /// <param name="task">One training job, not a whole learning task.</param>
     private TrainingReport TrainOne(TrainingTask task, float[] globalModel)
     {
         if (task.Episode > _episode)
@@ -128,7 +131,8 @@ internal sealed class ProgramSession(
             _requests.BeginEpisode(Process, _episode, globalModel);
         }
 
-        var samples = _requests.Train(Process, task, task.Stream.NextUInt64(), task.Start ?? globalModel);
+        var initialParameters = task.Start ?? globalModel;
+        var samples = _requests.Train(Process, task, seed: task.Stream.NextUInt64(), start: initialParameters);
         if (samples < 1)
         {
             throw Process.CreateFailure(ProgramRequests.Describe(task), $"it reports using {samples} samples");

@@ -7,7 +7,7 @@ public sealed record KnownUpdate(int Device, int Samples, float[] Parameters);
 
 /// <summary>A sample that an attacker trains on.</summary>
 /// <param name="Features">The pixels, from 0 to 1; empty if a user's program keeps the data.</param>
-/// <param name="Label">The label after the scenario's label attack.</param>
+/// <param name="Label">The label after any poisoning of labels (the key <c>attacks.label-attack</c>).</param>
 public sealed record KnownSample(float[] Features, int Label);
 
 /// <summary>
@@ -25,10 +25,12 @@ public sealed record InformedAttacker(
     public Func<IReadOnlyList<KnownSample>> ReadSamples { get; init; } = () => [];
 
     /// <summary>
-    /// The function that returns the reference update, or null if the learning task has no clean samples. The validator
-    /// is the node that checks the device's updates. It trains the reference on clean samples and compares other
-    /// updates with it.
+    /// The function that returns the reference update, or null if the learning task has no clean samples.
     /// </summary>
+    /// <remarks>
+    /// The node that checks the device's update, called the validator, trains the reference on clean samples. It then
+    /// compares the device's update with the reference.
+    /// </remarks>
     public Func<float[]?> GetReference { get; init; } = () => null;
 
     /// <summary>The minimum cosine similarity to the reference that the validator accepts.</summary>
@@ -68,7 +70,10 @@ public sealed class AttackerKnowledge(
     /// <summary>The updates behind <see cref="Mean"/> and <see cref="Deviation"/>.</summary>
     internal IReadOnlyList<KnownUpdate> Observed => honest.Count > 0 ? honest : accomplices;
 
-    /// <summary>The vector that all accomplices send, kept so that only the first computes it.</summary>
+    /// <summary>
+    /// The common update of an attack in which the accomplices collude. The first of them computes it, and each sends
+    /// it with a little noise of its own. Null until then.
+    /// </summary>
     internal double[]? AgreedUpdate { get; set; }
 
     private double[] ComputeMean()

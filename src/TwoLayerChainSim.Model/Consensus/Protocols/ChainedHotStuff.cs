@@ -7,18 +7,21 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A block's height is the index of its decision. Decisions are pipelined: a block is proposed every 2 message delays
-/// and decided 7 delays later. After the last height, leaders propose empty blocks until all heights are decided.
+/// The committee must decide <c>Heights</c> blocks, whose heights count from 0. Decisions are pipelined: a block is
+/// proposed every 2 message delays and decided 7 delays later. The last blocks also need descendants to be decided, so
+/// leaders propose empty blocks beyond the last height.
 /// </para>
 /// <para>
 /// The paper leaves the leader schedule open. Here the leader rotates with each block in view 0, but every later view
 /// has a single leader. A decision needs four consecutive correct leaders, and with rotation alone a few silent
 /// replicas could prevent that forever (Giridharan et al., "BeeGees", 2023).
 /// </para>
-/// The view change is in ChainedHotStuffViews.cs. The virtual members let variants and tests replace single rules.
+/// ChainedHotStuffViews.cs has the view change and its fields, such as the current view (<c>_view</c>) and the latest
+/// view known of each replica (<c>_latestViews</c>). The virtual members let variants and tests replace single rules.
 /// </remarks>
 internal partial class ChainedHotStuff : IConsensusProtocol
 {
+    /// <summary>The id of the replica's only timer. When it expires, the replica abandons the view.</summary>
     private const int ViewTimer = 0;
 
     private readonly ReplicaSettings _settings;
@@ -173,6 +176,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
         else
         {
+            // The leader has signed an invalid or unsafe block, so ask for the next view without awaiting the timeout.
             AbandonView();
         }
     }
@@ -271,8 +275,9 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             _locked = locked;
         }
 
-        // Find the latest certificate in this chain that decides a block. It may be an ancestor's, if later views
-        // failed. Views before _startView, the view of the latest known decision, need no search.
+        // Walk from the certified block towards its ancestors, and stop at the first certificate that decides a block.
+        // Right after a view change, only an ancestor's certificate can do so. The search ends below _startView, the
+        // view of the latest known decision.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
             if (GetDecidedBlock(tip) is { } decided)

@@ -8,11 +8,18 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// for each type of device.
 /// </summary>
 /// <remarks>
-/// Before each episode, devices are clustered into types by reputation and behaviour, the contract is computed for the
-/// shares of the types, and each device takes its best item. After the episode, every device whose update was used gets
-/// its item's reward; block and relay rewards are added (Feng et al. 2022, Table 1). A device whose update was rejected
-/// gets nothing. There are two deviations from Kang et al.: the scenario sets the local epochs, so types with better
-/// data do not train fewer; and a device too slow for its type's item takes the best item within its frequency limit.
+/// <para>
+/// Before each episode, devices are clustered into types by reputation and behaviour. The reputation is a score from 0
+/// to 1 that the scheme records. The behaviour includes how often a device's recent updates were accepted and on time.
+/// The contract is computed for the share of devices in each type, and each device takes its best item.
+/// </para>
+/// <para>
+/// After the episode, every device whose update was used gets its item's reward. Rewards for proposing blocks and for
+/// relaying are added (Feng et al. 2022, Table 1). A device whose update was rejected gets nothing.
+/// </para>
+/// There are two deviations from Kang et al. First, the scenario sets the local epochs, so types with better data do
+/// not train fewer epochs. Second, a device too slow for its type's item takes the best item that it is fast enough
+/// for.
 /// </remarks>
 /// <param name="streams">The run's random streams; "device-types" is used, by task and episode.</param>
 public sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams) : IIncentive
@@ -134,6 +141,8 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     private DeviceTerms Agree(DeviceJob job, ContractItem item, string reason)
     {
         var seconds = job.TrainingCycles / ToHertz(item);
+
+        // RewardUnit is the number of tokens per unit of the contract's reward.
         _agreed[job.Device] = (Tokens.FromTokens(options.RewardUnit * item.Reward), seconds);
         return new DeviceTerms(job.Device)
         {

@@ -4,8 +4,9 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// The game in which an edge server buys a sensing datum from a device (Hu et al. 2021, Sec. IV-B).
 /// </summary>
 /// <remarks>
-/// The server pays v + s: a "profit" s in [0, s̄], which it offers, and a "value" v in [0, v̄], which the device asks.
-/// The device first commits to a rule v(s). The server then makes its best offer, or none if no offer pays.
+/// The price of the datum is the sum of two amounts. The server offers the "profit" s in [0, s̄]. The device asks for
+/// the "value" v in [0, v̄] in return for its loss of privacy. The device first commits to a rule v(s). The server then
+/// makes its best offer, or none if no offer gives it a positive utility.
 /// The datum is worth <c>Worth</c> to the server. The probability that the datum is submitted is a weighted mean of
 /// v / v̄ and s / s̄, in which the first has the weight <c>ValueWeight</c>.
 /// <para>
@@ -20,7 +21,8 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 public sealed class SubmissionGame(DataSubmissionOptions options)
 {
     /// <summary>
-    /// The device's optimal rule v(s). If it is linear, it is Slope · s - Offset, clamped to [0, v̄].
+    /// The device's optimal rule v(s). Depending on the options, it has one of two forms. A linear rule is
+    /// Slope · s - Offset, clamped to [0, v̄]. The other form jumps from 0 to v̄ at a certain offer.
     /// </summary>
     public SubmissionRule Rule { get; } = SubmissionRule.Best(options);
 
@@ -140,7 +142,7 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
 }
 
 /// <summary>The result of a negotiation about one datum.</summary>
-/// <param name="IsOffered">True if the server makes an offer; false if no offer pays.</param>
+/// <param name="IsOffered">True if the server makes an offer; false if none gives it a positive utility.</param>
 /// <param name="IsAccepted">
 /// True when the device takes the offer; false when there is none or it would lose by it.
 /// </param>
@@ -157,7 +159,7 @@ public readonly record struct SubmissionOutcome(
     public double Payment => Value + Profit;
 }
 
-/// <summary>The unconstrained stationary pair of Hu et al. 2021.</summary>
+/// <summary>The solution (s*, v*) by the formulas of Hu et al. 2021, which ignore the bounds on s and v.</summary>
 /// <param name="Profit">s*, may lie outside [0, s̄].</param>
 /// <param name="Value">v*(s*), may lie outside [0, v̄].</param>
 /// <param name="IsWithinBounds">True when both lie within their bounds.</param>

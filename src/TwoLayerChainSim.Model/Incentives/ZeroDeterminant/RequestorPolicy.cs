@@ -19,8 +19,8 @@ public enum RequestorPolicy
     [Choice("Cooperates more while it is ahead of the leader", "[P]")]
     FairnessAdaptive,
 
-    // There is one round per block, so this rule looks only at the payoff of a single round. It is a negative control:
-    // a rule that is expected not to lead to cooperation.
+    // "The block" means the current round: this rule ignores how the leader will react in later rounds. It is a
+    // negative control, that is, a rule that is expected not to lead to cooperation.
     [Choice("Climbs the payoff of the block alone", "[P] negative control")]
     Myopic,
 
@@ -48,9 +48,15 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
         Math.Clamp(AfterCooperation + afterCooperation, 0, 1), Math.Clamp(AfterDefection + afterDefection, 0, 1));
 
     /// <summary>Returns the mix for the next round.</summary>
-    /// <param name="leader">The leader's strategy, which is public in the smart contract.</param>
+    /// <param name="leader">
+    /// The leader's strategy: its probability of cooperating after each outcome of the previous round. The strategy is
+    /// public in the smart contract.
+    /// </param>
     /// <param name="rate">Step size of the adaptation, positive.</param>
-    /// <param name="isShared">True to keep q1 = q2, as Figs. 7 and 8 plot it; false to adapt them separately.</param>
+    /// <param name="isShared">
+    /// True to give q1 and q2 the same step, because Figs. 7 and 8 plot one probability; false to adapt them
+    /// separately. Only the policy <c>LongRunGradient</c> uses this parameter.
+    /// </param>
     public RequestorMix Adapt(
         RequestorPolicy policy, PaymentRound round, PaymentGameOptions game, PerOutcome leader, double rate = 0.02,
         bool isShared = true) =>

@@ -3,8 +3,9 @@ using System.Numerics.Tensors;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The forward and backward passes of a <see cref="ConvolutionalNetwork"/>, with their buffers. The dense layers use a
-/// nested <see cref="DenseWorkspace"/>. A <em>delta</em> is a gradient of the loss with respect to activations.
+/// The forward and backward passes of a <see cref="ConvolutionalNetwork"/>, with their buffers. The dense layers after
+/// the two convolutions are called the <em>head</em> and use a nested <see cref="DenseWorkspace"/>. A <em>delta</em> is
+/// a gradient of the loss with respect to activations.
 /// </summary>
 internal sealed class ConvolutionalWorkspace : IModelWorkspace
 {
@@ -38,6 +39,8 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         return loss;
     }
 
+    /// <summary>Counts the correct classifications of a batch and sums its loss.</summary>
+    /// <param name="correct">Per-class counters, incremented for each correct sample; empty to skip them.</param>
     public BatchScore Score(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
         Span<int> correct = default) =>
@@ -65,7 +68,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         private readonly int _patchesPerImage = convolution.Patches;
         private readonly float[] _patches = new float[capacity * convolution.Patches * convolution.Patch.Inputs];
         private readonly float[] _outputs = new float[capacity * convolution.Outputs];
-        private readonly float[] _transposed = new float[convolution.Patch.WeightCount];
+        private readonly float[] _transposedWeights = new float[convolution.Patch.WeightCount];
         private readonly float[] _inputDelta = new float[capacity * convolution.Inputs];
 
         public ReadOnlySpan<float> Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images)
@@ -104,9 +107,9 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
                 return [];
             }
 
-            DenseWorkspace.Transpose(parameters[_layer.Weights], _transposed, _layer.Inputs, _layer.Outputs);
+            DenseWorkspace.Transpose(parameters[_layer.Weights], _transposedWeights, _layer.Inputs, _layer.Outputs);
             // Reuse the patch buffer for the deltas of the patches.
-            MatrixProduct.Multiply(delta, _transposed, bias: [], patches, rows, _layer.Outputs, _layer.Inputs);
+            MatrixProduct.Multiply(delta, _transposedWeights, bias: [], patches, rows, _layer.Outputs, _layer.Inputs);
             var imageCount = rows / _patchesPerImage;
             var inputDelta = _inputDelta.AsSpan(0, imageCount * convolution.Inputs);
             convolution.Fold(patches, inputDelta); // Adds each patch value to the pixel that it came from.

@@ -77,7 +77,7 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     /// <summary>The extra metrics that a user's training program reported; null if there are none.</summary>
     internal IReadOnlyList<(string Name, double Value)>? ProgramScores { get; init; }
 
-    /// <summary>True if the trainer found that an attack has made the model diverge.</summary>
+    /// <summary>True if the model's parameters have diverged in a run under attack.</summary>
     internal bool HasDiverged { get; init; }
 
     internal static EvaluationResult FromScore(BatchScore score, int count)

@@ -19,6 +19,7 @@ public sealed class BlockFlBft : IScheme
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
         context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)))
     {
+        // Figures show a green dash-dot-dot line with outlined triangles.
         Style = new("BlockFL (BFT)", PlotStyle.Green, Dash: "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
         TrainsAll = true, // Every device trains in every episode.
         Committees =
@@ -59,15 +60,18 @@ public sealed class BlockFlBft : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        // OfMessages estimates the processor cycles that a device will spend on consensus messages.
         episode.ComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        // Each MEC node sends all updates to its devices, which check them against their digests.
+        // Each MEC node sends all updates to its devices, which check them against their digests. If the copy is
+        // corrupt, they download it again from another base station.
         await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
-            cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, Stage.CrossChain, Stage.Recovery));
+            cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, firstStage: Stage.CrossChain,
+            retryStage: Stage.Recovery));
         if (await Decide(episode, updates) is { } recorded)
         {
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
@@ -86,8 +90,8 @@ public sealed class BlockFlBft : IScheme
     /// <returns>The updates in the decided block, or null if there was no decision.</returns>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
     {
-        // A device without a base station does not vote. The exception is that all MEC nodes are down. The devices then
-        // stay in the committee, so that the episode waits for the committee's timeout before it loses the block.
+        // Normally, a device without a base station is left out of the committee. If all MEC nodes are down, however,
+        // such devices stay in it. The episode then waits for the committee's timeout and loses the block.
         var isNetworkDown = episode.MecNodesUp.IsEmpty;
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
@@ -152,6 +156,9 @@ public sealed class BlockFlBft : IScheme
         var radio = _world.Options.Radio;
         var sendsCopyPerReceiver =
             _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
+
+        // With one copy per receiver, the relaying MEC node handles every message of the decision. Otherwise, the
+        // estimate is the number of messages that the busiest member receives.
         var load = new DecisionLoad(
             Messages: sendsCopyPerReceiver ? protocol.Messages(members) : protocol.MaxMessagesReceived(members),
             ProposalBits: (members - 1) * proposalBits,

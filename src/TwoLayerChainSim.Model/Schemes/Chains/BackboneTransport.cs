@@ -25,7 +25,8 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
         {
             var i = (first + sent) % count;
 
-            // To deliver the message to this receiver, the simulator calls the arrival's handler (Sink) with its token.
+            // On arrival, the simulator calls the handler (Sink) with the token, a number that identifies this
+            // delivery.
             var arrival = transmission.ArrivalAt(i);
             Send(transmission.From, transmission.Receivers[i], transmission.SizeBits, arrival.Sink, arrival.Token);
         }

@@ -19,7 +19,7 @@ internal sealed class AttackerIntelligence(
     IReadOnlyList<LocalUpdate> updates,
     Func<int, bool> isAttacker)
 {
-    /// <summary>The key of the knowledge that covers all cells.</summary>
+    /// <summary>The cell number under which the knowledge of all cells of the task is cached.</summary>
     private const int WholeTask = -1;
 
     private readonly Dictionary<int, AttackerKnowledge> _knowledgeByCell = [];
@@ -31,6 +31,8 @@ internal sealed class AttackerIntelligence(
     public InformedAttacker Inform(LocalUpdate own, int validatingCell, RandomStream stream)
     {
         var quality = world.Options.Aggregation.Quality;
+
+        // Only RealLearning gives access to samples and a reference. Any other ILearningTask yields neither.
         return new InformedAttacker(ToKnownUpdate(own), GetKnowledge(own.Device), world.Options.Attacks, stream)
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],

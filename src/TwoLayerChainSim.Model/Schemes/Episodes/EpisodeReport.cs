@@ -9,7 +9,10 @@ public sealed record EpisodeReport
     /// <summary>Number of the task, from 0.</summary>
     public required int Task { get; init; }
 
-    /// <summary>Number of the episode, from 1; 0 for the one-off set-up.</summary>
+    /// <summary>
+    /// Number of the episode, from 1. The number 0 marks the set-up, which publishes the task and registers its devices
+    /// before the first episode.
+    /// </summary>
     public required int Episode { get; init; }
 
     /// <summary>Accuracy of the new global model on the test set, in [0, 1]; null in timing-only runs.</summary>
@@ -69,7 +72,7 @@ public sealed record EpisodeReport
 
 /// <summary>The duration of an episode, divided into stages along its critical path.</summary>
 /// <remarks>
-/// Each stage starts where the previous one ends, so the parts add up to the total. The parameters say when each ends.
+/// Each stage starts where the previous one ends, so the durations add up to the total.
 /// </remarks>
 /// <param name="Collect">Until the last training data are bought, in schemes that buy data.</param>
 /// <param name="Train">Until the last device finished its training.</param>
@@ -176,7 +179,8 @@ public sealed record EpisodeCounts
     public int Refetches { get; init; }
 
     /// <summary>
-    /// Number of local blocks that never reached the global chain, plus consensus decisions that failed.
+    /// Number of lost blocks. A block is lost if consensus on it fails, or if it is a local block that never reaches
+    /// the global chain.
     /// </summary>
     public int Lost { get; init; }
 
@@ -186,7 +190,7 @@ public sealed record EpisodeCounts
     /// <summary>Messages between members of local chains that went directly from device to device (D2D).</summary>
     public long MessagesOverD2d { get; init; }
 
-    /// <summary>The part of <see cref="MessagesOverD2d"/> that went over a relaying device.</summary>
+    /// <summary>The number of <see cref="MessagesOverD2d"/> that went through a relaying device.</summary>
     public long MessagesRelayed { get; init; }
 
     /// <summary>Messages between members of local chains that went through the base station.</summary>

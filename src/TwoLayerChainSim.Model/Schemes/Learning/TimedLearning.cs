@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
 {
-    /// <summary>Counts the attacks and defences that acted in the run. This class adds the quality checks.</summary>
+    /// <summary>The run's counts of attacks and defences. This class records only its quality checks there.</summary>
     private readonly ActivityCounter _activity = new();
 
     ActivityCounter ICountsActivity.Activity => _activity;
@@ -46,7 +46,9 @@ public sealed class TimedLearning(
     public double ReferenceOperations(QualityCheck check) =>
         QualityOptions.ReferenceOperations(check, model, validationSamples, localEpochs);
 
-    /// <summary>Arithmetic operations to test a reference update that another node has trained.</summary>
+    /// <summary>
+    /// Arithmetic operations for a MEC node to verify that a reference trained by another node lowers the loss.
+    /// </summary>
     public double ReferenceTrialOperations => QualityOptions.ReferenceTrialOperations(model, validationSamples);
 
     /// <inheritdoc/>
@@ -69,7 +71,7 @@ public sealed class TimedLearning(
             [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
     }
 
-    /// <inheritdoc/>
+    /// <summary>Returns the placeholder update of a MEC node that trains on data collected from its devices.</summary>
     public LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode) =>
         LocalUpdate.StandIn(collected.MecNode, collected.Samples, episode);
 
@@ -107,13 +109,13 @@ public sealed class TimedLearning(
     /// <inheritdoc/>
     public EvaluationResult? Evaluate(GlobalModel model) => null;
 
-    /// <summary>Hashes the parts' digests, so that different inputs give different placeholders.</summary>
-    private static Digest CombineDigests<T>(IReadOnlyList<T> parts, Func<T, Digest> digestOf)
+    /// <summary>Hashes the items' digests, so that different inputs give different placeholders.</summary>
+    private static Digest CombineDigests<T>(IReadOnlyList<T> items, Func<T, Digest> digestOf)
     {
-        var bytes = new byte[parts.Count * Digest.Bytes];
-        for (var i = 0; i < parts.Count; i++)
+        var bytes = new byte[items.Count * Digest.Bytes];
+        for (var i = 0; i < items.Count; i++)
         {
-            digestOf(parts[i]).CopyTo(bytes.AsSpan(i * Digest.Bytes));
+            digestOf(items[i]).CopyTo(bytes.AsSpan(i * Digest.Bytes));
         }
 
         return Digest.Of(bytes);

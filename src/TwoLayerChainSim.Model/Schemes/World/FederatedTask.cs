@@ -14,6 +14,7 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     public IIncentive Incentive { get; init; } = NoIncentive.Instance;
 
     /// <summary>The differential-privacy noise that devices add to their updates. Default none.</summary>
+    /// <remarks>The default options add no noise, so the number of episodes is only a placeholder.</remarks>
     public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), episodes: 1);
 
     /// <summary>The compression of updates. Default none.</summary>

@@ -1,13 +1,14 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The transmission times and interference on one device-to-device (D2D) channel that several group members share.
+/// The transmission times and interference on one device-to-device (D2D) channel that several devices share.
 /// </summary>
 /// <remarks>
-/// The group is the devices of one cell's local chain. Two transmitters conflict if they are in range of each other or
-/// of a common member. Transmitters that conflict, directly or through others, form a <em>turn set</em> and send one
-/// at a time. Different turn sets send simultaneously and interfere.
+/// Two transmitters conflict if they are in range of each other or of a common member. Transmitters that conflict,
+/// directly or through others, form a <em>turn set</em> and send one at a time. Different turn sets send simultaneously
+/// and interfere. All calculations use each link's mean gain, that is, its channel gain averaged over fading.
 /// </remarks>
+/// <param name="group">The devices of one cell's local chain, called members, and the links between them.</param>
 /// <param name="bandwidthHz">Bandwidth of a channel in Hz.</param>
 internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
 {
@@ -68,7 +69,9 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
         Span<int> labels = stackalloc int[members.Length];
         Span<double> seconds = stackalloc double[members.Length];
         AssignTurnSets(group, members, labels);
-        var isSingleTurnSet = !labels.ContainsAnyExcept(0); // If so, nothing interferes.
+
+        // The first transmitter always has label 0. If all have it, there is one turn set and nothing interferes.
+        var isSingleTurnSet = !labels.ContainsAnyExcept(0);
         for (var i = 0; i < members.Length; i++)
         {
             seconds[labels[i]] += isSingleTurnSet

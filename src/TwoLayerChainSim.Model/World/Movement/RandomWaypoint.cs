@@ -21,10 +21,12 @@ internal static class RandomWaypoint
         Area area, MovementOptions options, RandomStream stream, Position? origin = null)
     {
         var pauseSeconds = options.Pause.TotalSeconds;
+
+        // A leg's speed is uniform between (1 - SpeedSpread) and (1 + SpeedSpread) times the mean speed.
         var minimumSpeed = options.SpeedMetresPerSecond * (1 - options.SpeedSpread);
         var maximumLegSeconds = pauseSeconds + (double.Hypot(area.WidthMetres, area.HeightMetres) / minimumSpeed);
 
-        // Draw the first leg by rejection sampling, weighted by its duration.
+        // Draw the first leg by rejection sampling, weighted by its duration. With an origin, the first draw is kept.
         Position from, to;
         double travelSeconds;
         do
@@ -35,6 +37,7 @@ internal static class RandomWaypoint
         }
         while (origin is null && stream.NextDouble() * maximumLegSeconds >= travelSeconds + pauseSeconds);
 
+        // Without an origin, the leg began at a random time before 0, so that the run starts within it.
         var legStart = origin is null ? -stream.NextDouble() * (travelSeconds + pauseSeconds) : 0;
         yield return new Waypoint(legStart, from);
         while (true)

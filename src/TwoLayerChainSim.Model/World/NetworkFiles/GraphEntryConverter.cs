@@ -25,7 +25,7 @@ internal static class GraphEntryConverter
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
-                // Echo shortens a text from the file so that an error message can quote it.
+                // LatencyError.Echo is a general helper, despite its class. It shortens a text for an error message.
                 var shortenedId = LatencyError.Echo(id);
                 errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
@@ -109,7 +109,8 @@ internal static class GraphEntryConverter
         return attributes;
     }
 
-    /// <summary>Declares each attribute that occurs, as a GraphML file does in its keys.</summary>
+    /// <summary>Creates a declaration for each attribute that occurs. GraphML calls such a declaration a key.</summary>
+    /// <param name="domain">The kind of element that has the attributes: "node" or "edge".</param>
     private static IEnumerable<GraphMlKey> DeclareKeys(string domain, Dictionary<string, string>[] elements) =>
         elements.SelectMany(attributes => attributes.Keys)
             .Distinct()

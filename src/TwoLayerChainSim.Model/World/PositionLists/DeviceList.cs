@@ -25,7 +25,10 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
     }
 
     /// <summary>Assigns each device to its nearest cell. Of equally near cells, the first is taken.</summary>
-    /// <param name="graph">The backbone, whose map the cells' positions refer to.</param>
+    /// <param name="graph">
+    /// The backbone. Its nodes determine the projection from latitude and longitude to the plane in which the cells
+    /// lie.
+    /// </param>
     /// <param name="cells">The cells that may get devices, at least one.</param>
     /// <returns>The devices in the order of their cells, and within a cell in the order of the file.</returns>
     public ImmutableArray<Device> AssignToNearestCells(BackboneGraph graph, IReadOnlyList<Cell> cells)
@@ -50,7 +53,8 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
     }
 
     /// <summary>
-    /// Returns one row for each id. Without ids each row is a device, because devices may share a position.
+    /// Returns the rows without repetitions of an id. A row without an id is always kept, even if it equals another,
+    /// because two devices may share a position.
     /// </summary>
     /// <exception cref="FormatException">An id has two different rows.</exception>
     private static IEnumerable<PositionRow> RemoveRepeatedRows(PositionTable table)
@@ -66,7 +70,7 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
             }
             else if (!row.Cells.SequenceEqual(rowById[id].Cells))
             {
-                // Echo shortens a text for quoting in an error message.
+                // LatencyError.Echo is a general helper, despite its class. It shortens a text for an error message.
                 var shortenedId = LatencyError.Echo(id);
                 throw table.CreateError(
                     row.Line,

@@ -3,8 +3,10 @@ using static System.FormattableString;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>One bar of a tornado chart: the range of a result over the alternatives to one setting.</summary>
-/// <param name="LowValue">The setting's value at the low end; empty if that end is the baseline.</param>
-/// <param name="HighValue">The setting's value at the high end; empty if that end is the baseline.</param>
+/// <param name="Low">The lowest result.</param>
+/// <param name="LowValue">The setting's value that gives the lowest result; empty if the baseline gives it.</param>
+/// <param name="High">The highest result.</param>
+/// <param name="HighValue">The setting's value that gives the highest result; empty if the baseline gives it.</param>
 internal sealed record TornadoBar(string Setting, double Low, string LowValue, double High, string HighValue)
 {
     public double Length => High - Low;
@@ -28,7 +30,7 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
     public Figure ToFigure(string id, string title, string description, FigureAxis result)
     {
         // The chart is stored as two curves over the row numbers, from 1. Their colours are indices into the palette.
-        // WithBars marks the figure as a bar chart.
+        // WithBars marks the figure as a bar chart. The unit "1" means dimensionless.
         var settings = new FigureAxis("setting", "Setting", Unit: "1") { Names = [.. Bars.Select(bar => bar.Setting)] };
         var lowEnds = Bars.Select((bar, row) => (row + 1.0, bar.Low));
         var highEnds = Bars.Select((bar, row) => (row + 1.0, bar.High));
@@ -74,6 +76,8 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
         canvas.Text(ToX(0), Top - 3, "tie", TextAnchor.End);
         canvas.Line(ToX(Baseline), Top, ToX(Baseline), bottom, SchemeStyle.Black);
         canvas.Text(ToX(Baseline) + 2, Top - 3, "baseline", TextAnchor.Start);
+
+        // The figure stores the result's axis as Y, although this chart draws it horizontally.
         var titleY = bottom + (2.8 * FigureText.Size);
         canvas.Text(figure.WidthPoints - Gap, titleY, figure.Y.TitleWithUnit, TextAnchor.End);
 
