@@ -39,8 +39,8 @@ internal static class StudyFacts
     {
         var withData = data is [var dataSet] ? dataSet.RecordIn(scenario) : scenario;
 
-        // Add the hashes of the files and of the users' training programs that any of the runs read. FindItem returns a
-        // program's entry for the key input-files, which lists these hashes.
+        // Add the hashes of all files and training programs that the runs read. The key input-files lists these hashes.
+        // FindItem looks up the entry of a run's training program in that list.
         return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
     }
 

@@ -29,7 +29,7 @@ internal enum DelayShape
 /// Every random draw depends only on <see cref="Seed"/> and on the replica or message that it concerns. A message is
 /// identified by its link and its sequence number. Removing one fault from the record therefore does not change the
 /// draws of the others. Times are in whole microseconds. The attribute <c>Between</c> gives a field's allowed range in
-/// files.
+/// files. <c>SwarmRecordRules</c> further limits replica indices to the replicas that exist.
 /// </remarks>
 internal sealed record SwarmRecord
 {
@@ -141,8 +141,8 @@ internal sealed record SwarmRecord
 /// period here, not a round of learning.
 /// </summary>
 /// <param name="StopUs">End in µs; <see cref="Never"/> for a partition that does not heal.</param>
-/// <param name="IsOneWay">True when only the messages that leave the side are lost.</param>
-/// <param name="Side">The bit set of the replicas on one side.</param>
+/// <param name="IsOneWay">True if only the messages from the replicas in <c>Side</c> to the others are lost.</param>
+/// <param name="Side">The replicas on one side, as a bit set: bit i stands for replica i.</param>
 internal sealed record PartitionEpisode(
     long StartUs, [property: Between(0, PartitionEpisode.Never)] long StopUs, bool IsOneWay, ulong Side)
 {

@@ -27,13 +27,14 @@ internal static class SwarmRecordText
         new(defaults: new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
 
     private static readonly RecordFields<ReplicaFaultRecord> ReplicaFaultFields =
-        new(defaults: new ReplicaFaultRecord(Replica: 0, CrashedReplica.Entry));
+        new(defaults: new ReplicaFaultRecord(Replica: 0, Kind: CrashedReplica.Entry));
 
     /// <summary>The fields of the faults of single messages, which records and files call "decisions".</summary>
     private static readonly RecordFields<MessageDecision> MessageFaultFields =
         new(defaults: new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
 
     /// <summary>Returns a record as YAML, preceded by the remark as comment lines.</summary>
+    /// <param name="remark">Free text for the top of the file, such as the reason why the scenario failed.</param>
     public static string Write(SwarmRecord record, string remark = "")
     {
         var text = new StringBuilder();

@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <remarks>
 /// The classes whose names start with "Swarm" draw and run the scenarios (swarm testing). A drawn scenario is stored as
 /// a record, which <c>campaign replay FILE</c> runs again. With <c>--twins</c>, <see cref="TwinsAction"/> runs instead.
+/// A verdict is "unexpected" if the scenario's faults cannot explain it, which indicates a bug.
 /// </remarks>
 internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 {
@@ -189,7 +190,8 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
         {
             Directory.CreateDirectory(folder);
             var path = Path.Combine(folder, $"{failure.Record.Protocol}-{failure.Number}.yaml");
-            File.WriteAllText(path, failure.ToString());
+            var recordYaml = failure.ToString();
+            File.WriteAllText(path, recordYaml);
             Console.Error.WriteLine($"twolayerchain campaign replay {path}");
             if (!SwarmRunner.Run(failure.Record).IsAsExpected)
             {

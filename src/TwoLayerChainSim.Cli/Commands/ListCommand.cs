@@ -22,6 +22,8 @@ internal sealed class ListCommand : ICliCommand
         var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
         var reproductions =
             new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
+
+        // The file topologies/README.md documents all scenario keys. This option prints its text.
         var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
         var command = new CommandWithExample(
             "list", "Lists everything that can be selected, with its source", example: "list scenarios", topic,

@@ -25,7 +25,7 @@ public static class PortableMath
         [1.0 / 40320, 1.0 / 5040, 1.0 / 720, 1.0 / 120, 1.0 / 24, 1.0 / 6, 1.0 / 2, 1, 1];
 
     /// <summary>Replaces each value by e^value.</summary>
-    /// <param name="values">Values that are at most 0, or NaN.</param>
+    /// <param name="values">Values that are at most 0, or NaN. The method does not guard against overflow.</param>
     public static void Exp(Span<float> values)
     {
         for (; values.Length >= Lanes; values = values[Lanes..])

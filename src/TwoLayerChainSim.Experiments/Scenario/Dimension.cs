@@ -82,11 +82,13 @@ internal sealed class Dimension
     /// </summary>
     /// <param name="value">The value in the SI unit.</param>
     /// <param name="setting">
-    /// The setting. Unless it names a unit, a minimum written in <c>t</c> selects <c>t</c> as its unit.
+    /// The setting. If it names no unit but its minimum is written in <c>t</c>, its unit is <c>t</c>.
     /// </param>
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);
+
+        // UsualUnit is the default length of t, 0.1 s.
         var defaultTimeUnitSeconds = DelayDistribution.UsualUnit.TotalSeconds;
 
         // Decimal arithmetic keeps binary rounding errors out of the text.

@@ -34,7 +34,8 @@ internal sealed class Fig4() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Two readings per loss: as published, then exact.
+        // Two readings per loss: as published, then exact. The paper's formulas are defined for ηξ above 1, so
+        // Published does not return null for the default losses.
         Reading<Utilities>[] readings =
         [
             .. Losses.SelectMany(loss => (Reading<Utilities>[])
@@ -75,7 +76,7 @@ internal sealed class Fig4() : Reproduction(
                 [
                     .. publishedAndExact.Select(reading => CheckCurve(reading.Name, claimed, reading, utility)),
                     .. publishedAndExact.Select(reading => CheckCurve(
-                        $"{reading.Name}, {HuSetting.Exchanged}", claimed, reading, at => utility(at.Exchanged))),
+                        $"{reading.Name}, {HuSetting.Exchanged}", claimed, reading, both => utility(both.Exchanged))),
                 ]),
             ]);
     }
@@ -103,7 +104,8 @@ internal sealed class Fig4() : Reproduction(
     private static Finding CheckCurve(
         string name, Course claimed, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
-        var shape = reading.Shape(at => utility(at));
+        // A point's At holds the utilities of server and device at one value of ε.
+        var shape = reading.Shape(both => utility(both));
         var largest = reading.Points.Max(point => Math.Abs(utility(point.At)));
         var endsAtZero = Math.Abs(utility(reading.Points[^1].At)) <= AlmostZero * largest;
         var verdict = (HasShape: shape.Has(claimed), endsAtZero) switch

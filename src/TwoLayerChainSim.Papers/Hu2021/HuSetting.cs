@@ -46,8 +46,9 @@ internal static class HuSetting
         double Uniform(double low, double high) => low + (draws.NextDouble() * (high - low));
         return new DataSubmissionOptions
         {
-            // Reward and the leakage terms give the datum's worth to the edge server that buys it. The server pays an
-            // offered "profit" plus a "value" that the device asks. The two maxima are log-uniform.
+            // The edge server that buys a datum earns extra by leaking it, to the degree PrivacyLeakage. The datum's
+            // worth to the server is Reward + LeakageSlope × PrivacyLeakage + LeakageConstant. The server pays an
+            // offered "profit" plus a "value" that the device asks. MaxProfit and MaxValue are log-uniform.
             Reward = Uniform(5, 20),
             LeakageSlope = Uniform(0, 5),
             LeakageConstant = Uniform(0, 5),

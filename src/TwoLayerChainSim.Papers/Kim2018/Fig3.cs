@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// </summary>
 /// <remarks>
 /// In this paper, an epoch is one global round of learning. Claims are checked under two readings (interpretations).
-/// The first is the printed Eq. (9); the model's <c>AsPublished</c> holds the printed formulas. The second is Eq. (4)
-/// with the block's propagation in every mining attempt; the model's own members compute it.
+/// The first is the printed Eq. (9), which <c>Setting.AsPublished.EpochSeconds</c> computes. The second is Eq. (4) with
+/// the block's propagation in every mining attempt, which <c>Setting.EpochSeconds</c> computes.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "kim2018/fig3", "Time of an epoch by the block generation rate",
@@ -53,7 +53,8 @@ internal sealed class Fig3() : Reproduction(
                     Course.FallsThenRises, seconds => seconds),
                 CheckChannels(channels), CheckFormulas(settings), CheckProposition(), CheckBestRate(),
             ],
-            // Notes on the modelling choices, shown with the results.
+            // Notes on the modelling choices, shown with the results. The "waiting time" is the fixed time from the
+            // beginning of an epoch to the start of mining.
             "Mean time of an epoch; the paper plots the total training time and does not state its number of epochs.",
             "All miners begin when the waiting time ends, as in the paper's approximation.");
     }
@@ -111,6 +112,10 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>
     /// Checks the best rate that the paper's figure shows. No printed formula yields it, so a miss counts as undecided.
     /// </summary>
+    /// <remarks>
+    /// <c>Judge.Level</c> checks that a value lies in a range. The argument <c>unstated</c> is the note that explains
+    /// why a miss is undecided.
+    /// </remarks>
     private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(

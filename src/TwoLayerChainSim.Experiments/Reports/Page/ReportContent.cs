@@ -15,8 +15,8 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     public IReadOnlyList<string> Answer => [.. Findings.Select(finding => finding.Text)];
 
     /// <summary>
-    /// The verdict and summary table with which the short answer begins; null to derive them from
-    /// <see cref="Findings"/>.
+    /// The verdict and summary table with which <c>ShortAnswer</c>, the one-screen summary, begins. If it is null, they
+    /// are derived from <see cref="Findings"/>.
     /// </summary>
     public Conclusion? Conclusion { get; init; }
 
@@ -36,9 +36,10 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, IReadOnlyLis
     public IReadOnlyList<string> Details { get; init; } = [];
 
     /// <summary>
-    /// Tables in addition to those of the figures. Their unrounded versions are written as CSV files.
+    /// Tables in addition to those of the figures, in two versions. The <c>Exact</c> tables are unrounded and are
+    /// written as CSV files. The <c>Digest</c> tables are rounded summaries for people.
     /// </summary>
-    public OutcomeTables Tables { get; init; } = new([], []);
+    public OutcomeTables Tables { get; init; } = new(Exact: [], Digest: []);
 
     /// <summary>The map of the MEC nodes and devices; null if the page has none.</summary>
     public IReportMap? Map { get; init; }

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 /// <remarks>
 /// Each matrix cell shows a breaking point: the smallest share of attackers at which the attack breaks the design.
+/// A design is broken if its model is inaccurate or has a backdoor, or if its chain stalls or is unsafe.
 /// </remarks>
 internal static class SuiteChart
 {

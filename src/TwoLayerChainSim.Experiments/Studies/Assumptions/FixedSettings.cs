@@ -66,7 +66,7 @@ internal static class FixedSettings
         [
             "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
         ]),
-        // These keys are standard deviations of delays. They are not varied apart from the mean delay.
+        // These keys are standard deviations of delays. Each is scaled whenever the mean of its delay is scaled.
         ("scales together with its mean",
         [
             "backbone.delay-deviation", "radio.access-deviation", "d2d.delay-deviation",
@@ -81,6 +81,7 @@ internal static class FixedSettings
             "movement.speed-spread", "movement.pause", "movement.memory", "reputation.kappa",
             "reputation.slot-interactions", "reputation.success-probability-min", "reputation.success-probability-max",
         ]),
+        // The review does not rank the schemes by their energy use.
         ("changes energy, which is not ranked", ["devices.energy-coefficient"]),
         ("defines the incentive mechanism under study",
         [

@@ -37,7 +37,11 @@ internal static class WorldAssumptions
             Companion = "backbone.delay-deviation",
         },
         Scale("backbone.rate", 0.1, 10, "adjacent Ethernet generations differ tenfold").AsCapacity(),
+
+        // With "shared", all messages that leave a MEC node wait in one queue instead of one queue per link.
         Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
+
+        // This is the distance, in cell radii, within which a device can use the base station of another site.
         Scale("backbone.reach-radii", 0.5, 2, "terrain decides how far a neighbouring site reaches"),
     ];
 
@@ -45,6 +49,8 @@ internal static class WorldAssumptions
     [
         Scale("devices.cpu-min", 0.5, 1.5, "older or newer slow devices") with { Condition = HasUniformSpeeds },
         Scale("devices.cpu-max", 0.5, 2, "older or newer fast devices") with { Condition = HasUniformSpeeds },
+
+        // The spread is the relative variation around each listed CPU speed: "0" is none, and "0.5" is ±50 %.
         Choose("devices.cpu-spread", "identical or very different devices", "0", "0.5"),
         Scale("devices.cycles-per-operation", 0.1, 10, "from an accelerator to unoptimised code").AsCost(),
     ];

@@ -26,7 +26,10 @@ internal static class ProgramAlternatives
     }
 
     /// <summary>Returns one copy of the scenario for each value of each axis that varies the program.</summary>
-    /// <remarks>An axis may change several keys together. Each of its values is then split into one per key.</remarks>
+    /// <remarks>
+    /// An axis may change several keys together, as in <c>a+b=1+2,3+4</c>. Each value, such as <c>1+2</c>, is then
+    /// split into one value per key.
+    /// </remarks>
     /// <param name="key">The scenario key that holds the axes, such as <c>plan.vary</c>.</param>
     public static IEnumerable<ResolvedScenario> ListAxisValues(ResolvedScenario scenario, string key) =>
         from axis in ParseProgramAxes(scenario, key)

@@ -22,7 +22,8 @@ internal class DecisionFollower : IConsensusProtocol
     /// <param name="settings">The replica's settings; <see cref="ReplicaSettings.Leaders"/> is the committee.</param>
     public DecisionFollower(ReplicaSettings settings, IReplicaContext context)
     {
-        // Only committee members reply to the client.
+        // With HasClient, the decision log would send each decision to the client that requested it. Only committee
+        // members may do that.
         _settings = settings with { HasClient = false };
         _context = context;
         _decisions = new DecisionLog(_settings, context);

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// The Raft log of one replica. Indices begin at 1. A height is the index of a decision; it differs from the log index
-/// because some entries have no value.
+/// The Raft log of one replica. Indices begin at 1. A height is the index of a decision. It differs from the log index
+/// because the log also holds no-op entries, which have no value.
 /// </summary>
 internal sealed class RaftLog
 {
@@ -73,8 +73,8 @@ internal sealed record LogEntry(int Term, int Height, Proposal? Proposal);
 /// <summary>A leader's message with log entries and its last decision; it may be an empty heartbeat.</summary>
 /// <param name="PreviousIndex">Index of the entry before the first one sent; 0 if there is none.</param>
 /// <param name="Decided">
-/// The leader's last decision, if any. It replaces the paper's commit index: its certificate, the signed
-/// acknowledgements of a majority, proves that the entry of that height and all earlier ones are committed.
+/// The leader's last decision, if any. It replaces the paper's commit index. Its certificate consists of the signed
+/// acknowledgements of a majority. It proves that the decided entry and all earlier ones are committed.
 /// </param>
 /// <param name="IsHeartbeat">True for a periodic message, which is answered even if it has no new entries.</param>
 internal sealed record AppendEntries(

@@ -28,7 +28,8 @@ public static class ContractCheck
             var ownUtility = options.WorkerUtility(n, items[n]);
 
             // A global iteration consists of the worker's local iterations of training and the sending of its update.
-            // Both a global iteration and a single local one must fit the time limit.
+            // A global iteration must be shorter than the time limit. A single local iteration is checked too, because
+            // the model's number of local iterations is a real number that can be below 1.
             var globalTime = options.Time(n, items[n].Frequency);
             var localTime = options.IterationCycles / items[n].Frequency;
             Check(ownUtility >= -tolerance, $"IR: type {n + 1} would lose {-ownUtility:g6}");

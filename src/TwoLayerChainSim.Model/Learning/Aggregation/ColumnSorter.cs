@@ -29,8 +29,8 @@ internal static class ColumnSorter
             for (var distance = runLength; distance >= 1; distance /= 2)
             {
                 // Each group of "distance" rows is compared, row by row, with the next group. In the first step of a
-                // merge, the groups are the two runs. Later steps start one group further on, because the first group
-                // of a merge needs no comparison at that distance.
+                // merge, the groups are the two runs. Later steps skip the first group, because the earlier steps have
+                // already put each of its rows in order with the row one group further on.
                 var firstGroup = distance == runLength ? 0 : distance;
                 for (var group = firstGroup; group + distance < rowCount; group += 2 * distance)
                 {

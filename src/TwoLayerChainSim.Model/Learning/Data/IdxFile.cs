@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <remarks>
 /// Two checks guard against gzip bombs, which are small files that expand to a huge size. First, a large content may be
 /// at most 100 times the size of its gzip file. Images expand only 2 to 20 times, while Deflate allows 1032 times (zlib
-/// technical notes). Second, the content is read once without storing it, to count its bytes. That pass stops one byte
-/// beyond the declared size.
+/// technical notes). Second, the bytes are counted without being stored, so a false header cannot cause a large
+/// allocation. The count stops one byte beyond the declared size, which is enough to detect trailing bytes.
 /// </remarks>
 internal sealed class IdxFile
 {

@@ -44,7 +44,8 @@ public sealed record DataPartition(
         stream.Shuffle<int>(indices);
         if (natural is not null)
         {
-            // Pick the devices' owners and move their samples to the front, away from the validation sets.
+            // Draw one data owner for each device. Move those owners' samples to the front, away from the validation
+            // sets.
             indices = natural.DrawOwnersAndReorder(indices, options.Devices, stream);
         }
 
@@ -56,6 +57,8 @@ public sealed record DataPartition(
                 indices.AsSpan(poolSize + set * options.ValidationSize, options.ValidationSize).ToImmutableArray());
         var samplesToAssign = options.SamplesPerDevice is null ? poolSize : (int)wanted;
         var devices = law.Assign(indices.AsSpan(0, poolSize), samplesToAssign, options.Devices, data, stream);
+
+        // A "share" in the message is the list of one device's samples.
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }

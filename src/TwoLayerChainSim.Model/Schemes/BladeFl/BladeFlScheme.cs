@@ -28,7 +28,10 @@ public sealed class BladeFlScheme : IScheme
     /// <summary>Simulation events needed to send one update from one peer to the next.</summary>
     private const double EventsPerMessage = 10;
 
-    /// <summary>Maximum number of mining races, or of mined blocks, before an episode is given up.</summary>
+    /// <summary>
+    /// The limit at which an episode's mining is given up. It counts races if a fork restarts the race, and mined
+    /// blocks under the longest-chain rule.
+    /// </summary>
     private const int MaxMiningAttempts = 1_000;
 
     /// <summary>Block entries per client: its update, its stake, the refund of the stake, and its payment.</summary>
@@ -72,16 +75,20 @@ public sealed class BladeFlScheme : IScheme
         var validatingCell = _task.Cells[0];
         episode.Attacks.ValidatingCell = validatingCell;
 
-        // Every client mines for one block time on average. OfRace gives that duration's cycles when it is told that a
-        // single miner finds blocks at the rate of the whole network.
+        // OfRace returns the processor cycles that one miner spends until a block is found. Every client mines for one
+        // block time on average, as long as a lone miner with the block rate of the whole network would.
         var updates = episode.ComputeUpdates(
             Model,
             selected,
             consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1),
             check: _world.Options.Aggregation.Check);
+
+        // A client is out if it abstains, is late or drops out.
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
+
+        // A client has missed the collection if its update did not arrive in time.
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
@@ -92,6 +99,8 @@ public sealed class BladeFlScheme : IScheme
         {
             await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
             episode.Rewards.AddRange(_contract.Settle(selected, episode.Work.Refused, aggregate.Used, winner));
+
+            // Own holds the measurements that only this scheme reports.
             episode.Own = new BladeFlReport(
                 DepositLeft: _contract.Deposit.InTokens, IsMinerMalicious: _world.IsMalicious[winner]);
             block = ProposeBlock(episode, winner, pool, aggregate.Model);
@@ -111,6 +120,7 @@ public sealed class BladeFlScheme : IScheme
 
         // The clients already hold the model. Other devices get it from their base station, which relayed the block.
         // Rejoin attaches the devices that come back online, so that they receive it too.
+        // NextSample holds the devices that are drawn to take part in the next episode.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel,
@@ -125,7 +135,7 @@ public sealed class BladeFlScheme : IScheme
         return plan.World.Tasks * clients * (clients - 1);
     }
 
-    /// <summary>Lets the contract select among the connected devices of the episode's sample.</summary>
+    /// <summary>Lets the contract select among the connected devices that are drawn for this episode.</summary>
     private ImmutableArray<int> SelectClients(Episode episode)
     {
         _contract.RenewIdentities(episode.Number);
@@ -140,6 +150,8 @@ public sealed class BladeFlScheme : IScheme
     private Task VerifyBlock(Episode episode, IEnumerable<int> verifiers, int updateCount)
     {
         var operations = 2.0 * _task.Learning.ParameterCount * updateCount;
+
+        // Judge waits while a client performs the operations, and counts their energy.
         return _world.ForEach(verifiers, async client => await episode.Judge(client, operations));
     }
 

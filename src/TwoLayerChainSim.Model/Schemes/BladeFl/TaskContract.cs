@@ -23,8 +23,9 @@ internal sealed class TaskContract
     private readonly Whitewashing _whitewashing;
 
     /// <summary>
-    /// The index of the first transfer in the token ledger's journal that the next block must record. Earlier ones are
-    /// already in a block, or are the initial minting, which no block records.
+    /// The index of the first transfer that the next block must record. It refers to <c>_books.Journal</c>, the list of
+    /// all token transfers. Earlier transfers are already in a block, or are the initial minting, which no block
+    /// records.
     /// </summary>
     private int _firstUnrecorded;
 
@@ -138,6 +139,7 @@ internal sealed class TaskContract
         return entries;
     }
 
+    /// <summary>Compares a device's balance with the stake, both in whole micro-tokens.</summary>
     private bool CanAffordStake(int device) => _books.Balance(GetAccount(device)).Micro >= _stake.Micro;
 
     private static Account GetAccount(int device) => new(AccountOwner.Device, device);

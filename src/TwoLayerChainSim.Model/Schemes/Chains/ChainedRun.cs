@@ -50,7 +50,7 @@ internal sealed class ChainedRun(
 
     /// <summary>
     /// Checks whether a block can join this run. It must need a similar timeout, and have the same faulty members and
-    /// the same number of network faults (the wiring's rules).
+    /// the same number of network faults. The wiring's <c>Rules</c> are the network faults.
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
         blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
@@ -97,8 +97,8 @@ internal sealed class ChainedRun(
 
     private void Start()
     {
-        // Each block comes with its own member objects, which know only that block and call it height 0. The members of
-        // this run therefore find the block at a height and pass the call on to its member objects.
+        // Each block brings its own CommitteeMember for every replica. That object knows only this block and calls it
+        // height 0. The run therefore gets wrappers, which forward each call to the block at the requested height.
         var members = wiring.Members.Select((member, replica) => member with
         {
             Application = new Application(this, replica),
@@ -141,7 +141,10 @@ internal sealed class ChainedRun(
         return decidedByCorrectMember.Count(hasDecided => hasDecided) >= needed;
     }
 
-    /// <summary>Checks whether a block must wait for this replica: it is correct, or its fault has not begun.</summary>
+    /// <summary>
+    /// Checks whether a block must wait for this replica's decision. The wiring marks the correct replicas that are
+    /// expected to decide. Any other replica is awaited only until its fault begins.
+    /// </summary>
     private bool IsAwaited(int replica) =>
         wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
 

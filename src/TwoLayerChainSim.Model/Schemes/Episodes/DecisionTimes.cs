@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed record DecisionTimes(
     SimDuration First, SimDuration? Leader, SimDuration? Quorum, SimDuration Last, SimDuration? Client)
 {
-    /// <summary>Computes the latencies from the outcome of a successful consensus run.</summary>
+    /// <summary>Computes the latencies from the outcome of a consensus that decided its block.</summary>
     /// <param name="leader">The replica index of the first leader.</param>
     /// <param name="client">The client that requested the block, or null.</param>
     public static DecisionTimes Of(ConsensusOutcome outcome, int leader, int quorum, ChainClient? client)
@@ -21,7 +21,7 @@ public sealed record DecisionTimes(
         // If the leader sent no proposal, the times count from the start of the consensus.
         var proposed = outcome.Proposed ?? outcome.Started;
 
-        // The run has one decision. A member's time is null if it did not decide.
+        // The outcome holds one decision. A member's time is null if it did not decide.
         SimDuration?[] times = [.. outcome.Decisions[0].CommitTimes.Select(time => time - proposed)];
         SimDuration[] sorted = [.. times.OfType<SimDuration>().Order()];
         return new DecisionTimes(

@@ -4,7 +4,10 @@ namespace TwoLayerChainSim.Model.World;
 /// Converts the values of a latency file, a CSV table of delays between places, to round trips in ms. Values are taken
 /// as round trips in ms unless a title or a column heading names another unit or one-way delays.
 /// </summary>
-/// <remarks>Here, a cell is one field of the table, not a radio cell.</remarks>
+/// <remarks>
+/// A heading names the column of the values. A title is free text that accompanies the table. Here, a cell is one
+/// field of the table, not a radio cell.
+/// </remarks>
 /// <param name="numbers">The parser for the numbers in the table's cells.</param>
 internal sealed class LatencyScale(CellNumbers numbers)
 {

@@ -43,7 +43,8 @@ internal static class SumoFcd
         }
         catch (XmlException exception)
         {
-            // Cut off .NET's ending "Line 3, position 7.", because the message already begins with the line.
+            // .NET's message ends like "Line 3, position 7.". Cut that off, because the new message begins with the
+            // file and the line number.
             throw new TraceException(FormattableString.Invariant(
                 $"{fileName}:{Math.Max(1, exception.LineNumber)}: not XML: {exception.Message.Split(" Line ")[0]}"));
         }

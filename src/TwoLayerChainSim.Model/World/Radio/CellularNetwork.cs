@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The uplink and downlink radio channels of all cells, and the attachment of devices to cells.</summary>
 /// <remarks>
 /// Devices share an uplink; the base station is the only sender on a downlink. After its transmission, each message
-/// also takes a random <em>access delay</em>, if <see cref="RadioOptions.Access"/> is set.
+/// spends a random time in the operator's access network, if <see cref="RadioOptions.Access"/> is set. This time is
+/// the <em>access delay</em>.
 /// </remarks>
 public sealed class CellularNetwork
 {
@@ -318,16 +319,18 @@ public sealed class CellularNetwork
         public void Handle(long token)
         {
             var latest = SimDuration.Zero;
+
+            // Causes traces why events happen when they do. It is null unless the run explains its delays.
             var causes = network._simulator.Causes;
             foreach (var device in devices)
             {
                 var delay = network.DrawAccessDelay(device);
 
-                // Causes is null unless the run records the causes of its delays. Changed scales the delay if a
-                // what-if makes this activity faster or slower.
+                // Such a run may test the effect of a faster or slower access network. Changed applies that factor.
                 delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
 
-                // Expect records each device's arrival. The latest becomes the cause of the event scheduled below.
+                // Record when this device's access delay will end. The delay that ends last becomes the cause of the
+                // event that is scheduled below.
                 causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
                 latest = SimDuration.Max(latest, delay);
             }
@@ -336,10 +339,10 @@ public sealed class CellularNetwork
         }
     }
 
-    /// <summary>A receiver that calls a handler once all devices have the message.</summary>
-    private sealed class LastReceiver(int receivers, IEventHandler done) : IReceiver
+    /// <summary>A callback that counts the arrivals and calls a handler once all devices have the message.</summary>
+    private sealed class LastReceiver(int deviceCount, IEventHandler done) : IReceiver
     {
-        private int _missing = receivers;
+        private int _missing = deviceCount;
 
         public void Received(int receiver, long token)
         {

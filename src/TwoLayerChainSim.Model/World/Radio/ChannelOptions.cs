@@ -72,8 +72,9 @@ public sealed record ChannelOptions
     {
         if (count >= FadingSum.MinimumBlocks)
         {
-            // For many blocks, draw the sum of their bit/s per Hz at once from its approximate distribution. The random
-            // stream is derived from the link and the range of blocks, so repeated calls give the same result.
+            // For many blocks, draw the sum of their bit/s per Hz at once from its approximate distribution. The first
+            // link stands for the path. The random stream is derived from that link and the range of blocks, so
+            // repeated calls give the same result.
             var key = StableHash.Combine(StableHash.Combine(path.Links[0].Key, (ulong)first), (ulong)count);
             var spectralEfficiencySum = FadingSum.Draw(new RandomStream(key), path.MeanWorstSnr(shareHz), count);
             return shareHz * spectralEfficiencySum * CoherenceTime.TotalSeconds;

@@ -50,11 +50,14 @@ internal sealed class LineDrawing
         // The last tick label is centred on the end of the axis. A label with a unit prefix, such as "20 Mbit/s", is
         // long and needs room beside the plot.
         var tickOverhang = figure.X.HasUnitPrefixes ? FigureText.Width(figure.X.TextOf(xTicks.Major[^1])) / 2 : 0;
-        var rightMargin = Math.Max(tickOverhang, areLabelsBelow ? 2 : labelWidth + LeaderLength) + 6;
+        const double marginWithoutLabels = 2;
+        const double edgePadding = 6;
+        var labelMargin = areLabelsBelow ? marginWithoutLabels : labelWidth + LeaderLength;
+        var rightMargin = Math.Max(tickOverhang, labelMargin) + edgePadding;
         _frame = new PlotFrame(
             (figure.X, xTicks),
             (figure.Y, FigureTicks.ChooseY(figure)),
-            start: 0,
+            start: 0, // The frame, including the title of the y axis, begins at the figure's left edge.
             right: width - rightMargin,
             bottom: height - PlotFrame.Below); // Below is the room for the tick labels and the title of the x axis.
         height += _frame.WrappedHeight; // Tick labels of several lines need extra room.
@@ -326,8 +329,10 @@ internal sealed class LineDrawing
             _canvas.BeginGroup(style.Label);
             if (_legendTop is { } legendTop)
             {
+                // A short piece of the curve's line precedes the label.
+                const double pieceLength = 20;
                 var y = legendTop + ((i + 0.5) * LabelHeight);
-                _canvas.Curve([(_frame.Left - 20, y), (_frame.Left, y)], style.Color, LineWidth, style.Dash);
+                _canvas.Curve([(_frame.Left - pieceLength, y), (_frame.Left, y)], style.Color, LineWidth, style.Dash);
                 DrawLabel(y, style);
                 continue;
             }

@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// The misbehaviour "amnesia" uses this class for a replica that restarts without its state.
 /// </remarks>
 /// <param name="window">The period of the outage.</param>
-/// <param name="pauses">True to deliver the outage's messages and timer expiries at recovery instead.</param>
+/// <param name="pauses">
+/// True if the outage is a pause. Its messages and timer expiries are then kept and delivered at recovery.
+/// </param>
 public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IReplicaFault
 {
     /// <summary>Creates a replica that crashes permanently.</summary>
@@ -125,6 +127,7 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
                 window.End == FaultWindow.Never && HasOutageBegun(parts.Simulator.Now + delay);
             if (expiresAfterPermanentCrash)
             {
+                // The replica could never handle this expiry, so it is not scheduled.
                 base.CancelTimer(timer);
             }
             else

@@ -19,8 +19,9 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
 
     public static MisbehaviourEntry Entry { get; } = new(
         "mutant", "Runs changed code: variants 0 to 3 count or wait wrongly, 4 to 7 ignore what was prepared",
+        Source: MisbehaviourEntry.Byzantine,
         // This function creates the replica from the fault that the scenario specifies.
-        MisbehaviourEntry.Byzantine, scene => new MutantReplica(scene.Fault.Window, scene.Fault.Variant))
+        Behaviour: scene => new MutantReplica(scene.Fault.Window, scene.Fault.Variant))
     {
         // The fault has one optional parameter, "variant".
         Takes = ["variant"],
@@ -35,7 +36,7 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
         {
             Settings = variant switch
             {
-                // The replica takes a single vote for a quorum.
+                // The replica treats a single vote as a quorum.
                 0 => settings with { Quorum = 1 },
                 // The replica accepts one vote too few, and assumes that no replica is faulty.
                 1 => settings with { Quorum = Math.Max(1, settings.Quorum - 1), Faults = 0 },
@@ -44,7 +45,7 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
                 {
                     BaseTimeout = new SimDuration(Math.Max(1, settings.BaseTimeout.Nanoseconds / TimeoutDivisor)),
                 },
-                // The replica takes itself for the first leader.
+                // The replica assumes that it is the first leader.
                 3 => settings with { FirstLeader = settings.Index },
                 _ => settings,
             },
