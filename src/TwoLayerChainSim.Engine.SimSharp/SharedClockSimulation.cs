@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Engine.SimSharp;
 /// calendar of a <see cref="Simulator"/>. This works with every engine of the simulator.
 /// </summary>
 /// <remarks>
-/// A <see cref="TimeSpan"/> has its ordinary meaning here, and the unit of <c>TimeoutD</c> and <c>NowD</c> is one
-/// second. This differs from the environment inside <see cref="SimSharpCalendar"/>, which users never see.
+/// A <see cref="TimeSpan"/> of one second is one simulated second here, as is one unit of Sim#'s <c>TimeoutD</c> and
+/// <c>NowD</c>. In contrast, <see cref="SimSharpCalendar"/> internally uses one tick for one simulated nanosecond.
 /// </remarks>
 /// <param name="processName">The name of the user's process, for error messages.</param>
 /// <param name="seed">The seed of Sim#'s random numbers.</param>

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Papers;
 /// </summary>
 /// <remarks>
 /// A reading is one interpretation of a paper. Here a <c>Finding</c> is the check of one claim under one reading: a
-/// verdict and the numbers that support it (<c>Found</c>).
+/// verdict and the numbers that support it (<c>Found</c>). Here "the record" means the verdicts in docs/reproduce.md,
+/// and a "run" is the reproduction of one figure.
 /// </remarks>
 internal static class ReproductionReport
 {
@@ -55,6 +56,8 @@ internal static class ReproductionReport
             .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
             .Add($"</header><main>");
         var conclusion = VerdictTables.Conclude(runs, record, missing);
+
+        // The short answer is the summary at the top of the page. Here it is built from the conclusion alone.
         var answer = ShortAnswer.Select(findings: [], tables: [], conclusion, briefSetup: string.Empty);
 
         // The first figure appears again beside its claims, so this copy needs an id of its own.

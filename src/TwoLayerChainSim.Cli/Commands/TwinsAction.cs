@@ -17,7 +17,7 @@ internal static class TwinsAction
     private const int Views = 4;
 
     /// <summary>Runs the schedules on each protocol, prints one row per protocol and returns the exit code.</summary>
-    /// <param name="samplingInterval">1 to run all schedules, or n to run one schedule in n.</param>
+    /// <param name="samplingInterval">1 runs all schedules, 10 runs a tenth of them, and so on.</param>
     public static int Run(string[] protocols, int samplingInterval, ParseResult parsed, Interruption interruption)
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();

@@ -38,7 +38,7 @@ internal static class CommandHost
         // alive, so it is ended here.
         var signalExitCode = interruption.ExitCode ?? ExitCodes.Failed;
         Environment.Exit(signalExitCode);
-        return signalExitCode;
+        return signalExitCode; // Never reached, but the compiler requires it.
     }
 
     private static IHost Build(string[] args, IExperimentRunner runner)

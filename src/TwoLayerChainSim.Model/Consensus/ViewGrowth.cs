@@ -13,7 +13,8 @@ public enum ViewGrowth
     Linear,
 
     /// <summary>Slow exponential growth up to a maximum.</summary>
-    // The timeout stops growing after the sixth failed view.
+    // The timeout stops growing after the sixth failed view. The source is the component of the Aptos blockchain that
+    // times its views, called the pacemaker.
     [Choice("Grows 1.2-fold with each failed view, up to the sixth", "Pacemaker of Aptos")]
     Capped,
 }
@@ -53,6 +54,8 @@ public static class ViewTimers
             // A geometric series. It ignores DoublingsMax, so beyond that many views it is an upper bound on the sum.
             _ => Math.Pow(2, failedViews + 1.0) - 1,
         };
+
+        // Half the range leaves room to add the sum to the current time without overflow.
         const long maxNanoseconds = long.MaxValue / 2;
         return first.Nanoseconds * multiple >= maxNanoseconds ? new SimDuration(maxNanoseconds) : first.Scale(multiple);
     }

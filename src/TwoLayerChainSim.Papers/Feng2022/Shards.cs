@@ -37,6 +37,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // The texts override keys of the file. Each task runs two episodes, of which the first is the warm-up.
+        // CountTimingRuns returns the number of replications for a timing-only study.
         var scenario = ReadScenario(
             "topologies/shared-chains.yaml", settings, $"replications={CountTimingRuns(settings)}", "episodes=2",
             "network.devices-per-mec=4", "gmuc.block-content=updates");
@@ -80,7 +82,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                        new FigureAxis("shards", "Shards", Unit: "1", IsLogarithmic: true),
                        FigureAxis.Of(delay, "Delay of an episode") with { IsLogarithmic = true },
                        MecNodes.Select((nodes, i) => CurveChart.Curve(
-                           $"{nodes} MEC nodes", i, CurveLine.Solid,
+                           $"{nodes} MEC nodes", color: i, CurveLine.Solid,
                            FindDelayCurve(reading, nodes, "area").Curve.Points
                                .Select(point => (point.X, point.Estimate))))),
             ],
@@ -92,8 +94,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
                         .. ComparisonFigures.DelayModels.SelectMany(
                             reading => MecNodes.Select(nodes => CheckSpeedup(reading, nodes))),
                     ]),
-                // The statistic: with as many Byzantine nodes as a single chain of all MEC nodes just tolerates, the
-                // probability that some shard of four contains more than one of them.
+                // Assume as many Byzantine nodes as a single chain of all MEC nodes tolerates ("just holds"). The
+                // statistic is the probability that some shard of four contains more than one of them.
                 new Claim(
                     "Sharding", "Sharding gives both security and efficiency",
                     $"probability that some shard of {Members} has too many Byzantine members where one "
@@ -106,6 +108,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             $"{CountTimingRuns(settings)} replications of an episode of each task after the first. Tasks share the "
                 + $"MEC nodes: there is one for {Members} of them, with devices in 3 cells. A block repeats the "
                 + "updates, as the paper says.",
+            // "Gains more than a tenth": the delay at the knee is at most 10 % above the lowest delay (KneeFactor).
             "The figure divides the MEC nodes by area. From the knee on, no number of shards gains more than a tenth "
                 + "of the delay.");
 

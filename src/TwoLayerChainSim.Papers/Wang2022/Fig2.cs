@@ -10,9 +10,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// their training and mining, by the number of clients.
 /// </summary>
 /// <remarks>
-/// Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem 3.2 for the owner), a random one, or its
-/// exact optimum. A claim gets one finding per reading (interpretation) of the paper: <c>AsPublished</c> uses the
-/// paper's formulas, and <c>Exact</c> uses the exact optima.
+/// A client is a device that trains and mines. Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem
+/// 3.2 for the owner), a random one, or its exact optimum. A claim gets one finding per reading (interpretation) of the
+/// paper: <c>AsPublished</c> uses the paper's formulas, and <c>Exact</c> uses the exact optima.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
@@ -27,6 +27,8 @@ internal sealed class Fig2() : Reproduction(
     {
         int[] clientCounts =
             [.. Enumerable.Range(1, Setting.Clients / ClientCountStep).Select(i => i * ClientCountStep)];
+
+        // Each item holds the utilities of all pairs of strategies at one number of clients.
         var pairs = clientCounts.Select(clients => StrategyPairs.Compute(Setting, clients, settings)).ToArray();
         return new ReproductionResult(
             [PlotUtilities(clientCounts, pairs, isOwner: false), PlotUtilities(clientCounts, pairs, isOwner: true)],
@@ -60,7 +62,8 @@ internal sealed class Fig2() : Reproduction(
                 + "mean over replications.",
             new FigureAxis("clients", "Number of clients", Unit: "1"),
             WangSetting.Utility,
-            // Each label reads "client strategy - owner strategy".
+            // Each label reads "client strategy - owner strategy". A property whose name mentions only one side, such
+            // as RandomClient, has the paper's strategy on the other side.
             Plot("Thm 3.1 - Thm 3.2", color: 0, CurveLine.Solid, pair => pair.Published),
             Plot("random - Thm 3.2", color: 1, CurveLine.Dotted, pair => pair.RandomClient),
             Plot("Thm 3.1 - random", color: 2, CurveLine.Dotted, pair => pair.RandomOwner),
@@ -113,6 +116,8 @@ internal sealed class Fig2() : Reproduction(
     private static IEnumerable<Claim> CheckAxisRanges(int[] clientCounts, StrategyPairs[] pairs)
     {
         var last = pairs[^1];
+
+        // Judge.Level checks that a value lies between low and high.
         yield return new Claim(
             "Fig. 2, left",
             "The clients' total utility comes near the top of the axis, 1200",
@@ -121,7 +126,8 @@ internal sealed class Fig2() : Reproduction(
             Judge.Level(
                 "exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, low: 1000,
                 high: 1200));
-        // f is the function that gives the worth of the model.
+        // The function f gives the worth of the model. Because the paper omits it, a value outside the range does not
+        // contradict the paper. Judge.Level then reports "not reproducible" with this note.
         const string unstated = "f is not stated, f(x) = x here";
         yield return new Claim(
             "Fig. 2, right",
@@ -134,14 +140,16 @@ internal sealed class Fig2() : Reproduction(
     /// <summary>Checks whether other prices give the owner more than those of Theorem 3.2.</summary>
     private Claim CheckTheorem32(StrategyPairs last)
     {
-        // The bounds limit one client's payments when all clients share the budget equally. Quote returns the owner's
-        // prices, and Reply returns a client's response to them.
+        // The bounds limit one client's payments when all clients share the budget equally.
         var bounds = Setting.EqualBounds(Setting.Clients);
 
-        // Theorem 4.1 gives the prices of an owner who does not know the clients' work (incomplete information). Its
-        // utility is not random, so the estimate has no interval.
+        // Theorem 4.1 gives the prices of an owner who does not know the clients' work (incomplete information).
+        // A LeaderRule is a pricing rule of the owner, and Quote returns its prices. Reply returns a client's response.
+        // Setting.Client holds the parameters of one client; all clients are identical.
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
+
+        // This utility is not random, so the estimate has no interval.
         var incompleteUtility = new Estimate(
             Count: 1, Setting.Clients * Setting.OwnerUtility(Setting.Client, reply), StandardDeviation: null, Low: null,
             High: null);
@@ -184,9 +192,10 @@ internal sealed class Fig2() : Reproduction(
     /// Checks whether the budget can be divided among identical clients whose work equals the target.
     /// </summary>
     /// <remarks>
-    /// The budget is divided by Shapley values. A set of clients is worth W minus the distance of its work from the
-    /// target g, where W is the largest such distance. Over non-empty sets W is 0 here, so the value v(N) of all
-    /// clients is 0 and every share is 0/0. Including the empty set, as the simulator does, makes W positive.
+    /// The budget is divided by Shapley values. The distance of a set of clients is how far its mean work is from the
+    /// target g. W is the largest distance of any set, and a set is worth W minus its own distance. The paper considers
+    /// only non-empty sets, so W is 0 here. The worth v(N) of the set of all clients is then 0, and every share is 0/0.
+    /// The simulator also considers the empty set, which makes W positive.
     /// </remarks>
     private Claim CheckIdenticalClients()
     {
@@ -196,6 +205,9 @@ internal sealed class Fig2() : Reproduction(
         var game = new ContributionGame(works, new ContributionOptions { TargetGhzMin = Setting.Training });
         // These values have a closed form, so the two arguments for random sampling are not used.
         var shapley = ShapleyValues.Of(game, orders: 2, new RandomStream(0));
+
+        // The set of all clients has the distance 0, so v(N) equals W. No non-empty set is farther from the target than
+        // the farthest single client.
         var valueAsPrinted = works.Max(work => Math.Abs(work - game.Target));
         return new Claim(
             "Eqs. (5), (6)",

@@ -24,7 +24,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     /// <exception cref="ArgumentException">The record does not fail.</exception>
     public ShrunkRecord Shrink(SwarmRecord record)
     {
-        // A record fails if its result is not as expected: its faults cannot explain the verdict, so it shows a bug.
+        // A record fails if its injected faults cannot explain the verdict. Such a record shows a bug.
         var result = Run(record, listMessageFaults: true);
         if (result.IsAsExpected)
         {
@@ -58,8 +58,10 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
 
         public SwarmResult Result { get; private set; } = result;
 
+        /// <summary>The number of runs so far. It starts at 1, because the original record has been run.</summary>
         public int Runs { get; private set; } = 1;
 
+        /// <summary>True if the search has reached its limit on runs or on simulated events.</summary>
         private bool IsBudgetSpent => Runs >= _runsMax || _events >= EventsMax;
 
         /// <summary>Applies all shrinking steps until none succeeds or the budget is spent.</summary>

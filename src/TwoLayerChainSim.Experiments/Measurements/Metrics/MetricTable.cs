@@ -9,6 +9,7 @@ internal sealed record MetricRow
     /// <summary>Creates a row and checks that reading it back from the CSV file will give the same row.</summary>
     public MetricRow(RunKey run, Measurement measurement)
     {
+        // The episode is null for a value of the whole run. The task is empty for a value of all tasks together.
         var (metric, value, episode, task) = measurement;
         Require.That(
             value is null || double.IsFinite(value.Value),

@@ -24,7 +24,8 @@ internal sealed class PaymentConclusion
     {
         _figure = figure;
 
-        // Take the first scheme that is not an ideal baseline, which ignores attacks. If all are, take the first.
+        // IsReference is true for an idealised scheme that no attack affects. Take the first scheme that is not
+        // idealised. If all are idealised, take the first.
         var scheme = (figure.Curves.FirstOrDefault(option => !ParetoFigures.IsReference(option)) ?? figure.Curves[0])
             .Scheme;
         _options = [.. figure.Curves.Where(option => option.Scheme == scheme)];
@@ -48,6 +49,8 @@ internal sealed class PaymentConclusion
         var scheme = legend.Label(deadline.Scheme);
         var noIncentive = FindOption(NoIncentive.Entry);
         var tokens = FormatMean(mostFrugal, Metrics.Payment);
+
+        // The changes are relative to the option without an incentive or, if that is missing, to the plain deadline.
         var purchase = $"In {scheme}, the incentive with the least energy, {GetLabel(mostFrugal)}, costs {tokens} "
             + $"tokens an episode and gives {DescribeChanges(mostFrugal, baseline: noIncentive ?? deadline)}";
         var statement = noIncentive is null
@@ -69,7 +72,7 @@ internal sealed class PaymentConclusion
         var hasAccuracy = GetMean(_options[0], Metrics.Accuracy) is not null;
         Column<Curve>[] accuracy = hasAccuracy ? [new("Accuracy", option => FormatMean(option, Metrics.Accuracy))] : [];
         return ResultTable.Of(
-            "answer",
+            name: "answer",
             // The values are means per episode. "Left out" counts the devices that declined to train or were late.
             $"Mean episode of {scheme}; devices left out abstain or are late",
             [

@@ -18,7 +18,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// <summary>The YAML text <c>"name": {changes}</c> of each variant.</summary>
     private readonly List<string> _yaml = [];
 
-    /// <summary>The variants read so far, as the value of their key.</summary>
+    /// <summary>
+    /// The variants read so far, as the value of their key. <c>Text</c>, <c>Number</c> and <c>Items</c> serve other
+    /// kinds of key and are placeholders here.
+    /// </summary>
     private ScenarioValue Value => new(Yaml: $"{{{string.Join(", ", _yaml)}}}", Text: "", Number: 0, Items: [])
     {
         Variants = [.. _variants],
@@ -39,6 +42,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var reader = new VariantReader(diagnostics, parser, existing.Key);
         if (scenario.Settings.Stress.Suite != SuiteVersion.None)
         {
+            // Put the names of the scenario's variants first, so that the loop below adds them again. Drop the texts
+            // that name one of them, which would be duplicates.
             var kept = existing.Value.Variants;
             texts = [.. kept.Select(variant => variant.Name), .. texts.Where(text => Find(kept, text) is null)];
         }
@@ -78,6 +83,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     }
 
     /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>
+    /// <param name="folder">The folder to which paths in the changes are relative; null for the current one.</param>
     public ScenarioValue? Read(ScenarioNode node, string? folder)
     {
         // From the command line, the mapping arrives as a text "{...}", which still has to be parsed as YAML.
@@ -185,6 +191,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             || changed.Section is "compare" or "sweep" or "map" or "plan" or "stress" or "expect",
     };
 
+    /// <summary>Matches <c>NAME: key=value, ...</c>. The changes after the colon are optional.</summary>
     [GeneratedRegex(@"\A(?<name>.*?):\s*(?<changes>[\w.-]+\s*=.*)?\z")]
     private static partial Regex NameAndChanges();
 

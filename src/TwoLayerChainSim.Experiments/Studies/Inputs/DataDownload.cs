@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// A file gets its final name only after its checksum has been verified. An interrupted download therefore leaves no
 /// damaged file, and several processes may download into the same folder at once.
 /// </remarks>
-/// <param name="reportBytes">Receives the number of bytes that are complete, over all files.</param>
+/// <param name="reportBytes">
+/// Receives the progress: the bytes downloaded so far, plus the sizes of the files that were skipped as present.
+/// </param>
 internal sealed class DataDownload(NamedDataSet dataSet, string folder, Action<long> reportBytes)
 {
     /// <summary>The size at which a response is rejected. The largest real file has 27 MB.</summary>

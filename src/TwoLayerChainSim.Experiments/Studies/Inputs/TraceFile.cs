@@ -65,7 +65,8 @@ internal static class TraceFile
             return $"{trace.Nodes} nodes move in it; at least {devices} are needed, one for each device";
         }
 
-        // The trace must fit into the rectangle around the cells of each learning task.
+        // The devices of a learning task move in the rectangle around its cells. The trace must fit into the rectangle
+        // of every task, so the smallest width and the smallest height apply.
         var radius = world.Placement.CellRadiusMetres;
         var areas = cellsOfTasks.Select(
             cells => Area.Around([.. cells.Select(cell => HexagonalGrid.Centre(cell, radius))], radius)).ToArray();

@@ -17,8 +17,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Unit">The unit of the measured quantity; empty if it has none.</param>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
 /// <param name="EpisodesPerSecond">
-/// Returns the total throughput that a given number of tasks must reach to meet the target. It returns 0 for an
-/// accuracy target.
+/// Given the number of tasks, returns the total throughput that the target requires; 0 for an accuracy target. The
+/// planner uses it to tell whether a busy resource can keep up.
 /// </param>
 /// <param name="Score">Scores a run: at most 1, and negative only for a mean delay above twice the limit.</param>
 /// <param name="Measure">Computes the measured quantity over all runs of a candidate.</param>
@@ -47,11 +47,12 @@ internal sealed partial record PlanTarget(
     /// <summary>True if the target limits the mean delay.</summary>
     public bool IsMean => !IsQuantile && double.IsFinite(LimitSeconds);
 
-    /// <summary>
-    /// The requirement for the search: the minimum mean score, and a margin by which a measured mean must differ from
-    /// it. The margin allows for the bias that remains after a run's warm-up episodes. It is 0.005, or a tenth of the
-    /// distance to a perfect score if that is less.
-    /// </summary>
+    /// <summary>The requirement for the search: the minimum mean score, and a margin.</summary>
+    /// <remarks>
+    /// A candidate passes only if its mean score is above the minimum plus the margin. It fails only if its mean score
+    /// is below the minimum minus the margin. The margin allows for the bias that remains after a run's warm-up
+    /// episodes. It is 0.005, or a tenth of the distance from the minimum to 1 if that is less.
+    /// </remarks>
     public Demand Demand => new(Least, Math.Min(0.005, 0.1 * (1 - Least)));
 
     /// <summary>
@@ -77,7 +78,8 @@ internal sealed partial record PlanTarget(
         var unit = Dimension.Delay.Units.FirstOrDefault(unit => unit.Symbol == match.Groups["unit"].Value);
         var limit = unit?.ToSi(match.Groups["number"].Value, timeUnitSeconds) ?? number;
 
-        // A task runs its episodes one after another, so a delay limit requires tasks / limit episodes per second.
+        // A task runs its episodes one after another. To meet a delay limit, it must finish 1 / limit episodes per
+        // second.
         return (match.Groups["what"].Value, match.Groups["sign"].Value, match.Groups["unit"].Value) switch
         {
             ("delay p", "<=", _) when unit is not null => CreateQuantile(text, match.Groups["percent"].Value, limit),

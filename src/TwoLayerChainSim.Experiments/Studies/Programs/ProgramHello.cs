@@ -13,8 +13,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <param name="InitialModel">The parameters that it drew from the seed of its process.</param>
 /// <param name="DeclaresOperations">Whether it stated its operations per sample; otherwise they are assumed.</param>
 /// <param name="Inspects">
-/// Whether it answers the optional requests <c>I</c> (measure the operations of a training) and <c>F</c> (return a
-/// checksum of the frozen parameters).
+/// Whether it answers two optional requests. <c>I</c> trains once and measures the operations per sample. <c>F</c>
+/// returns a checksum of the frozen parameters, which are neither trained nor transmitted.
 /// </param>
 internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bool DeclaresOperations, bool Inspects)
 {
@@ -29,7 +29,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     // Byte offsets in the header of the answer. Offset 0 holds the version. After the header come:
     // - the parameters, as floats;
     // - the training labels, then the test labels, one byte each;
-    // - with HasOwnersFlag, the number of the user who owns each training sample, as an integer.
+    // - with HasOwnersFlag, one integer per training sample: the number of its owner, e.g. the person who wrote it.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -37,7 +37,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int TestCountOffset = 24;
     private const int HeaderBytes = 28;
 
-    // The bits of the header's flags.
+    // The bits of the header's flags. The simulator does not read the bits 32, 64 and 128.
     private const int AggregatesFlag = 1; // The program combines the updates itself.
     private const int HasDataFlag = 2; // It has its own data set.
     private const int InspectsFlag = 4; // It answers the requests I and F.

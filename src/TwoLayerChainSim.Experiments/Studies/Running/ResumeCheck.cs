@@ -5,8 +5,8 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The check before <c>--resume</c> continues a journal that does not record which build of the simulator wrote it. A
-/// few of its runs are repeated with this build and must give the same numbers.
+/// Checks whether <c>--resume</c> may continue a journal that was written by an unknown build of the simulator. A few
+/// of the journal's runs are repeated with this build and must give the same numbers.
 /// </summary>
 internal static class ResumeCheck
 {
@@ -15,6 +15,7 @@ internal static class ResumeCheck
     /// <summary>Returns the reason against continuing, as a clause of a sentence; null if there is none.</summary>
     /// <param name="kept">The runs in the journal.</param>
     /// <param name="planned">All runs of the study.</param>
+    /// <param name="factories">For each scenario, the factory that creates its runs.</param>
     public static string? FindObjection(
         IReadOnlyList<ReplicationResult> kept,
         IReadOnlyList<PlannedRun> planned,

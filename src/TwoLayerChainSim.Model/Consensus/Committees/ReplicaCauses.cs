@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 {
     /// <summary>
-    /// The node number that stands for the client, which requests a decision but is no replica. It is negative to
-    /// differ from the number of any real node.
+    /// The node number that stands for the client, which requests a decision but is no replica. It differs from the
+    /// numbers of real nodes and from -1, which is <c>Cause.Any</c> (no number given).
     /// </summary>
     public const int Client = -2;
 
@@ -52,6 +52,8 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     public void Received(MessageKind kind, int sender)
     {
         var note = new Cause(ReceiptTexts[(int)kind], sender);
+
+        // Attach the label to the current step of the trace as a remark.
         causes.Note(note);
 
         if (_lastReceipts[(int)kind] is { } previous)

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// The catalogue entry of one kind of fault or attack in a committee. Each entry is declared next to its
 /// implementation.
 /// </summary>
+/// <remarks>A validator is a replica of a committee. The victims of a fault are the validators that have it.</remarks>
 /// <param name="Meaning">A one-sentence description for users.</param>
 /// <param name="Source">The publication that describes it; "[P]" marks a choice of this project.</param>
 /// <param name="Behaviour">
@@ -47,8 +48,8 @@ public sealed record MisbehaviourEntry(
     public bool Lies { get; init; }
 
     /// <summary>
-    /// True if the fault is active for the whole of each episode that begins within the fault's time window. Default
-    /// false.
+    /// True if the fault applies to whole episodes: it covers each episode that begins within the fault's time window.
+    /// False (the default) if it applies to each run of a committee that overlaps the window.
     /// </summary>
     public bool LastsEpisodes { get; init; }
 
@@ -66,7 +67,9 @@ public sealed record MisbehaviourEntry(
 
     /// <summary>Creates the entry of a network fault that treats each message independently.</summary>
     /// <param name="needs">Names of the required parameters.</param>
-    /// <param name="judge">Returns the verdict for a message, given the random stream of its link.</param>
+    /// <param name="judge">
+    /// Decides whether a message is passed, held, duplicated or dropped, given the random stream of its link.
+    /// </param>
     internal static MisbehaviourEntry CreateLinkFault(
         string name, string meaning, ImmutableArray<string> needs,
         Func<FaultSpec, RandomStream, MessageVerdict> judge) =>

@@ -70,8 +70,8 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     public void Stop() => _isStopped = true;
 
     /// <summary>
-    /// Mines until the block at height 1 is settled: every miner's tip and every block in transit descend from it, and
-    /// every tip has at least <paramref name="confirmations"/> blocks on top of it.
+    /// Mines until the block at height 1 is settled. Every miner's chain must contain that block, followed by at least
+    /// <paramref name="confirmations"/> more blocks. Every block in transit must also descend from it.
     /// </summary>
     /// <param name="ready">The start time of each miner.</param>
     /// <param name="blocksMax">Maximum number of blocks before mining is abandoned.</param>
@@ -100,6 +100,8 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         else
         {
             var slot = (int)(token - _tips.Length);
+
+            // The trace replaces {0} with the second argument, the receiver.
             simulator.Causes?.Ended(new Cause("a block reached miner {0}", _deliveries[slot].Receiver));
             Arrive(slot);
         }
@@ -184,7 +186,8 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// </summary>
     private void ScheduleNextBlock(int miner, SimTime from)
     {
-        // A miner with a rate of 0 draws too, so starting always takes one number from each miner's stream.
+        // The work is an exponential random number with mean 1. Dividing it by the miner's rate, in blocks per second,
+        // gives the time. A miner with a rate of 0 draws too, so starting always takes one number from each stream.
         var work = miners.Streams[miner].NextExponential();
         if (miners.RatesHz[miner] > 0)
         {

@@ -1,8 +1,10 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>
-/// The leader's side of Raft's log replication (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2). A height is the
-/// index of a decision; the pending value is the log's value for the next height.
+/// The leader's side of Raft's log replication (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2). A term is Raft's
+/// name for a view. A height numbers a decision. It differs from a log index, because the log also holds no-op entries.
+/// The pending value is the log's value for the next height to decide. <c>FindPendingValue(index)</c> returns it if it
+/// is at or before that log index, and null otherwise.
 /// </content>
 internal partial class Raft
 {
@@ -55,7 +57,7 @@ internal partial class Raft
     {
         IsLeader = true;
         _heartbeats = 0;
-        Array.Clear(_supporters);
+        Array.Clear(_supporters); // Forget the votes of the election.
         Array.Clear(_matchIndex);
         Array.Clear(_hasReplied);
         Array.Fill(_sentIndex, _log.LastIndex);
@@ -127,6 +129,7 @@ internal partial class Raft
             Array.Clear(_hasReplied);
 
             // If the client's request has still not arrived, it was lost. Act as if the client had repeated it.
+            // OnRequest does nothing if the request has arrived.
             OnRequest();
         }
 
@@ -172,6 +175,7 @@ internal partial class Raft
     {
         // The message carries the digest of the pending value and the leader's signed vote for it. Without a pending
         // value, the digest is empty and the signature is 0.
+        // The leader's last decision takes the place of Raft's commit index: it tells the followers what is committed.
         var pending = FindPendingValue(_log.LastIndex);
         return new ConsensusMessage(
             MessageKind.AppendEntries, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),

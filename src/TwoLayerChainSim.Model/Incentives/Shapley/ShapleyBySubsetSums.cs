@@ -11,7 +11,9 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// </remarks>
 public static class ShapleyBySubsetSums
 {
-    /// <summary>Maximum number of players (clients) for which the binomial coefficients fit a double.</summary>
+    /// <summary>
+    /// Maximum number of players (clients). With many more, the numbers of subsets would overflow a double.
+    /// </summary>
     public const int MostPlayers = 1000;
 
     /// <summary>
@@ -46,21 +48,22 @@ public static class ShapleyBySubsetSums
         others.Remove(ownWork);
         var counts = CountSubsets(others);
         var value = 0.0;
-        var combinations = 1.0; // Number of subsets of the current size.
+        var subsetsOfSize = 1.0; // The binomial coefficient (others.Count choose size).
         for (var size = 0; size <= others.Count; size++)
         {
-            double marginals = 0;
+            double meanMarginal = 0;
             for (var sum = 0; sum < counts[size].Length; sum++)
             {
                 if (counts[size][sum] > 0)
                 {
-                    marginals += counts[size][sum] / combinations
+                    // The share of the subsets that have this sum, times the value that the client adds to each.
+                    meanMarginal += counts[size][sum] / subsetsOfSize
                         * (game.Value(size + 1, (double)sum + ownWork) - game.Value(size, sum));
                 }
             }
 
-            value += marginals / game.Works.Count;
-            combinations = combinations * (others.Count - size) / (size + 1);
+            value += meanMarginal / game.Works.Count;
+            subsetsOfSize = subsetsOfSize * (others.Count - size) / (size + 1);
         }
 
         return value;

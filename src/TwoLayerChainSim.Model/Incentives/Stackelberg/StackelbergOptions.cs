@@ -1,4 +1,4 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The [Choice] and [Setting] attributes document the members that lack XML comments.
 
 using TwoLayerChainSim.Model.Incentives.Shapley;
 
@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
 public enum ModelValue
 {
-    // Each description is the formula. value-scale and value-reference are the settings ValueScale and ValueReference
-    // of StackelbergOptions.
+    // Each description is the formula; "value-scale X" means value-scale times X. The keys value-scale and
+    // value-reference set ValueScale and ValueReference of StackelbergOptions.
     [Choice("value-scale X", "[P]")]
     Linear,
 
@@ -24,8 +24,8 @@ public enum ModelValue
 /// are those of Fig. 2 of Wang et al. 2022 (arXiv:2202.10938).
 /// </summary>
 /// <remarks>
-/// Work is in GHz min: one minute of computing at 1 GHz. A source gives the paper's value in parentheses; "[P]" marks a
-/// choice made by this project.
+/// A round is one episode. Work is in GHz min: one minute of computing at 1 GHz. The names "eta" and "xi" are the
+/// paper's symbols. A source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record StackelbergOptions
 {
@@ -48,6 +48,7 @@ public sealed record StackelbergOptions
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
+    // The owner moves first, so it is the leader of the game. Exact offers the lowest prices that a client accepts.
     [Setting("How the model owner sets prices", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
@@ -56,6 +57,7 @@ public sealed record StackelbergOptions
     [Setting("Markup on the exact prices", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
+    // Exact chooses the processor frequencies that maximise the client's utility.
     [Setting("How a client responds to prices", Wang)]
     public ClientRule Client { get; init; } = ClientRule.Exact;
 

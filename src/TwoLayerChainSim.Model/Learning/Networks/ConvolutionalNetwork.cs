@@ -80,7 +80,10 @@ public sealed class ConvolutionalNetwork : IModel
     /// <summary>Returns the index after a layer's last parameter; the biases follow the weights.</summary>
     private static int GetEndOffset(LayerShape layer) => layer.Biases.End.Value;
 
-    /// <summary>Returns the multiply-adds per image: the number of patches times the weights applied to each.</summary>
+    /// <summary>
+    /// Returns the multiply-adds per image. <c>Patches</c> is the number of patches, and <c>Patch</c> is the dense
+    /// layer that is applied to each of them.
+    /// </summary>
     private static double CountMultiplyAdds(Convolution convolution) =>
         convolution.Patches * (double)convolution.Patch.WeightCount;
 

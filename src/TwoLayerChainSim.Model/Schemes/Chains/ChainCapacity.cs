@@ -36,8 +36,9 @@ internal sealed class ChainCapacity(
         var broadcastSeconds =
             members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_backboneNodes[0], _backboneNodes) : 0;
 
-        // A chained (pipelined) protocol, which has ChainedBlocks above 0, always rotates its leader. Per block, it
-        // needs two messages for each other member: the proposal and a vote.
+        // ChainedBlocks is the number of blocks in flight in a chained (pipelined) protocol, and 0 in any other.
+        // Pipelining also needs a window above 1. The leader then always rotates, and a block needs two messages for
+        // each other member: the proposal and a vote.
         var isChained = protocol.ChainedBlocks > 0 && window > 1;
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
         var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
@@ -58,8 +59,9 @@ internal sealed class ChainCapacity(
         var senders = rotatesLeader ? members : 1;
         var portSeconds = world.Options.Backbone.Port == PortSharing.Shared ? broadcastSeconds / senders : 0;
 
-        // The smallest block has one entry for each of a task's cells on this chain, and one for the model. If the MEC
-        // nodes are split into areas with one chain each, a task may have a single cell on this chain.
+        // An entry is a transaction in a block. The smallest block has one entry for each of a task's cells on this
+        // chain, and one for the model. If the MEC nodes are split into areas with one chain each, a task may have a
+        // single cell on this chain.
         var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
         var minCellsOnChain = hasSeveralAreas ? 1 : world.Options.CellsPerTask;
         var entries = minCellsOnChain + 1;
@@ -106,6 +108,8 @@ internal sealed class ChainCapacity(
             var emptyBlock = Ledger.Block.Propose(
                 "capacity", previous: null, SimulatedWorld.NodeOfMec(nodes[leader]), started, transactions: []);
             var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
+
+            // Every member would propose this same block (AgreedProposal). WithStakes gives each member its stake.
             var members = _chain.WithStakes(
                 nodes.Select(
                     node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal))));

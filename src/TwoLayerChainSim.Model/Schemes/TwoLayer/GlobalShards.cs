@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>A shard of the global chain, and the part of one task's cells that reports to it.</summary>
+/// <summary>A shard of the global chain, and the cells of one task that use this shard.</summary>
 internal sealed record ShardPart(ModelChain Chain, ImmutableArray<int> Cells);
 
 /// <summary>The assignment of tasks to the shards of the global chain. Each shard is a chain of its own.</summary>
@@ -40,8 +40,8 @@ internal sealed class GlobalShards
             return task.Cells.GroupBy(GetArea).Select(cells => new ShardPart(_areaChains[cells.Key], [.. cells]));
         }
 
-        // On shared MEC nodes a task may have few cells, so neighbouring nodes fill up its committee to the minimum
-        // size, the setting gmuc.members.
+        // The MEC nodes of the task's cells form the committee of its chain. If tasks share MEC nodes, a task may have
+        // too few cells. The nodes with the next numbers are then added until there are gmuc.members members.
         var members = _world.Shared is null
             ? task.Cells
             : task.WithNeighbours(_options.Members, _world.Options.MecNodes);

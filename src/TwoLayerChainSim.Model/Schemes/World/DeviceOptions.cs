@@ -42,8 +42,8 @@ public sealed record DeviceOptions
     /// <summary>The slowest processor that a device can have, in Hz.</summary>
     internal double SlowestHz => Speeds.IsEmpty ? CpuMinHz : Speeds.Min(share => share.Hz) * (1 - CpuSpread);
 
-    // The time to process a consensus message and the mining rates are given for a processor of this speed. Incentives
-    // and energy need the work in cycles, which is the time multiplied by this speed. See ReferenceFrequencyHz.
+    // Other settings give the processing of consensus messages as a time, and mining as a rate. Incentives and energy
+    // need this work in processor cycles. The cycles are the time multiplied by this speed. See ReferenceFrequencyHz.
     [Setting(
         "Processor speed at which consensus.processing and mining rates hold; it turns them into cycles for "
             + "incentives and "
@@ -98,6 +98,7 @@ public sealed record DeviceOptions
             remainder -= share.Weight;
         }
 
+        // Only a rounding error can leave a remainder after the last speed.
         return Speeds[^1].Hz;
     }
 }

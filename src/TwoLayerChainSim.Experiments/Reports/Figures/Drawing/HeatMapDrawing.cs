@@ -11,8 +11,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class HeatMapDrawing
 {
     /// <summary>
-    /// The text colours, almost black and almost white. The report's dark mode swaps pure black and pure white but
-    /// keeps the cell shades, which would make pure text colours unreadable.
+    /// The text colours, almost black and almost white. The report's dark mode swaps pure black and pure white, but
+    /// does not change the cell shades. These two colours are not swapped, so the text stays readable.
     /// </summary>
     private const string DarkInk = "#010101";
     private const string LightInk = "#FEFEFE";
@@ -44,7 +44,7 @@ internal static class HeatMapDrawing
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
         const double size = FigureText.Size;
-        var columns = figure.Positions;
+        var columns = figure.Positions; // The distinct x values, ascending.
         var rows = figure.Curves;
 
         // The name of the measured quantity stands above the cells, at a height given in font sizes.

@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class ParetoDrawing
 {
     private const double PanelHeight = 140;
+
+    /// <summary>The radius of the ring that marks a design which no other design dominates in a panel.</summary>
     private const double RingRadius = 5;
     private const double LegendRowHeight = FigureText.Size + 5;
     private const double GapBetweenPanels = 8;
@@ -67,6 +69,8 @@ internal static class ParetoDrawing
     private static (FigureAxis Axis, Ticks Ticks) FitAxis(Figure figure, int quantity)
     {
         var axis = figure.Quantities[quantity];
+
+        // An interval is clipped to the values that the quantity can have, which range from Lowest to Highest.
         double[] ends =
         [
             .. figure.Curves.Select(design => design.Points[quantity])

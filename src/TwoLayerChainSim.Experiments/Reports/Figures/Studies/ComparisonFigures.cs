@@ -15,9 +15,10 @@ internal sealed record DelayModel(string Value, string IdSuffix, string Name, st
 
 /// <summary>The accuracy and delay figures of the command <c>compare</c> (Feng et al. 2022, Fig. 5a and 5b).</summary>
 /// <remarks>
-/// The figures are built from the rows of summary.csv. A panel is one combination of the task and the swept keys that
-/// are not on the x axis; each panel gets its own figure. The unit "1" marks a dimensionless axis. <c>FigureWords</c>
-/// holds the phrases with which the report compares the curves of a figure.
+/// The figures are built from the rows of summary.csv. The rows are grouped into panels, and each panel gets its own
+/// figure. The rows of a panel have the same task and the same value of every swept key, except the key on the x axis.
+/// The unit "1" marks a dimensionless axis. <c>FigureWords</c> holds the phrases with which the report compares the
+/// curves of a figure.
 /// </remarks>
 internal static class ComparisonFigures
 {
@@ -26,7 +27,7 @@ internal static class ComparisonFigures
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =
     [
-        // "A band without limit" means that the radio bandwidth is unlimited.
+        // In the explanation, "they" are Feng et al., and "a band without limit" is unlimited radio bandwidth.
         new(Value: "stated", IdSuffix: "", Name: "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
         new(Value: "all", IdSuffix: "-edge", Name: "with all delays", "Radio, links and processors take time."),
@@ -51,8 +52,8 @@ internal static class ComparisonFigures
 
     /// <summary>Builds the figures of episode delay by devices per MEC node; none if that key is not swept.</summary>
     /// <param name="edge">
-    /// The name of the measured edge environment (a preset of values for links, devices and model) that the study
-    /// compares with the paper's conditions; null if there is none.
+    /// The name of the measured environment that the study compares with the paper's conditions; null if there is none.
+    /// It changes only the wording of the figures.
     /// </param>
     public static IReadOnlyList<Figure> BuildDelays(IReadOnlyList<SummaryRow> summary, string? edge = null)
     {

@@ -8,10 +8,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// </summary>
 /// <remarks>Together the twins equivocate as leader and as voter. Only the first twin announces decisions.</remarks>
 /// <param name="links">Determines which replicas each twin communicates with.</param>
-/// <param name="variant">
-/// Derives the second twin's proposal from the first twin's. It is unrelated to the fault's parameter <c>variant</c>, a
-/// number that selects the links.
-/// </param>
+/// <param name="variant">Derives the second twin's proposal from the first twin's.</param>
 /// <param name="post">The routing table shared by all twin replicas of a run.</param>
 public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post) : IReplicaFault
 {
@@ -20,9 +17,9 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
         scene => new TwinReplica(
-            // The scenario's variant number selects who talks to whom.
+            // Fault.Variant is the fault's parameter "variant": a number that selects who talks to whom.
             links: new HalvedTwinLinks(scene.Fault.Variant, scene.Seed),
-            // This function derives a second valid proposal.
+            // Committee.Variant is unrelated to that number. It is a function that derives a second valid proposal.
             variant: scene.Committee.Variant,
             post: scene.Coalition.Twins))
     {
@@ -46,7 +43,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         private readonly IConsensusProtocol _second;
         private readonly TwinPost _routing;
 
-        public Pair(ReplicaParts parts, ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post)
+        public Pair(ReplicaParts parts, ITwinLinks links, Func<Proposal, Proposal> deriveProposal, TwinPost post)
         {
             _parts = parts;
             _links = links;
@@ -55,7 +52,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             _first = parts.BuildWith(new TwinContext(this, isSecond: false));
             _second = parts.Protocol.Create(
                 parts.Settings, new TwinContext(this, isSecond: true),
-                new SecondApplication(parts.Application, variant));
+                new SecondApplication(parts.Application, deriveProposal));
         }
 
         public void Start()
@@ -106,10 +103,10 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         /// <summary>
         /// The second twin's application: it validates like the first twin but proposes another value.
         /// </summary>
-        private sealed class SecondApplication(IReplicaApplication first, Func<Proposal, Proposal> variant)
+        private sealed class SecondApplication(IReplicaApplication first, Func<Proposal, Proposal> deriveProposal)
             : IReplicaApplication
         {
-            public Proposal Propose(int height) => variant(first.Propose(height));
+            public Proposal Propose(int height) => deriveProposal(first.Propose(height));
 
             public bool IsValid(int height, Proposal proposal) => first.IsValid(height, proposal);
         }
@@ -123,11 +120,12 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
             {
                 var parts = pair._parts;
 
-                // A receiver beyond the committee's indices is not a replica, so it has no twins.
+                // The index after the last replica addresses the client, which has no twins.
                 var isToTwinReplica = receiver < parts.Settings.Replicas && pair._routing.Has(receiver);
                 if (isToTwinReplica)
                 {
                     // Between two twin replicas, first twins talk to each other, and so do second twins.
+                    // The network fills in From, so the entry needs it too in order to equal the delivered message.
                     pair._routing.Add(receiver, message with { From = parts.Settings.Index }, isSecond);
                     parts.Context.Send(receiver, message);
                 }
