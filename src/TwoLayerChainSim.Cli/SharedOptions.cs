@@ -51,7 +51,8 @@ internal static class SharedOptions
 
     /// <summary>
     /// The option that shortens a study. It caps the replications at 2 for runs that train, at 5 for each point of a
-    /// delay figure, and at 1 for each point of <c>stress</c>. It also caps the trials of such a point at 50.
+    /// delay figure, and at 1 for each point of <c>stress</c>. It also caps the trials (simulated committees) of each
+    /// point of <c>stress</c> at 50.
     /// </summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
@@ -117,6 +118,10 @@ internal static class SharedOptions
         CreateChoiceOption("--progress", "Progress on standard error", "auto", "live", "plain", "off");
 
     /// <summary>The options of the command <c>map</c>, each with the scenario key that it sets.</summary>
+    /// <remarks>
+    /// The command shows which competitor wins at each point of a grid. <c>--between</c> names a key whose values are
+    /// the competitors, such as two schemes.
+    /// </remarks>
     public static ImmutableArray<(Option<string?> Option, string Key)> MapOptions { get; } =
     [
         (CreateTextOption("--x", "Horizontal axis: values of any key (key map.x)", "key=a,b,c"), "map.x"),
@@ -161,6 +166,7 @@ internal static class SharedOptions
 
         if (parsed.GetValue(Incentive) is { } incentives)
         {
+            // The names form the list of incentives to compare. A single name is also the incentive of all runs.
             yield return new ScenarioOverride("compare.incentives", $"[{incentives}]", Incentive.Name);
             if (!incentives.Contains(',', StringComparison.Ordinal))
             {

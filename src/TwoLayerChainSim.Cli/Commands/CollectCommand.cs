@@ -87,7 +87,8 @@ internal sealed class CollectCommand : ICliCommand
         var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
         var file = fileArgument is null ? null : resume.GetValue(fileArgument);
 
-        // Recover prefers the scenario as this machine reads it now, if it still has the part's stored settings.
+        // Read the scenario again on this machine. Recover returns it if its settings equal those that the part stored.
+        // Otherwise Recover builds the scenario from the stored settings.
         var localScenario = ScenarioSource.Read(file, resume, movedData).Scenario;
         return PartScenario.Recover(part, localScenario, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
     }

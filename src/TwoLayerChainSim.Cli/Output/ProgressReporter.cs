@@ -176,7 +176,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         {
             var timeSpent = _clock.GetElapsedTime(_workStart!.Value);
 
-            // Both numbers are doubles, so the division keeps its fraction.
+            // The values total and done are doubles, so this is not an integer division.
             var remainingToDoneRatio = Math.Max(0, (total / done) - 1);
             var timeLeft = timeSpent * remainingToDoneRatio;
             left = $"about {FormatDuration(timeLeft)} left";

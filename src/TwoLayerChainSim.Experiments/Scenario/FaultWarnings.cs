@@ -31,7 +31,7 @@ internal static class FaultWarnings
             if (unaffected.Length > 0)
             {
                 var schemeNames = string.Join(", ", unaffected);
-                var victims = FaultKeys.Word(fault.Spec.On); // Such as "devices".
+                var victims = FaultKeys.Word(fault.Spec.On); // The group that the fault targets, such as "devices".
                 yield return Warning(
                     fault,
                     $"'{fault.Spec.Name}' has no effect on {schemeNames}, where no such {victims} are in a committee");

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The generator of <c>topologies/README.md</c>, the reference of all scenario keys.</summary>
 internal static class KeyDocument
 {
-    /// <summary>The text before the tables. It calls a command of the program a "verb".</summary>
+    /// <summary>The text before the tables. In this text, a "verb" is a command of <c>twolayerchain</c>.</summary>
     private const string Introduction = """
         # Scenarios
 

@@ -56,6 +56,7 @@ internal sealed record ScenarioSettings
     [Setting("Faults to inject on top of the attacks section; their fields are listed below", "[P]")]
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
+    // A run records the hashes of its input files here. If the list is empty ([]), the files are not checked.
     [Setting(
         "SHA-256 and name of each input file, recorded by a run; changed files are refused; [] accepts any", "[P]")]
     public ImmutableArray<string> InputFiles { get; init; } = [];
@@ -117,7 +118,8 @@ internal sealed record ScenarioSettings
         // The reported facts are stale if the scenario names another program now.
         var programFacts = program?.Command == world.Learning.Program ? program : null;
 
-        // Copy keys to the records that need them, and convert the delays that are given in time units.
+        // Copy keys to the records that need them, and convert the delays that are given in time units. The backbone's
+        // Truncation says how to treat a negative random delay. It applies to radio and D2D delays as well.
         var unit = settings.TimeUnit;
         return settings with
         {

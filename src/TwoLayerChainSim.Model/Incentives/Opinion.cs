@@ -39,7 +39,7 @@ public readonly record struct Opinion(double Belief, double Disbelief, double Un
 
     /// <summary>Combines a direct with a recommended opinion, Eq. (9) of Kang et al. 2019.</summary>
     /// <remarks>
-    /// Deviation: where both are free of uncertainty the equation is 0/0; the arithmetic mean is taken.
+    /// If both uncertainties are 0, the paper's equation gives 0/0. This method then returns the arithmetic mean.
     /// </remarks>
     /// <param name="direct">The publisher's opinion from its own interactions with the worker.</param>
     /// <param name="recommended">The opinion that other publishers report about the worker.</param>

@@ -21,6 +21,7 @@ internal sealed class SelfishMining(
 
     /// <summary>Returns the attacker's share of the main chain if blocks propagate instantly, Eq. (8).</summary>
     /// <param name="alpha">The attacker's share of all hash power, [0, 0.5].</param>
+    /// <param name="gamma">The share of the honest hash power that mines on the attacker's block in a tie.</param>
     public static double Revenue(double alpha, double gamma) =>
         ((alpha * Math.Pow(1 - alpha, 2) * ((4 * alpha) + (gamma * (1 - (2 * alpha))))) - Math.Pow(alpha, 3))
         / (1 - (alpha * (1 + ((2 - alpha) * alpha))));

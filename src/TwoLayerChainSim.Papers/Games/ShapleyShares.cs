@@ -16,6 +16,7 @@ internal sealed class ShapleyShares() : Game(
 {
     private const string Wang = "arXiv:2202.10938";
 
+    // The paper's budget is 1500. Mining takes 250 of it, which leaves 1250 for training.
     [Setting("Money to share", Wang + " (1500 less 250 for mining)", 1e-6, 1e12)]
     public double Budget { get; init; } = 1250;
 
@@ -54,6 +55,8 @@ internal sealed class ShapleyShares() : Game(
     private static ImmutableArray<string> Summarise(ContributionGame game, ShapleyValues shapley)
     {
         var negative = shapley.Values.Count(value => value < 0);
+
+        // SubsetSums does not list the sets of clients. It counts how many sets have each size and total work.
         var method = shapley.Method switch
         {
             ShapleyMethod.ClosedForm => "a formula",

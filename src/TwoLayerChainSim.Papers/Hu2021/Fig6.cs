@@ -88,9 +88,10 @@ internal sealed class Fig6() : Reproduction(
             + "machines of their own, on one laptop, or on one laptop with votes that carry the block.",
         x,
         new FigureAxis("delay", "Time of the consensus", "s", isLogarithmic),
-        // Each reading gets its own colour and line style.
+        // The index of a reading selects its colour and line style. The plotted quantity is the time itself.
         readings.Select((reading, i) => reading.Curve(reading.Name, i, (CurveLine)i, time => time)).Take(shown));
 
+    /// <summary>Checks whether the time grows linearly. A <c>Finding</c> is the verdict under one reading.</summary>
     private static Finding CheckLinear(Reading<double> reading)
     {
         var (slope, fit) = FitLine(reading, x => x, y => y);
@@ -144,6 +145,8 @@ internal sealed class Fig6() : Reproduction(
             }
 
             var worst = Nodes.MinBy(CountSharedHonest);
+
+            // The text gives the guaranteed number of shared honest nodes at the worst n. It can be negative.
             return Judge.That(
                 reading, CountSharedHonest(worst) >= 1, $"{Judge.Text(CountSharedHonest(worst))} of {worst} nodes");
         }

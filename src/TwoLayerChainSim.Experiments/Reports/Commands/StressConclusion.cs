@@ -5,23 +5,25 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The verdict of the command <c>stress</c>: the largest share of attackers that each design withstands.
+/// The conclusion of the command <c>stress</c>: the largest share of attackers that each design withstands.
 /// </summary>
 /// <remarks>
-/// A design is a scheme or a variant. It holds while its mean accuracy stays within <see cref="MaxAccuracyLoss"/> of
-/// its accuracy under the weakest attack. The verdict also reports how often a shard fails in trials, each of which
-/// simulates one decision. A shard is a random subset of the MEC nodes. It can therefore get too many Byzantine members
-/// even if one committee of all MEC nodes would tolerate them.
+/// A design is a scheme or a variant. It holds while its mean accuracy is at most <see cref="MaxAccuracyLoss"/> below
+/// its accuracy with the fewest malicious devices. The conclusion also reports how often a shard fails in trials, each
+/// of which simulates one decision. A shard is a random subset of the MEC nodes. It can therefore get too many
+/// Byzantine members even if one committee of all MEC nodes would tolerate them.
 /// </remarks>
 internal static class StressConclusion
 {
-    /// <summary>The largest loss of accuracy, as a difference of fractions, with which a design holds.</summary>
+    /// <summary>The largest loss of accuracy with which a design holds: 5 percentage points.</summary>
     private const double MaxAccuracyLoss = 0.05;
 
-    /// <summary>The maximum number of designs that the verdict names. The table has all.</summary>
+    /// <summary>The maximum number of designs that the conclusion names. The table has all.</summary>
     private const int MaxNamed = 3;
 
-    /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
+    /// <summary>
+    /// Builds the conclusion and its table; null if the study has neither accuracies nor shard trials.
+    /// </summary>
     public static Conclusion? Build(StressResults results, AttackOptions attacks)
     {
         var shards = FindShardsAtLimit(results);

@@ -42,7 +42,9 @@ internal static class Publication
             () => optional.TryBuild("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
         var tables = WriteTables(folder, facts, means);
 
-        // The content comes from the written files, so a reader can recompute it from them.
+        // The content is built from the written files, so that it can be recomputed from them. Only the rows that the
+        // report needs are kept, mainly those of whole runs and of the last episode. NotableSampleSizes also keeps
+        // examples of rows with too few replications, so that the report can warn of them.
         var metrics = folder.Read("metrics.csv", MetricCsv.ReadLast);
         var summary =
             folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.NotableSampleSizes));
@@ -86,6 +88,7 @@ internal static class Publication
             return [];
         }
 
+        // LastRows has the rows that describe whole runs, and the last row of each series over the episodes.
         var metrics = folder.LastRows();
         return [.. findReasons(metrics, Summary.Compute(metrics))];
     }

@@ -20,8 +20,8 @@ internal interface IReportMap
 }
 
 /// <summary>
-/// A map that shows sites, their shards, the backbone links and outages, but no devices. It is used for large worlds,
-/// for worlds with outages, and for sites at real geographic positions.
+/// A map that shows sites, their shards, the backbone links and outages. It shows devices only if the scenario lists
+/// them in a file. It is used for large worlds, for worlds with outages, and for sites at real geographic positions.
 /// </summary>
 /// <remarks>
 /// A site is a base station with its MEC node. When a site is down, each of its devices is taken over by the best site
@@ -237,7 +237,8 @@ internal sealed class SiteMap : IReportMap
     {
         var options = _world.Options;
 
-        // With 0 concurrent tasks, each shard has its own task and its own MEC nodes.
+        // Load.Tasks is the number of tasks that share the MEC nodes. The special value 0 gives each shard its own task
+        // and its own MEC nodes.
         var tasksShareNodes = options.Load.Tasks != 0;
         if (!tasksShareNodes)
         {

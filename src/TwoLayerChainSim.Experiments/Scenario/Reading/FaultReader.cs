@@ -22,7 +22,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
     private readonly Dictionary<string, ValueOrigin> _names = [];
 
     /// <summary>
-    /// Returns the valid items, so that rules across keys can still check them; null if the list is too long.
+    /// Returns the valid items; null if the list is too long. Invalid items are reported and left out, so that later
+    /// checks can still compare the valid items with the scenario's other keys.
     /// </summary>
     public ScenarioValue? Read(ScenarioKey key, ListNode list)
     {
@@ -65,6 +66,11 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         return fields;
     }
 
+    /// <summary>Parses one field of an item, and reports it if it is unknown, repeated or invalid.</summary>
+    /// <remarks>
+    /// <c>fields.Origins</c> gets the source location of each known field, and <c>fields.Values</c> gets each valid
+    /// value. Both are indexed by the field's <c>Leaf</c>, which is its name without a section.
+    /// </remarks>
     private void ReadField(FaultFields fields, TextNode name, ScenarioNode node)
     {
         // Accept the former name of a renamed field, with a warning.
@@ -91,6 +97,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         else
         {
             fields.Origins[field.Leaf] = node.Origin;
+
+            // The folder serves to resolve relative paths. No field of a fault is a path.
             if (parser.Parse(field with { Path = fields.Path + fieldSuffix }, node, folder: null) is { } value)
             {
                 fields.Values[field.Leaf] = value;

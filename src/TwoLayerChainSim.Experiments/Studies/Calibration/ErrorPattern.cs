@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>A diagnosis of calibration errors: random scatter, or a pattern that points to a wrong model.</summary>
 /// <remarks>
-/// A row is one measurement with its simulated value. The patterns are: most errors have the same sign; the errors
-/// follow the value of a scenario key; or the rows that exceed the tolerance are exactly those with one value of a key.
-/// A row's error is relative, and positive if the simulated value is too high.
+/// A row is one measurement (its member <c>Row</c>) with its simulated value. A row's error is relative, and positive
+/// if the simulated value is too high. The patterns are: most errors have the same sign; the errors follow the value of
+/// a scenario key; or the rows that exceed the tolerance are exactly those with one value of a key.
 /// </remarks>
 /// <param name="tolerance">The largest absolute value of an error that passes. A row beyond it "misses".</param>
 internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<PredictedRow> rows, double tolerance)
@@ -61,8 +61,11 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
 
     /// <summary>
     /// Reports a common sign of the errors if all have it, or if a two-sided sign test at the 5 % level finds one.
-    /// Rows that the fit has matched almost exactly are left out, because their sign is arbitrary.
     /// </summary>
+    /// <remarks>
+    /// Calibration fits the settings to some of the rows. Such a row is left out if its error is within a tenth of the
+    /// tolerance, because its sign is then arbitrary.
+    /// </remarks>
     private IEnumerable<string> DescribeCommonSign()
     {
         var signed = rows.Where(row => !(row.Row.IsFitted && row.IsWithin(tolerance / 10))).ToArray();

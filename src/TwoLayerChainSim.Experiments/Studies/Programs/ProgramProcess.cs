@@ -197,7 +197,7 @@ internal sealed class ProgramProcess : IDisposable
     }
 
     /// <summary>Aborts the current request and terminates the program with its descendants. Does not wait.</summary>
-    /// <param name="isLate">Whether the reason is a timeout.</param>
+    /// <param name="isLate">True if the program is ended because a request or an answer timed out.</param>
     public void End(bool isLate)
     {
         if (isLate)
@@ -339,6 +339,7 @@ internal sealed class ProgramProcess : IDisposable
     /// <summary>
     /// Returns whether a read or write failed because the program is gone or <see cref="End"/> aborted the pipes.
     /// </summary>
+    /// <remarks>A cancellation of the whole study (<c>_cancellation</c>) does not count as a broken pipe.</remarks>
     private bool IsBrokenPipe(Exception exception) => exception is IOException or ObjectDisposedException
         || (exception is OperationCanceledException cancelled && cancelled.CancellationToken != _cancellation);
 

@@ -48,6 +48,7 @@ internal sealed class ChainBlock : IProposalBody
 
     public long SizeBits => Proposal.SizeBits + (Certificate?.SizeBits ?? 0);
 
+    /// <summary>The parent's quorum certificate, which this block carries; null for the first block.</summary>
     public VoteCertificate? Certificate => Parent?.Certificate;
 
     /// <summary>Returns a block with the same view and parent that proposes another value.</summary>

@@ -2,8 +2,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>
 /// The pacemaker of chained HotStuff, which changes the view (and thus the leader) after a timeout or an invalid
-/// proposal. It follows the view change of <see cref="ViewReplica"/>, but a view spans many blocks. The committee
-/// tolerates f faults.
+/// proposal. It follows the view change of <see cref="ViewReplica"/>, but a view spans many blocks.
 /// </content>
 internal partial class ChainedHotStuff
 {
@@ -21,7 +20,10 @@ internal partial class ChainedHotStuff
     private bool _isOpen = true;
     private bool _sawQuorumOfViewChanges;
 
-    /// <summary>Returns the block that the leader of a new view extends.</summary>
+    /// <summary>
+    /// Returns the block that the leader of a new view extends: the highest certified block. Tests override this method
+    /// to plant a bug.
+    /// </summary>
     protected virtual CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest) => highest;
 
     private void AbandonView() => MoveTo(_view + 1);
@@ -89,8 +91,8 @@ internal partial class ChainedHotStuff
     }
 
     /// <summary>
-    /// Returns the lowest announced later view once f+1 replicas, and thus a correct one, are in later views; otherwise
-    /// null.
+    /// Returns the lowest announced later view once f+1 replicas are in later views; otherwise null. At most f replicas
+    /// are faulty, so at least one of these replicas is correct.
     /// </summary>
     private int? FindViewToJoin()
     {

@@ -19,7 +19,8 @@ public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposa
 /// </summary>
 /// <remarks>
 /// In PBFT, a view change holds only the digest of the prepared value, and the value is fetched separately. Here the
-/// object holds the value itself, but <see cref="SizeBits"/> excludes it: only <see cref="NewView"/> counts its size.
+/// object holds the value itself, but <see cref="SizeBits"/> excludes it. The value counts as transmitted only when a
+/// <see cref="NewView"/> proposes it.
 /// </remarks>
 /// <param name="Prepared">The value that the sender prepared in the highest view; null if there is none.</param>
 public sealed record ViewChange(int Sender, int Height, int View, PreparedValue? Prepared, ulong Signature)

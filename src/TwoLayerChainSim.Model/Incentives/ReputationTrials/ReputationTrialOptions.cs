@@ -57,11 +57,11 @@ public sealed record ReputationTrialOptions
     /// </summary>
     public double HonestRejection { get; init; } = 0.02;
 
-    /// <summary>
-    /// Reputation below which a worker is given no tasks, [0, 1]; 0 selects every worker. Every worker starts with the
-    /// reputation 0.5. The paper instead starts unreliable workers at 0.49, which would exclude them from the
-    /// beginning.
-    /// </summary>
+    /// <summary>Reputation below which a worker is given no tasks, [0, 1]; 0 selects every worker.</summary>
+    /// <remarks>
+    /// Every worker starts with the reputation 0.5. The paper starts unreliable workers at 0.49 instead. The default
+    /// threshold of 0.5 would then exclude them from the beginning.
+    /// </remarks>
     public double SelectionThreshold { get; init; } = 0.5;
 
     /// <summary>

@@ -13,9 +13,12 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, double Requestor)
 {
     /// <summary>Computes the stationary distribution and the payoffs.</summary>
+    /// <param name="game">The payoffs of both players for each outcome.</param>
+    /// <param name="leader">The leader's strategy p.</param>
+    /// <param name="mix">The requestor's probabilities q1 and q2.</param>
     /// <returns>
-    /// Null if cc and dd are both absorbing, so that the result depends on the first move. This happens at q = (1, 0)
-    /// with tit-for-tat and with zero-determinant strategies of slope 1.
+    /// Null if cc and dd are both absorbing, so that the result depends on the first move. For example, this happens if
+    /// the requestor copies the leader's move (q1 = 1, q2 = 0) and the leader plays tit-for-tat.
     /// </returns>
     public static LongRunPayoffs? Of(PaymentGameOptions game, PerOutcome leader, RequestorMix mix)
     {
@@ -34,6 +37,7 @@ public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, doub
     }
 
     /// <summary>Returns the gradient of the requestor's long-run payoff with respect to (q1, q2).</summary>
+    /// <param name="leader">The leader's strategy p.</param>
     /// <param name="mix">A mix at which the distribution is unique.</param>
     public static (double Q1, double Q2) RequestorGradient(
         PaymentGameOptions game, PerOutcome leader, RequestorMix mix)

@@ -48,6 +48,7 @@ public sealed record ProgramFacts(
     internal bool TrainsFrozenLayers { get; init; }
 
     /// <summary>The multiply-adds needed to classify one sample, estimated from the cost of training.</summary>
+    /// <remarks>This member of <c>IModelSize</c> counts a multiply-add as one operation, not as two.</remarks>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>

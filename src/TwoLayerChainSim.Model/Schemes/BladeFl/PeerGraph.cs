@@ -48,7 +48,8 @@ internal sealed class PeerGraph
 
     /// <summary>
     /// Draws the time that a block takes from its miner to each client, along paths with the fewest hops. A hop costs
-    /// the backbone delay plus the airtime of upload and download at 1 bit/s/Hz.
+    /// the backbone delay plus the airtime of upload and download. The airtime assumes a spectral efficiency of
+    /// 1 bit/s/Hz, so a link's rate in bit/s equals its bandwidth in Hz.
     /// </summary>
     /// <param name="finder">The client that mined the block.</param>
     public IReadOnlyDictionary<int, SimDuration> SampleBlockDelays(int finder, long sizeBits)

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Relayed">The entries as their senders submitted them; the audit compares the block with them.</param>
 /// <param name="FurtherCheck">An additional audit of the decided block, which returns a problem or null.</param>
 /// <param name="IsRecomputed">
-/// True if voters recompute the model. If false, a malfunctioning node has nothing to get wrong and votes correctly.
+/// True if the nodes compute the model themselves, so that a malfunctioning node arrives at a wrong one. False if the
+/// block records a given model, such as the initial one.
 /// </param>
 internal sealed record ModelBlock(
     ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Relayed,
@@ -50,6 +51,7 @@ internal sealed record ModelPart(
     /// Returns the next model as a MEC node computes it; the model is corrupt if that node malfunctions.
     /// </summary>
     /// <remarks><c>Forwarding</c> holds each MEC node's behaviour in the episode, honest or malfunctioning.</remarks>
+    /// <param name="node">The index of the MEC node.</param>
     public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
 
     /// <summary>Remembers a wrong model that a node proposes, because the block records only its digest.</summary>

@@ -16,9 +16,9 @@ internal readonly record struct Uploader(int Index, int Device, SimDuration Trai
 internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray<Uploader> devices, long sizeBits)
     : IEventHandler
 {
-    // A device passes through up to three steps: training, transmission and, if the scenario has one, a radio access
-    // delay. Each event carries one number, its token: (index into devices) × StepCount + the step that has ended.
-    // The access delay is step 2. It needs no constant, because no step follows it.
+    // A device passes through up to three steps: training (0), transmission (1) and, if the scenario has one, a radio
+    // access delay (2). Each event carries one number, its token: (index into devices) × StepCount + the step that has
+    // ended. Adding 1 to a token thus gives the same device's next step. No code tests for step 2, which is the last.
     private const int Trained = 0;
     private const int Transmitted = 1;
     private const int StepCount = 3;

@@ -3,8 +3,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The transfers that schemes make during an episode. Each one adds its size to the episode's traffic, and its task
-/// completes when the data have arrived.
+/// The transfers that schemes make during an episode. Each one adds its size to the episode's traffic. A returned
+/// <c>Task</c> completes when the data have arrived.
 /// </summary>
 public static class EpisodeTransfers
 {
@@ -15,7 +15,7 @@ public static class EpisodeTransfers
         return episode.World.Cellular.Upload(device, sizeBits);
     }
 
-    /// <summary>Starts an upload to the device's base station, without allocating a task.</summary>
+    /// <summary>Starts an upload to the device's base station, without allocating a <c>Task</c>.</summary>
     /// <param name="done">Called with <paramref name="token"/> when the upload is complete.</param>
     internal static void Upload(this Episode episode, int device, long sizeBits, IEventHandler done, long token)
     {
@@ -27,6 +27,8 @@ public static class EpisodeTransfers
     internal static void AbortUploads(this Episode episode, IReadOnlySet<int> devices)
     {
         var cellular = episode.World.Cellular;
+
+        // Each upload was counted in full at its start. The network's AbortUploads returns the bits that were not sent.
         episode.Traffic.UplinkBits -= cellular.GetCells(devices).Sum(cell => cellular.AbortUploads(cell, devices));
     }
 
@@ -43,6 +45,8 @@ public static class EpisodeTransfers
             var uploaders =
                 devices.Select((device, i) => new Uploader(i, device, Training: SimDuration.Zero, Sends: true));
             var uploads = new CellUploads(world, cell, [.. uploaders], sizeBits);
+
+            // The argument "parts" is the number of separate calendars. This cell needs one.
             world.Simulator.RunApart(parts: 1, begin: (_, simulator) => uploads.Begin(simulator), threads: 1);
             await world.Simulator.Until(uploads.LastAt ?? world.Simulator.Now);
             return;
@@ -109,7 +113,7 @@ public static class EpisodeTransfers
         return messages.End();
     }
 
-    /// <summary>Starts a message between two different MEC nodes, without allocating a task.</summary>
+    /// <summary>Starts a message between two different MEC nodes, without allocating a <c>Task</c>.</summary>
     /// <param name="done">Called with <paramref name="token"/> when the message has arrived.</param>
     internal static void SendBetweenMecNodes(
         this Episode episode, int from, int to, long sizeBits, IEventHandler done, long token)

@@ -13,8 +13,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     public required ImmutableArray<double> Reputations { get; init; }
 
     /// <summary>
-    /// The selected devices that are below the reputation threshold or are newcomers on probation. Their updates are
-    /// validated but not aggregated.
+    /// The selected devices that are on probation: their updates are validated but not aggregated. This applies to
+    /// devices below the reputation threshold, and to new identities with too few accepted updates in a row.
     /// </summary>
     public ImmutableArray<int> OnProbation { get; init; } = [];
 

@@ -64,9 +64,12 @@ public readonly record struct HypergeometricLaw(int Population, int Marked, int 
 
     /// <summary>
     /// Returns P(k) = C(marked, k) C(population - marked, sample - k) / C(population, sample) for each k from 0 to its
-    /// maximum, where C is the binomial coefficient. Those would overflow, so it gives the most likely k (the mode) the
-    /// weight 1, derives the other weights from the ratios P(k) / P(k - 1), and normalises.
+    /// maximum, where C is the binomial coefficient.
     /// </summary>
+    /// <remarks>
+    /// The binomial coefficients would overflow. The method therefore gives the most likely k (the mode) the weight 1,
+    /// derives the other weights from the ratios P(k) / P(k - 1), and normalises the weights.
+    /// </remarks>
     private double[] ComputeProbabilities()
     {
         Require.That(

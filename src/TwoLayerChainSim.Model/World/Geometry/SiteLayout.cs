@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// The projection of the backbone nodes' geographic positions onto a plane, so that radio distances and link delays
 /// come from one map.
 /// </summary>
-/// <remarks><c>graph.Places</c> are the nodes that can host a MEC node.</remarks>
+/// <remarks>A <em>place</em> is a backbone node that can host a MEC node; <c>graph.Places</c> lists them.</remarks>
 public static class SiteLayout
 {
     /// <summary>Returns true if every node that can host a MEC node has a geographic position.</summary>
@@ -57,9 +57,13 @@ public static class SiteLayout
     }
 
     /// <summary>
-    /// Orders the nodes so that geographically close ones are close in the list. It splits them into two halves along
-    /// the longer side of their bounding box, and then splits each half in the same way.
+    /// Orders the places so that geographically close ones are close in the list. Evenly spaced items of the list are
+    /// therefore spread over the map.
     /// </summary>
+    /// <remarks>
+    /// It splits the places into two halves along the longer side of their bounding box, and then splits each half in
+    /// the same way.
+    /// </remarks>
     internal static int[] OrderByRegion(BackboneGraph graph)
     {
         var positions = Project(graph);

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>A short text on a coloured background.</summary>
+/// <summary>
+/// A short text on a coloured background: one table cell of a <c>TextMatrix</c>, or one entry of its legend.
+/// </summary>
 /// <param name="Color">A light colour as #RRGGBB, on which black text is readable.</param>
 internal sealed record MatrixCell(string Text, string Color);
 

@@ -4,7 +4,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The CSV table and the LaTeX (pgfplots) source of a figure with <see cref="Figure.Subplots"/>.</summary>
 /// <remarks>
-/// The table has one row per point. A series is one curve of one subplot; the LaTeX source selects rows by its number.
+/// A subplot is also called a panel. A series is one curve of one panel. The table has one row per point, with the
+/// number of the point's series. The LaTeX source uses this number to select the rows of each curve.
 /// </remarks>
 internal static class GridSource
 {
@@ -47,7 +48,7 @@ internal static class GridSource
         var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
 
         // The first panel carries the legend of the whole figure. WriteRuns draws a dot for each run of a point that
-        // has too few runs for an interval. WriteTargets draws a horizontal line at each target value.
+        // has too few runs for an interval. WriteTargets draws the subplot's labelled horizontal reference lines.
         var panels = figure.Subplots.Select((subplot, index) =>
             $"\\nextgroupplot[{string.Join(',', GetPanelOptions(subplot))}]\n"
             + (index == 0 ? string.Concat(figure.Curves.Select(WriteLegendEntry)) : string.Empty)

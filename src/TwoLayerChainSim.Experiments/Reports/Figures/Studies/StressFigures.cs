@@ -12,7 +12,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <remarks>
 /// A committee fails if it makes no progress, is captured (its Byzantine members get their value decided), or diverges
 /// (correct members decide differently). The closed form is the hypergeometric probability that a committee has enough
-/// Byzantine members to fail. In a heat map, each curve is a row, and its <c>Place</c> is the row's y value.
+/// Byzantine members to fail. In a heat map, each curve is a row, and its <c>Place</c> is the row's position on the
+/// vertical <c>CurveAxis</c>. The figure's <c>Y</c> is then the quantity that the colours show.
 /// </remarks>
 internal static class StressFigures
 {
@@ -64,7 +65,8 @@ internal static class StressFigures
             EstimateWords = "share [exact 95 % confidence interval]",
             Curves =
             [
-                // The descending order puts "shard" before "gmuc".
+                // The committee "shard" is a random subset of the MEC nodes, and "gmuc" consists of all of them. The
+                // descending order puts "shard" first.
                 .. misbehaviour.GroupBy(point => point.Committee)
                     .OrderByDescending(curve => curve.Key, StringComparer.Ordinal)
                     .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(misbehaviour.Key))),
@@ -97,7 +99,8 @@ internal static class StressFigures
     }
 
     /// <summary>
-    /// Returns whether the closed form is only an upper bound, because the misbehaviour needs a Byzantine leader.
+    /// Returns whether the closed form is only an upper bound. This is the case for equivocation, which needs a
+    /// Byzantine leader as well as enough Byzantine members.
     /// </summary>
     internal static bool IsBound(string misbehaviour) => misbehaviour == EquivocatingReplica.Entry.Verb;
 

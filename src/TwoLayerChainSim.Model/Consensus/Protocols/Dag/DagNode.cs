@@ -101,8 +101,9 @@ internal sealed class DagNode(
             return;
         }
 
-        // The simulator ends a run once the view number in a message exceeds a limit. Normally that number is the
-        // round. A stalled round never advances, so each stall is reported as a wave of further rounds.
+        // The simulator gives up once the view number in a message exceeds a limit. A DAG message normally reports its
+        // round as the view, but the round does not grow during a stall. Each stall therefore adds three rounds (a
+        // wave) to the reported view, so that endless stalls also reach the limit.
         var reportedView = _round + (_stalls * Mysticeti.Wave);
         if (timer != RoundTimer)
         {
@@ -118,12 +119,14 @@ internal sealed class DagNode(
         Advance();
         if (_round == round && !IsDone)
         {
+            // The round has stalled. Ask all replicas for the missing blocks and echoes, and wait again.
             _stalls++;
             _exchange.AskAll(reportedView);
             context.SetTimer(RoundTimer, Timeout);
         }
     }
 
+    /// <summary>Returns true if a replica leads a round. The first leader rotates with the height.</summary>
     private bool IsLeader(int replica, int round) => _settings.LeaderOf((long)height + round) == replica;
 
     /// <summary>
@@ -273,6 +276,8 @@ internal sealed class DagNode(
         }
 
         var proposal = application.Propose(height);
+
+        // A value that the previous leader has already proposed adds nothing to the block's transmitted size.
         var isRepeated = previousLeader?.Proposal.Value == proposal.Value;
         return new LeaderBlock(ballot, otherParents, proposal, isRepeated, skipProof);
     }
