@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>
 /// The catalogue entries, such as schemes or metrics, that a user's C# program has added to the simulator.
 /// </summary>
+/// <remarks>These entries are the user's "own parts". They are unrelated to the parts of a study.</remarks>
 internal static class OwnParts
 {
     /// <summary>
@@ -52,9 +53,9 @@ internal static class OwnParts
             return null;
         }
 
-        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name. The last
-        // list holds the processes that the user's program adds to the simulated world. OwnEntries.After appends added
-        // entries to the built-in ones that it is given, and there are no built-in processes.
+        // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name.
+        // The processes that a user adds to the simulated world have no catalogue. OwnEntries.After, called without
+        // built-in entries, lists them.
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,

@@ -18,6 +18,7 @@ public static class ReproductionPage
     /// <summary>
     /// Returns the Markdown for some figures: for each a heading, the modelling choices and a table of claims.
     /// </summary>
+    /// <param name="runs">The reproduced figures, each with its result. These are not single simulation runs.</param>
     public static string Section(IEnumerable<ReproductionRun> runs, ReproductionSettings settings)
     {
         var text = new StringBuilder();

@@ -52,8 +52,8 @@ internal sealed class NewCommand : ICliCommand
 
     private static int CopyBuiltInScenario(string from, string? name)
     {
-        // A built-in scenario's name may include a folder. First try the full name and the path in the repository
-        // (FileName). Then try the name without its folder.
+        // First compare the argument with each scenario's full name, which may include a folder, and with its FileName,
+        // a path such as topologies/feng2022.yaml. If neither matches, compare it with the name without the folder.
         var shipped = ShippedScenario.All.FirstOrDefault(scenario => scenario.Name == from || scenario.FileName == from)
             ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
         if (shipped is null)

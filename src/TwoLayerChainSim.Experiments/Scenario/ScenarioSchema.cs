@@ -23,6 +23,7 @@ internal static class ScenarioSchema
 
     public static string ToJson()
     {
+        // The keys with an empty section name are at the top level of a scenario.
         var root = DescribeSection(ScenarioKeys.All.Where(key => key.Section.Length == 0));
         foreach (var section in ScenarioKeys.Table.Sections)
         {
@@ -76,6 +77,8 @@ internal static class ScenarioSchema
         KeyKind.WholeList => DescribeList(DescribeRange("integer", key)),
         KeyKind.NumberList => DescribeList(DescribeRange("number", key)),
         KeyKind.TextList or KeyKind.Command => DescribeList(new() { ["type"] = "string" }),
+
+        // Variants are a map from each variant's name to the keys that it changes. Those keys are not checked here.
         KeyKind.Variants =>
             new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
         KeyKind.FaultList => DescribeList(DescribeSection(Keys.FaultKeys.All)),

@@ -110,6 +110,7 @@ internal sealed class Fig3() : Reproduction(
     /// Checks the paper's optimum of 14 rounds with 15 epochs each: whether it fits into the total time at two values
     /// of θ, and whether 14 is the best number of rounds in the simulation.
     /// </summary>
+    /// <remarks>In the output, "in runs" means "in the simulation", as opposed to a calculation.</remarks>
     private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {
         return new Claim(
@@ -144,11 +145,13 @@ internal sealed class Fig3() : Reproduction(
         var sweptRounds = readings[1].Points.Select(point => point.X).ToList();
         var best = sweptRounds.IndexOf(FindBest(readings[1]).X);
         return new Claim(
+            // The source cited for this claim is a separate preprint, not the paper that has Fig. 3.
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
             // This text summarises the test that the remarks above describe. A "closed form" is the formula for K.
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
                 + "number in runs",
-            // A miss counts as undecided, because the formula is not the paper's own.
+            // Judge.Level checks that a value lies between low and high. The note "unstated" makes a miss count as
+            // undecided instead of contradicted, because the formula is not the authors' own.
             Judge.Level(
                 "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, fittedX),
                 low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],

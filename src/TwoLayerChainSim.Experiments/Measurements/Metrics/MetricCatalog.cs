@@ -18,9 +18,11 @@ internal static class MetricCatalog
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>()
             .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
 
-        // After returns the given built-in entries, here none, followed by those that the user's program has added.
+        // OwnEntries.After appends the user's entries to the built-in ones that it is given. Here it is given none.
         var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
         EpisodeMetrics = [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct()];
+
+        // Metrics.Completed is the flag, written for every planned run, that says whether the run finished.
         ByName =
             RunMetrics.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
     }

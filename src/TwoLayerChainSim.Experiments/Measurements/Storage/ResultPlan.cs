@@ -16,8 +16,8 @@ internal sealed record ResultPlan
     {
         NameRule.RequireName(scenario, "scenario");
 
-        // The list has the fixed columns of metrics.csv and summary.csv. Only metrics.csv adds the swept keys, so a key
-        // whose name occurs twice clashes with another column.
+        // The list has the fixed columns of metrics.csv and summary.csv, and one column for each swept key. A swept key
+        // whose name occurs more than once in the list therefore clashes with another column.
         Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns(sweptKeys: [])];
         foreach (var key in sweptKeys)
         {
@@ -56,7 +56,8 @@ internal sealed record ResultPlan
     public bool IsOpen { get; init; }
 
     /// <summary>
-    /// The hash of the settings. Every run id begins with it. By default it is taken from the first planned run.
+    /// The prefix of every run id: the first digits of a hash of the scenario's values. Unlike <c>ConfigSha256</c>, it
+    /// is not a hash of the YAML text. By default it is taken from the first planned run.
     /// </summary>
     public string Configuration
     {

@@ -24,7 +24,8 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         WhatIfResult[] whatIfs = [.. changes.Select(Evaluate).Where(whatIf => whatIf.Ranked.Length > 1)];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
 
-        // A delay figure has a swept key, the number of devices, on its x axis; an accuracy figure has episodes.
+        // Rows.XKey is the swept key on a figure's x axis. In a delay figure, that is the number of devices. An
+        // accuracy figure has episodes there, so its XKey is null.
         Figure[] delayFigures = [.. figures.Where(figure => figure.Rows!.XKey is not null)];
         var delays = DescribeDelays(onDelay, delayFigures);
         var accuracies = whatIfs.Where(whatIf => whatIf.Metric == Metrics.Accuracy)
@@ -33,7 +34,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         StudyFinding[] findings = [.. delays, .. StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies)];
         return new ReportContent(Figures: [], findings)
         {
-            // Start with no tables. Add one with exact values for programs and one for display.
+            // Start with no tables. Add one with exact values for programs (Exact) and one for display (Digest).
             Tables = new OutcomeTables(Exact: [], Digest: []).Append(BuildCsvTable(rows), BuildDisplayTable(rows)),
         };
     }
@@ -115,8 +116,9 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
 
         foreach (var whatIf in reversed.Concat(tied))
         {
-            var reversal = winner is null ? "there is a winner" : "the order changes";
-            var outcome = IsClear(whatIf.Ranked) ? reversal : "there is no clear winner";
+            // If the baseline has no clear winner, the news is that this what-if has one.
+            var outcomeIfClear = winner is null ? "there is a winner" : "the order changes";
+            var outcome = IsClear(whatIf.Ranked) ? outcomeIfClear : "there is no clear winner";
             var text = $"With {whatIf.Name} {outcome}: {FormatMeans(whatIf.Ranked[..2], unit: " s")}.";
             yield return new StudyFinding("winner-changes", Importance.Detail, text);
         }
@@ -147,7 +149,8 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             return false;
         }
 
-        // A lead without a confidence interval (Low is null) counts as clear if several replications show it.
+        // A lead has no confidence interval (Low is null) if there are few replications and it is equal in all of them.
+        // Such a lead counts as clear if there are at least two.
         var lead = PairedComparison.Compute(ranked[1].Values, ranked[0].Values).Difference;
         return lead.Count > 1 && (lead.Low is null || lead.Low > 0);
     }

@@ -56,7 +56,9 @@ internal sealed class Ranking
     public Ranking Take(int replications) =>
         new(_isDelay, Designs.Select(design => design with { Values = design.Values[..replications] }));
 
-    /// <summary>Returns whether a design's lead exceeds a tie and its paired 95 % interval lies above 0.</summary>
+    /// <summary>
+    /// Returns whether a design's lead exceeds <c>TiePoints</c> and the lead's paired 95 % interval lies above 0.
+    /// </summary>
     public bool IsClearlyBetter(string id, string otherId) =>
         ComputeLead(id, otherId) > TiePoints && EstimateLead(id, otherId).Low > 0;
 

@@ -26,13 +26,14 @@ internal sealed partial class RankingQuestion(
     public Affects Subject { get; } = subject;
 
     /// <summary>
-    /// The scenario at the last point of the comparison's study; for delay, that is the last device count. The common
-    /// defence of all designs (<c>compare.defence</c>) is applied later, because an alternative may change it.
+    /// The scenario with the last value of each key that the comparison varies, such as the last device count.
+    /// The key <c>compare.defence</c>, which selects the designs' quality checks, has not been applied to it yet,
+    /// because an alternative may change that key.
     /// </summary>
     public ResolvedScenario Baseline { get; } = baseline;
 
     /// <summary>
-    /// The compared schemes or variants, without the idealised scheme that serves only as a reference.
+    /// The compared schemes or variants. The idealised scheme, which ignores attacks, is left out.
     /// </summary>
     public Axis Designs { get; } = designs;
 
@@ -117,8 +118,8 @@ internal sealed partial class RankingQuestion(
     public IEnumerable<PlannedRun> PlanScreening() =>
         BaselineRuns.Concat(ListAlternatives().SelectMany(PlanIfValid)).DistinctBy(run => run.Key);
 
-    /// <summary>Converts a value such as <c>-3 dB</c> to a cell of metrics.csv, such as <c>minus-3-dB</c>.</summary>
-    private static string ToCell(string value) => NameRule.IsValue(value)
+    /// <summary>Converts a value such as <c>-3 dB</c> to a field of metrics.csv, such as <c>minus-3-dB</c>.</summary>
+    private static string ToCsvField(string value) => NameRule.IsValue(value)
         ? value
         : Separators().Replace(value.StartsWith('-') ? $"minus{value}" : value, "-").Trim('-');
 
@@ -136,14 +137,18 @@ internal sealed partial class RankingQuestion(
     private IEnumerable<PlannedRun> PlanStudy(Alternative? alternative, IEnumerable<string> designs, int replications)
     {
         var scenario = Comparison.ApplyDefence(Baseline.Changed(alternative?.Changes ?? []));
-        string[] cells = [Metric.Name, alternative?.Key ?? "baseline", ToCell(alternative?.Value ?? "baseline")];
-        SweptValue[] labels = [.. Columns.Zip(cells, (column, cell) => new SweptValue(column, cell))];
+        string[] texts = [Metric.Name, alternative?.Key ?? "baseline", ToCsvField(alternative?.Value ?? "baseline")];
+        SweptValue[] labels = [.. Columns.Zip(texts, (column, text) => new SweptValue(column, text))];
         return new Study(scenario, [Designs.Only(designs)], replications).PlanRuns().Select(run => run with
         {
             Key = new RunKey(run.Key.Scenario, run.Key.Scheme, labels, run.Key.Replication, run.Key.Seed),
         });
     }
 
+    /// <summary>
+    /// Plans one replication of an alternative. An alternative that is invalid in this scenario gets no runs, so that
+    /// the other alternatives can still be examined.
+    /// </summary>
     private IEnumerable<PlannedRun> PlanIfValid(Alternative alternative)
     {
         try

@@ -81,7 +81,8 @@ internal sealed class CalibrationRuns(
     /// </summary>
     public int GetTrialNumber(ImmutableArray<FitConstant> constants)
     {
-        // A trial is identified by the text of the constants that differ from the scenario's values.
+        // A trial is identified by the constants that differ from the scenario's values. A constant's Phrase is a text
+        // with its key and its value.
         var changed = constants.Where(constant => constant.Value != scenario[constant.Key.Path].Value.Number);
         var name = string.Join(',', changed.Select(constant => constant.Phrase));
         _trials.TryAdd(name, _trials.Count);
@@ -127,6 +128,7 @@ internal sealed class CalibrationRuns(
     private IReadOnlyList<DataSource> Execute(
         PlannedRun[] runs, Func<RunKey, bool> isDone, Action<ReplicationResult> keep)
     {
+        // Load the data sets and create the factories that build the runs. Calendar creates each run's event calendar.
         var (data, factories) = Preparation.Create(scenario, runs, settings.Calendar, programs);
         new RunBatch(factories, runs, progress).Execute(isDone, keep, settings.Threads, cancellation);
         cancellation.ThrowIfCancellationRequested();

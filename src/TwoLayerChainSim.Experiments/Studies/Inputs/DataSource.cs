@@ -50,7 +50,8 @@ internal sealed record DataSource(string Name, DigitData Images)
             "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
-            // The split selects one of several data sets in the folder, such as EMNIST's digits.
+            // The split selects one of several data sets in the folder, such as EMNIST's digits. The value "none" is
+            // for a folder with only one.
             var split = learning.Split == "none" ? null : learning.Split;
 
             // The origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.
@@ -94,7 +95,8 @@ internal sealed record DataSource(string Name, DigitData Images)
 
         var folder = Path.GetFileName(Path.TrimEndingDirectorySeparator(directory));
 
-        // torchvision keeps the files in a subfolder, such as MNIST/raw. Use the same name as for any other copy.
+        // torchvision keeps the files in a subfolder, such as MNIST/raw. If the parent folder is named after a known
+        // data set, use that data set's name instead of "raw".
         var parent = Path.GetFileName(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(directory)));
         if (folder == "raw" && NamedDataSet.Find(parent ?? "") is { } dataSet)
         {

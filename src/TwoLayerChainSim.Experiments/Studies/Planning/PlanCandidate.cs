@@ -4,7 +4,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// The outcome for one candidate in the search for the cheapest configuration that meets all targets.
+/// The outcome for one candidate in the search for the cheapest configuration that meets all targets. A target is a
+/// requirement of the user, such as a limit on the delay.
 /// </summary>
 internal enum PlanVerdict
 {
@@ -40,7 +41,10 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The reason given when a candidate lacks the capacity that the targets require.</summary>
     public const string Overloaded = "overloaded";
 
-    /// <summary>The reason given when no episode meets the targets and more capacity would not help.</summary>
+    /// <summary>
+    /// The reason given when even the fastest episode exceeds the delay limit without waiting for a chain, or when the
+    /// candidate misses a target by far without being overloaded.
+    /// </summary>
     public const string Impossible = "impossible";
 
     public required PlanVerdict Verdict { get; init; }
@@ -139,9 +143,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
             return Overloaded;
         }
 
-        // Each run gets a score of at most 1 for each target; higher is better. Bets holds one test of these scores per
-        // target, and Worst is the index of the most clearly missed target. A mean score of 0 or less is far from the
-        // target: for example, the mean delay is at least twice its limit.
+        // Each run gets a score of at most 1 for each target; higher is better. Each element of Bets tests the scores
+        // of one target, and its Mean is their mean. Worst is the index of the most clearly missed target.
+        // A mean score of 0 or less is a miss by far: for example, the mean delay is at least twice its limit.
         var isFarFromTarget = Trial!.Bets[Trial.Worst].Mean <= 0;
         return isFarFromTarget ? Impossible : null;
     }

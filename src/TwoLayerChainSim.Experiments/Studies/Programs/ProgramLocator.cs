@@ -22,7 +22,8 @@ internal static class ProgramLocator
         var command = scenario.Settings.World.Learning.Program;
         var expectedHash = ProgramRecord.FindExpectedHash(scenario);
 
-        // The hash is null if the scenario accepts any version of the program.
+        // The expected hash is null if the scenario accepts any version of the program. The scenario's own folder is
+        // then right unless it is a result folder. With a hash, it is right if the program in it has that hash.
         var isOwnFolderRight = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
         if (isOwnFolderRight)
         {

@@ -27,8 +27,9 @@ internal static class PartScenario
     public static ResolvedScenario Recover(
         PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
     {
-        // Prefer the original if it still has the stored settings. Unlike the stored YAML, it holds the paths of the
-        // input files and tells which keys the user left at their defaults.
+        // The Basis of a part's journal is a text that holds the simulator's version and the part's settings, as the
+        // YAML of config.yaml. Prefer the original scenario if it still has these settings. Unlike the stored YAML, it
+        // holds the paths of the input files and tells which keys the user left at their defaults.
         var versionAndSettings = part.Journal.Basis;
         var yaml = ResultBasis.GetConfigYaml(versionAndSettings);
         if (original is not null && ResultBasis.HasSameSettings(yaml, original))
@@ -59,8 +60,8 @@ internal static class PartScenario
     }
 
     /// <summary>
-    /// Lists the paths that config.yaml omits, as overrides: the files, folders and programs named on the command line,
-    /// and the data folders of the original scenario.
+    /// Lists the paths that the stored settings (config.yaml) omit, as overrides. These are the files, folders and
+    /// programs named on the command line, and the data folders of the original scenario.
     /// </summary>
     private static IEnumerable<ScenarioOverride> ListLocations(
         ResolvedScenario? original, IEnumerable<ScenarioOverride> options)

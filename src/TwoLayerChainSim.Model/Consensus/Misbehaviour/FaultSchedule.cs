@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>The faults of a plan in one replication. It chooses their victims and applies them to committees.</summary>
+/// <param name="plan">The list of all faults of the run.</param>
 /// <param name="mecNodes">Number of MEC nodes. Node numbers start with the MEC nodes, followed by the devices.</param>
 /// <param name="deviceIds">The stable id of each device, which keys its random draws.</param>
 /// <param name="streams">The random streams of the replication. Each fault has its own, named after it.</param>
@@ -104,7 +105,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     {
         var members = wiring.Members;
 
-        // The key makes each chain draw its own validators. The shift makes the unsigned hash fit into a long.
+        // The hash of the chain's name gives each chain its own random choice of victims among its validators.
+        // The shift makes the unsigned hash fit into a long.
         var ledgerKey = (long)(StableHash.Of(scene.Ledger) >> 1);
         var isVictim = fault.On switch
         {
@@ -114,11 +116,13 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             FaultTarget.Validators => fault.Select.Choose(
                 members.Count, replica => GetStableId(members[replica].Node), CreateDraw(streams, fault, ledgerKey)),
 
-            // Choose takes the candidates with the lowest draws and breaks ties by id. These two targets replace the
-            // random draw with a rank: the highest reputation first, or the earliest turn as leader first.
+            // Choose takes the candidates with the lowest draws and breaks ties by id. The next two targets use no
+            // random numbers. For BestReputed, the draw is the negated reputation, so the highest comes first.
             FaultTarget.BestReputed =>
                 fault.Select.Choose(members.Count, replica => replica, replica => -members[(int)replica].Reputation),
-            FaultTarget.Leaders => fault.Select.Choose(members.Count, GetLeaderTurn, _ => 0),
+
+            // All draws are 0 and the id is the replica's turn as leader, so the earliest leaders come first.
+            FaultTarget.Leaders => fault.Select.Choose(members.Count, idOf: GetLeaderTurn, draw: _ => 0),
             FaultTarget.MaliciousDevices => ChooseMisbehaving(member => member.Node >= mecNodes),
             FaultTarget.MalfunctioningMecNodes => ChooseMisbehaving(member => member.Node < mecNodes),
             _ => new bool[members.Count],

@@ -211,6 +211,7 @@ internal partial class Raft : IConsensusProtocol
     /// <param name="matchIndex">The index up to which the log is known to match the leader's.</param>
     private void AdoptDecision(Decision decision, int matchIndex)
     {
+        // Log indices start at 1. IndexOf returns 0 if the log has no value for the height.
         var index = _log.IndexOf(decision.Height);
         var hasEntry = index > 0 && index <= matchIndex;
         if (hasEntry && _decisions.Proved(DecisionLog.Message(decision)) is not null)
@@ -245,6 +246,7 @@ internal partial class Raft : IConsensusProtocol
     /// <param name="leaderHeight">The number of heights that the leader has decided.</param>
     private void SendAppendReply(int leader, int index, bool isMatch, int leaderHeight)
     {
+        // Without a pending value the reply carries no vote: its signature is 0 and its value is empty.
         var pending = isMatch ? FindPendingValue(index) : null;
         var signature = pending is null ? 0 : SignVote(pending);
         var reply = new AppendReply(index, isMatch, LagsBehind: Height < leaderHeight);
@@ -264,8 +266,8 @@ internal partial class Raft : IConsensusProtocol
         _settings.Signer.Sign(VoteSigner.Statement(VotePhase.Commit, Height, Term, pending.Value));
 
     /// <summary>
-    /// Announces a decision. A leader then proposes the next value if it may. Otherwise it votes for the pending value,
-    /// if there is one, and updates its followers.
+    /// Announces a decision. A leader then proposes the next value if it may. A leader that may not propose instead
+    /// votes for the pending value, if there is one, and sends its followers the entries that they lack.
     /// </summary>
     private void Decide(Decision decision)
     {

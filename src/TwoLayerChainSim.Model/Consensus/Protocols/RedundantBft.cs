@@ -103,6 +103,7 @@ internal class RedundantBft : IConsensusProtocol
     /// <summary>
     /// Returns true if an instance's ordering is the replica's decision, which holds only for the master.
     /// </summary>
+    /// <remarks>A test overrides this method to plant a bug; only that override uses the decision.</remarks>
     protected virtual bool IsDecisive(int instance, Decision decision) => instance == Master;
 
     private void OnPropagate(in ConsensusMessage message)
@@ -124,6 +125,8 @@ internal class RedundantBft : IConsensusProtocol
     private void Propagate(int height, int view)
     {
         _propagated[_settings.Index] = height;
+
+        // A PROPAGATE message only signals readiness, so its value is empty.
         _context.Broadcast(new ConsensusMessage(MessageKind.Propagate, height, view, Value: default));
         ProposePending();
     }
@@ -195,6 +198,7 @@ internal class RedundantBft : IConsensusProtocol
         {
             if (view > View)
             {
+                // Broadcast the view change to all replicas, not only to the new leader.
                 MoveTo(view, tellAll: true);
             }
         }
@@ -208,6 +212,7 @@ internal class RedundantBft : IConsensusProtocol
             }
         }
 
+        /// <summary>Drops the waiting proposal and the other state of the view that this instance leaves.</summary>
         protected override void ForgetView()
         {
             _isPending = false;

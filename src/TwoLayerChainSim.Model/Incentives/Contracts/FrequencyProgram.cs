@@ -33,9 +33,10 @@ internal sealed class FrequencyProgram
         _cycles = [.. iterations.Select(count => count * options.IterationCycles)];
 
         // Eq. (37): g_n = p_n I_n + (I_n − I_{n+1}) Σ_{i>n} p_i, where p_n is the share of type n and I_n its number of
-        // local iterations. The second term is the extra reward that keeps higher types from choosing the offer
-        // (frequency and reward) meant for type n. Erratum: the paper's conference version omits a constant factor (its
-        // ψ) from I_{n+1}.
+        // local iterations. The second term is the extra reward that keeps the types above n from choosing the offer
+        // (frequency and reward) meant for type n.
+        // Erratum: the paper defines I_n = ψ/θ_n, with a constant ψ and the data quality θ_n. Its conference version
+        // prints 1/θ instead of ψ/θ for I_{n+1}.
         _weights = new double[types.Count];
         double higherShare = 0;
         for (var n = types.Count - 1; n >= 0; n--)
@@ -58,7 +59,8 @@ internal sealed class FrequencyProgram
         }
 
         // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget. The upper end of
-        // the search is only a first guess: Bisection doubles it as often as needed.
+        // the search is only a first guess: Bisection doubles it as often as needed. It returns the last value at which
+        // the condition holds and the first at which it fails.
         bool ExceedsBudget(double trial) => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget;
         var (_, multiplier) = Bisection.Of(low: 0, high: 1, ExceedsBudget);
         return (SolveBlocks(multiplier, isIroned), multiplier);
@@ -96,7 +98,8 @@ internal sealed class FrequencyProgram
     }
 
     /// <summary>
-    /// Returns the best common frequency of a range of types; one local iteration must fit the time limit.
+    /// Returns the best common frequency of a range of types. The frequency is at least high enough to finish one local
+    /// iteration within the time limit.
     /// </summary>
     private FrequencyBlock SolveBlock(int first, int last, double multiplier) => new(
         first, last, Math.Max(_options.IterationCycles / _options.LongestTime, FindRoot(first, last, multiplier)));

@@ -1,4 +1,4 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
+#pragma warning disable CS1591 // The enum members need no XML comments, because their [Choice] texts describe them.
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
@@ -40,7 +40,7 @@ public static class LeaderPricing
     /// <summary>Returns the prices that the model owner offers a client.</summary>
     /// <param name="work">Work, deadline and chip of the client, as the model owner knows them.</param>
     /// <param name="bounds">Upper bounds on the payments to this client.</param>
-    /// <param name="margin">Share λ by which the exact prices are raised, at least 0.</param>
+    /// <param name="margin">The fraction by which the rule <c>Exact</c> raises its prices, at least 0.</param>
     /// <param name="largestGhzMinutes">Largest training work μ_max that a posted price must cover, in GHz min.</param>
     /// <returns>
     /// The prices, or null when there are none within the bounds by which the client could meet the deadline.
@@ -97,6 +97,7 @@ public static class LeaderPricing
     /// Returns the prices of Theorem 4.1, for a client that reports its own work: pm just covers the energy of mining,
     /// Eq. (20). A truthful client gains nothing, and one that overstates its work gains.
     /// </summary>
+    /// <remarks><c>PriceAtCost</c> is the price per minute that just covers the energy of some work.</remarks>
     private static Prices? QuoteWithIncompleteInformation(ClientWork work, PaymentBounds bounds) =>
         TrainingPrice(work, bounds) is { } training
             ? new Prices(

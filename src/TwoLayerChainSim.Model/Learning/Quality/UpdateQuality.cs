@@ -33,6 +33,9 @@ public static class UpdateQuality
         switch (check)
         {
             case QualityCheck.Reference:
+                // The validator trains a reference update on clean samples. An update fails if its cosine to the
+                // reference is below the threshold, if its norm exceeds NormBound times the reference's, or if it
+                // copies an earlier update.
                 return new ReferenceCheck(options.ReferenceThreshold, options.NormBound)
                     .Judge(updates, judge.Reference());
             case QualityCheck.Roni:

@@ -5,8 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>
 /// Feeds a chain's blocks to a chained (pipelined) consensus protocol such as chained HotStuff. Such a protocol decides
 /// many blocks in one long execution (<see cref="ChainedRun"/>). In this file, "run" means such an execution, not a
-/// whole simulation. A block joins the current run if it has the same faulty members, as many network faults and a
-/// similar timeout. Otherwise it waits for that run to end and starts another.
+/// whole simulation. A block joins the current run only if both have the same faulty members and the same number of
+/// network faults, and the block's timeout is not much longer than the run's. Otherwise the block waits for that run
+/// to end and starts another.
 /// </summary>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.

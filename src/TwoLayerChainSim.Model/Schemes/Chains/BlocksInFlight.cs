@@ -4,8 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The window of blocks that a chain has proposed but not yet appended, and the chain's busy time.</summary>
 /// <remarks>
-/// Each block names its predecessor, decided or not, and blocks are appended in that order. A block is orphaned, and
-/// must be proposed again, if its predecessor is lost or is decided with other content than proposed.
+/// A block may be proposed before its predecessor is decided. Blocks are appended in the order in which they were
+/// proposed. A block is lost if it ends without being appended. A block is orphaned if its predecessor is lost or is
+/// decided with other content than proposed. An orphaned block must be proposed again.
 /// </remarks>
 /// <param name="window">The maximum number of blocks in flight, positive.</param>
 /// <param name="full">

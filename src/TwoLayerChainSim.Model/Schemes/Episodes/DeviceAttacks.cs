@@ -54,6 +54,7 @@ internal sealed class DeviceAttacks(
         ILearningTask learning,
         GlobalModel model)
     {
+        // A strength of 0 turns any attack on updates off.
         if (_options.UpdateAttack == LearningAttack.None.Name || _options.UpdateStrength == 0)
         {
             return updates;
@@ -94,7 +95,8 @@ internal sealed class DeviceAttacks(
     }
 
     /// <summary>
-    /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits.
+    /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits. The input holds
+    /// the honest update, the device's previous update, an overheard update, the attack's strength and a random stream.
     /// </summary>
     private HonestUpdate CreateInput(
         LearningAttack attack,
@@ -103,8 +105,8 @@ internal sealed class DeviceAttacks(
         Func<int, SimDuration> trainingTime,
         RandomStream stream)
     {
-        // Only a lazy attack needs the others' updates. The attacker copies that of the fastest honest device in its
-        // cell, and sends when the slowest has finished.
+        // Only a lazy attack needs the others' updates. The attacker listens until all honest devices in its cell have
+        // finished training. It then sends a copy of the update that it heard first, which is the fastest device's.
         bool IsHonestNeighbour(LocalUpdate other) =>
             !Strikes(other.Device) && world.CellOf(other.Device) == world.CellOf(update.Device);
         LocalUpdate[] others = attack.NeedsOthers ? [.. updates.Where(IsHonestNeighbour)] : [];

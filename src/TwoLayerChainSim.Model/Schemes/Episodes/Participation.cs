@@ -44,6 +44,8 @@ public sealed class Participation
         _task = task;
         _episode = episode;
         _startedAt = world.Simulator.Now;
+
+        // A deadline of zero means that the scenario sets none.
         var deadline = world.Options.Learning.Deadline;
         _trainingDeadlineSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
     }
@@ -173,8 +175,9 @@ public sealed class Participation
         (_terms.GetValueOrDefault(device)?.ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
 
     /// <summary>
-    /// Returns a device's processing time per consensus message relative to a MEC node's. It combines the scenario's
-    /// factor with the agreed frequency, and excludes slow-downs by faults.
+    /// Returns a device's processing time per consensus message relative to a MEC node's. The scenario sets that ratio
+    /// (<c>DeviceProcessing</c>), and <c>MiningFactor</c> adjusts it to the agreed frequency. Slow-downs by faults are
+    /// not included.
     /// </summary>
     public double ProcessingFactor(int device) => MiningFactor(device) * _world.Options.Chain.DeviceProcessing;
 
@@ -204,7 +207,9 @@ public sealed class Participation
 
     /// <summary>Lets the incentive pay for the episode, and returns the report on terms and payments.</summary>
     /// <param name="work">The devices' contributions; this method adds the late devices and the training times.</param>
-    /// <param name="rewards">The payments that the scheme itself has made to devices.</param>
+    /// <param name="rewards">
+    /// The payments that the scheme has made to devices apart from the incentive. They are only added to the report.
+    /// </param>
     internal IncentiveReport Settle(EpisodeWork work, IEnumerable<Payment> rewards)
     {
         var completeWork = work with

@@ -98,7 +98,8 @@ internal interface ISharedChain
     SimDuration BusyTime { get; }
 
     /// <summary>
-    /// Estimates the chain's maximum throughput. This advances simulated time, so the world must not be used for a run.
+    /// Estimates the chain's maximum throughput. The estimate simulates decisions and stops the background
+    /// transactions, so no run can use the same simulated world afterwards.
     /// </summary>
     ChainBound Bound();
 }
@@ -106,7 +107,9 @@ internal interface ISharedChain
 /// <summary>The maximum throughput of a chain.</summary>
 /// <param name="BlocksPerSecond">The maximum block rate.</param>
 /// <param name="Binding">The name of the bottleneck.</param>
-/// <param name="PartsPerBlock">The maximum number of tasks whose models (parts) fit into one block.</param>
+/// <param name="PartsPerBlock">
+/// The maximum number of parts in one block. Here a part is one task's model and transactions.
+/// </param>
 public sealed record ChainBound(double BlocksPerSecond, string Binding, int PartsPerBlock);
 
 /// <summary>The usage counters of a chain.</summary>

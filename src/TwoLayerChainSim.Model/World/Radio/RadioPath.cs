@@ -15,8 +15,8 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
     public int To { get; init; }
 
     /// <summary>
-    /// The label of a transfer on this link in reports that explain delays. A <see cref="Cause"/> holds a text
-    /// template, the numbers for {0} and {1}, and a template that names the resource used.
+    /// The label of a transfer on this link in reports that explain delays. A <see cref="Cause"/> holds a text template
+    /// (<c>What</c>), the numbers for {0} and {1}, and a template that names the resource used (<c>With</c>).
     /// </summary>
     public Cause Name
     {

@@ -22,6 +22,8 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
     public static Ticks Linear(double low, double high, int intervals)
     {
         Require.That(double.IsFinite(low) && double.IsFinite(high) && low <= high, $"[{low}, {high}] is not a range");
+
+        // A single value spans nothing, so its magnitude, at least 1, sets the scale of the step.
         var span = high > low ? high - low : Math.Max(Math.Abs(low), 1);
         var roughStep = span / intervals;
         var power = Math.Pow(10, Math.Floor(Math.Log10(roughStep)));
@@ -34,8 +36,8 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
     }
 
     /// <summary>
-    /// Creates logarithmic ticks that enclose a range and end at 1, 2 or 5 times a power of ten. Up to two decades, all
-    /// such values are labelled; over a wider range only the powers of ten are.
+    /// Creates a logarithmic axis that encloses a range. Both ends of the axis are 1, 2 or 5 times a power of ten. If
+    /// the range spans at most a factor of 100, all such values are labelled. Otherwise only the powers of ten are.
     /// </summary>
     /// <param name="low">Smallest value, above 0.</param>
     public static Ticks Logarithmic(double low, double high)
@@ -91,8 +93,9 @@ internal sealed record Ticks(double Low, double High, IReadOnlyList<double> Majo
     /// <param name="power">The power of ten of which the tick is a multiple.</param>
     private static double RoundTick(double value, double power)
     {
+        // Keep one decimal more than the power of ten has. Math.Round accepts at most 15 decimals.
         var digits = Math.Clamp(1 - (int)Math.Floor(Math.Log10(power)), 0, 15);
-        return Math.Round(value, digits) + 0.0;
+        return Math.Round(value, digits) + 0.0; // Adding zero turns negative zero into zero.
     }
 }
 

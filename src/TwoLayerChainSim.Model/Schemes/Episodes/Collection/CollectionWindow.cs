@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// The window closes when every update has arrived or is lost. It closes early when <c>collection.share</c> of them has
-/// arrived or <c>collection.deadline</c> passes. The devices that are still training or sending then stop at once:
-/// they are late, and the energy that they have spent is wasted.
+/// arrived or <c>collection.deadline</c> passes. The devices that are still training or sending then stop at once, and
+/// the energy that they have spent is wasted. This file calls them late. <c>Participation</c> lists them in
+/// <c>MissedCollection</c>; its method <c>IsLate</c> is only about deadlines for training.
 /// </remarks>
 internal sealed class CollectionWindow
 {
@@ -108,7 +109,8 @@ internal sealed class CollectionWindow
             _episode.EndTraining(device, _simulator.Now);
             onTrained?.Invoke(device);
 
-            // A device sends nothing if it has given up training or lost its connection.
+            // Handovers, which tracks moves between base stations, knows whether the device still sends. It does not if
+            // it has given up training or has lost its update in a handover.
             if (!_episode.Handovers.Sends(device))
             {
                 Resolve(device, hasArrived: false);
