@@ -25,7 +25,8 @@ internal static class DataOption
     /// <exception cref="InputException">The download failed.</exception>
     public static async Task DownloadIfMissingAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        // An action that ignores parse errors, such as --help, replaces the command. No data is needed then.
+        // An option such as --help runs instead of the command, so no data is needed. The parser marks the action of
+        // such an option with ClearsParseErrors.
         var isHelp = parsed.Action is { ClearsParseErrors: true };
         if (isHelp || FindDataSet(parsed.GetValue(SharedOptions.Data)) is not { } dataSet)
         {

@@ -36,7 +36,8 @@ internal sealed record CampaignOptions
     public int RepeatOneIn { get; init; } = 100;
 
     /// <summary>
-    /// A protocol that replaces those of the catalogue, e.g. one with a planted bug; null (the default) for none.
+    /// A protocol that every scenario runs instead of the one drawn for it, such as a protocol with a planted bug; null
+    /// (the default) for none.
     /// </summary>
     public CommitteeProtocol? ProtocolOverride { get; init; }
 
@@ -49,8 +50,8 @@ internal sealed record CampaignOptions
 /// report does not depend on the number of threads.
 /// </summary>
 /// <remarks>
-/// Each scenario enables a random subset of the features, which is called swarm testing. A <c>SwarmRecord</c>, or
-/// record, is the description of one scenario.
+/// Each scenario enables a random subset of the optional features, such as the kinds of fault. This method is called
+/// swarm testing. A <c>SwarmRecord</c>, or record, is the description of one scenario.
 /// </remarks>
 internal sealed class SwarmCampaign(CampaignOptions options)
 {

@@ -15,8 +15,8 @@ public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom 
 {
     /// <summary>The value of <see cref="Who"/> or <see cref="Whom"/> if no number is given.</summary>
     /// <remarks>
-    /// A <see cref="ResourceChange"/> makes a resource faster or slower. There, a label without numbers stands for all
-    /// resources with its template.
+    /// In a <see cref="ResourceChange"/>, which makes a resource faster or slower, this value is a wildcard: the change
+    /// applies to all resources with the same template.
     /// </remarks>
     public const int Any = -1;
 
@@ -81,8 +81,8 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
     }
 
     /// <summary>
-    /// For a step that waited for several activities, the activity that ended second to last. <c>Earlier</c> is the
-    /// time from its end to the end of the last one. Null for other steps.
+    /// The activity that ended second to last, if this step waited for several activities; otherwise null.
+    /// <c>Earlier</c> says how long before this step it ended.
     /// </summary>
     internal (Cause Cause, SimDuration Earlier)? RunnerUp
     {

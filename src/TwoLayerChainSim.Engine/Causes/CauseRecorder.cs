@@ -2,7 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>A what-if change that makes a resource slower or faster than its settings say.</summary>
+/// <summary>
+/// A change that makes a resource slower or faster than its settings say, to show how the delay depends on that
+/// resource. This file calls it a what-if change; it changes no scenario key.
+/// </summary>
 /// <param name="Resource">
 /// The resource's label, such as "the processor of device {0}" with a device's number. Without a number, it stands for
 /// all resources with that text.
@@ -27,8 +30,8 @@ public sealed record ResourceChange(Cause Resource, double Factor, SimTime From 
 /// supplies the factors of what-if changes.
 /// </summary>
 /// <remarks>
-/// Each event becomes a <see cref="CausalStep"/> that points to its cause. Models label the steps with a
-/// <see cref="Cause"/>. Steps that lead to no pending event are garbage collected. Recording does not change results.
+/// Each event becomes a <see cref="CausalStep"/> that points to its cause. The simulated processes label the steps with
+/// a <see cref="Cause"/>. Steps that lead to no pending event are garbage collected. Recording does not change results.
 /// </remarks>
 /// <param name="inner">The calendar that orders the events.</param>
 /// <param name="changes">The what-if changes of this run.</param>

@@ -54,9 +54,7 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// The revision of the simulation model that added the setting. Stored results of earlier revisions lack the
     /// setting and get the value <see cref="Before"/>.
     /// </summary>
-    /// <remarks>
-    /// Revisions count from 0, so the default 1 is the earliest revision that can have added a setting.
-    /// </remarks>
+    /// <remarks>Revision 0 is the first release. The default, 1, is the first revision after it.</remarks>
     public int SinceRevision { get; init; } = 1;
 
     /// <summary>
@@ -76,8 +74,8 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public virtual ImmutableArray<KeyChoice> Choices => [];
 
     /// <summary>
-    /// Returns the reason why this setting rejects a word, such as a protocol that it cannot select; null if there is
-    /// no such reason.
+    /// Returns the reason why this setting rejects a word; null if it has no objection. For example, a setting that
+    /// selects a consensus protocol may accept only some protocols of the catalogue.
     /// </summary>
     public virtual string? Objection(string word) => null;
 }

@@ -4,8 +4,11 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
 /// The metrics of runs in which tasks share MEC nodes. Each has a name, a unit ("1" for none), a description and a
-/// function that computes it. A "part" is one task's submission to a chain.
+/// function that computes it.
 /// </summary>
+/// <remarks>
+/// In this file, a "part" is one task's submission to one chain. It is unrelated to the parts of a study.
+/// </remarks>
 public static class LoadMetrics
 {
     private const string PercentilePrefix = "load_delay_p";
@@ -73,8 +76,8 @@ public static class LoadMetrics
     ];
 
     /// <summary>
-    /// The probability that a chain has more Byzantine members than it tolerates (is captured), with one metric each
-    /// for 1, 2, 3 and 4 Byzantine nodes among all MEC nodes.
+    /// The probability that a chain is captured, which means that it has more Byzantine members than it tolerates.
+    /// There are four metrics, for 1 to 4 Byzantine nodes among all MEC nodes.
     /// </summary>
     /// <remarks>
     /// With disjoint shards, it is the probability that at least one shard is captured. With chains that share nodes,

@@ -124,7 +124,10 @@ public static class Metrics
     ];
 
     /// <summary>The metrics of the one-off set-up, in schemes with a chain of MEC nodes.</summary>
-    /// <remarks>The set-up is reported like an episode, in which the registration counts as the upload.</remarks>
+    /// <remarks>
+    /// In the set-up, the task is published and the devices register for it. The set-up is reported like an episode,
+    /// in which these two steps count as the upload stage.
+    /// </remarks>
     public static ImmutableArray<Metric<EpisodeReport>> SetUp { get; } =
     [
         new("setup_delay", "s", "One-off setup time until all devices hold the initial model.",
@@ -198,14 +201,20 @@ public static class Metrics
             $"recall_{label}", "1",
             $"The global model classifies this share of the test images of class {label} correctly.",
             report => GetRecall(report, label)) { IsShare = true }),
+
+        // The privacy loss is the ε of differential privacy.
         new("epsilon", "1", "Largest privacy loss of a device so far.",
             report => report.Privacy?.Largest),
         new("epsilon_mean", "1", "Mean privacy loss of a device so far.",
             report => report.Privacy?.Mean),
         new("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
+
+        // MEC nodes relay local blocks. A block that a node corrupts on the way is fetched by another route.
         new("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
             report => report.Counts.Refetches),
         new("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
+
+        // A block is captured if malicious validators or miners chose its content.
         new("captured", "1", "Blocks that a coalition of validators forced through.",
             report => report.Counts.Captured),
         new("handovers", "1", "Handovers between base stations.",

@@ -20,11 +20,16 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     /// </summary>
     private const double MaxFlatGrowth = 1.5;
 
-    /// <summary>The schemes with which BlockFL is compared.</summary>
+    /// <summary>
+    /// The schemes with which BlockFL is compared. In a claim's text, the "closer competitor" is the rival against
+    /// which the claimed difference is smaller.
+    /// </summary>
     private static readonly string[] Rivals = [Schemes.TwoLayer, Schemes.FlChain];
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
+        // The scheme two-layer-capped limits the number of devices in a cell's committee. PaperOverrides sets the
+        // paper's conditions: no device is malicious, and FLchain and BlockFL send some data more than once.
         const string AllSchemes = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
         var (asInPaper, figures) = Measure(settings, suffix: "", [.. PaperOverrides, AllSchemes]);
         var devices = figures[0].Positions; // The x axis: the numbers of devices per MEC node.
@@ -40,8 +45,12 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 "compare.stated-delays=false", "delays=stated",
                 "radio.noise-density=-250 dBm/Hz",
             ]);
+
+        // NoRedundancyOverrides removes the repeated transfers of FLchain and BlockFL.
         var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, AllSchemes]);
         SchemeResults[] readings = [.. asInPaper, .. instant, .. withoutRedundancy];
+
+        // The paper gives no number of MEC nodes, so also try a small and a large network.
         var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
             settings, $", {nodes} MEC nodes",
             [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"])
@@ -52,11 +61,12 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 ClaimAgainstRivals(
                     readings, "One chain of all devices (BlockFL) has an advantage when they are few",
                     $"delay in s with {few} devices of the closer competitor minus BlockFL's",
-                    (reading, rival) => reading.Difference(rival, Schemes.OneChain, few, Rivals.Length)),
+                    (reading, rival) => reading.Difference(rival, Schemes.OneChain, few, comparisons: Rivals.Length)),
                 ClaimAgainstRivals(
                     readings, "The delay of BlockFL grows most with the number of devices",
                     $"growth of the delay in s from {few} to {many} devices of BlockFL minus the closer competitor's",
-                    (reading, rival) => reading.ExtraGrowth(Schemes.OneChain, rival, few, many, Rivals.Length)),
+                    (reading, rival) =>
+                        reading.ExtraGrowth(Schemes.OneChain, rival, few, many, comparisons: Rivals.Length)),
                 new Claim(
                     "Fig. 5b", "The two-layer scheme is not sensitive to the number of devices",
                     FormattableString.Invariant(

@@ -14,8 +14,8 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// <item>As published, with incomplete information: clients report their work, and Theorem 4.1 prices it.</item>
 /// <item>Exact: both sides play their true optimum instead of the paper's formulas.</item>
 /// </list>
-/// In the first two, clients choose their CPU frequencies by Theorem 3.1. A model that is trained with work x is worth
-/// f(x). One GHz min is the work of one minute at 1 GHz.
+/// In the first two, clients choose their CPU frequencies by Theorem 3.1. The function f gives the worth of a model
+/// that is trained with work x; here f(x) = x. One GHz min is the work of one minute at 1 GHz.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "wang2022/fig3", "Utilities by the work of training and of mining", $"{WangSetting.Paper}, Fig. 3")
@@ -79,13 +79,16 @@ internal sealed class Fig3() : Reproduction(
             .SelectMany(readings => readings[Complete].Points.Zip(
                 readings[Incomplete].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
             .ToArray();
+
+        // Each claim has three texts: its place in the paper, its statement, and the statistic that checks it.
+        // Course is the shape that the paper claims for a curve.
         return
         [
             byTraining.Claim(
                 "Fig. 3, left", "The utility of the model owner rises with the work of training", Course.Rises,
                 at => at.Owner),
-            // Subtracting the model's worth f leaves only the owner's costs of time and payments, so the curve shows
-            // whether more work really lowers these costs.
+            // Without the model's worth f, the owner's utility is minus its costs of time and payments ("what time and
+            // money leave"). This curve therefore rises only if more work really lowers these costs.
             new[] { byTraining[Complete], byTraining[Exact] }.Claim(
                 "Sec. 5.2", "More work of training shortens the round, and that raises the utility of the model owner",
                 Course.Rises,
@@ -106,8 +109,8 @@ internal sealed class Fig3() : Reproduction(
             {
                 Statistic = "shape of the total utility of the clients",
             },
-            // The third text, the statistic, describes the gain from knowing. The finding prints its negative, the gain
-            // of not knowing.
+            // The statistic's text describes the utility with complete minus that with incomplete information. The
+            // finding prints the opposite difference, which it calls "the gain of not knowing".
             new Claim(
                 "Theorems 3.2, 4.1",
                 "Knowing the clients does not harm the model owner",
@@ -171,7 +174,11 @@ internal sealed class Fig3() : Reproduction(
             var work = setting.Client;
             var count = setting.Clients;
             var bounds = setting.EqualBounds(count);
+
+            // Quote returns null if no prices within the bounds let a client meet its deadline. This figure assumes
+            // that such prices exist at all its points.
             var reply = clientRule.Reply(work, ownerRule.Quote(work, bounds)!.Value, bounds);
+
             // With f(x) = x, the model is worth the total training work.
             return new Utilities(
                 count * WangSetting.ClientUtility(reply), count * setting.OwnerUtility(work, reply),

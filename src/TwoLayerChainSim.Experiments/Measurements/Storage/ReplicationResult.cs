@@ -80,7 +80,8 @@ internal sealed record ReplicationResult
         exception is not (OperationCanceledException or ResultFolderException) && !MemoryShortage.IsCauseOf(exception);
 
     /// <summary>
-    /// Returns this result with another prefix of its run id. The prefix is a hash of the scenario's settings.
+    /// Returns this result with another configuration. The configuration is a hash of the scenario's settings, with
+    /// which the run's id begins.
     /// </summary>
     public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
@@ -118,7 +119,8 @@ internal sealed record ReplicationResult
 
     private static Measurement[] SelectLast(IEnumerable<Measurement> measurements)
     {
-        var last = new LastRows<Measurement>(measurement => measurement);
+        // LastRows filters rows of any type. Here, each row is itself the measurement.
+        var last = new LastRows<Measurement>(getMeasurement: row => row);
         foreach (var measurement in measurements)
         {
             last.Add(measurement);

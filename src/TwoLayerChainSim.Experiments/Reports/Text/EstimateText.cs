@@ -58,8 +58,8 @@ internal static class EstimateText
     {
         if (difference is not { Mean: { } mean, Low: { } low, High: { } high })
         {
-            // A difference has no interval if there is at most one pair of runs, or if there are few pairs and all
-            // have the same difference.
+            // A difference has no interval if there is at most one pair of runs. It also has none if a few pairs all
+            // have the same difference, because an interval of zero width would overstate the certainty.
             if (difference.Mean is not { } value)
             {
                 return "no pair";

@@ -1,10 +1,13 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>Warnings about outdated keys, and about study names that analysis tools would misread.</summary>
+/// <param name="failed">The keys whose values are invalid.</param>
 internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
-    /// <summary>The valid names that pandas or R read as a missing value by default.</summary>
+    /// <summary>
+    /// The words that a study may have as its name, but that pandas or R read as a missing value by default.
+    /// </summary>
     private static readonly ImmutableArray<string> MissingValues = ["NA", "N-A", "NULL", "null", "NaN", "nan", "None"];
 
     public override void Check()

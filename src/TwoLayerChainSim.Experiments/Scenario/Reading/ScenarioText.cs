@@ -28,7 +28,8 @@ internal static class ScenarioText
             return Load(file, diagnostics, suggestionIfMissing);
         }
 
-        // A changed local copy must not be silently replaced by the built-in scenario.
+        // The name is that of a built-in scenario. If the current folder has an edited file NAME.yaml, the user may
+        // mean that file, so report an error instead of silently choosing one.
         if (File.Exists(localCopy) && !IsUnchangedCopy(localCopy, shipped, name: file))
         {
             diagnostics.Error(
@@ -40,10 +41,11 @@ internal static class ScenarioText
         return shipped.Text;
     }
 
-    /// <summary>
-    /// Returns whether a file is an unedited copy of a built-in scenario. The copy may differ by the changes that
-    /// <c>CopyNamed</c> makes to the scenario's name and usage comments.
-    /// </summary>
+    /// <summary>Returns whether a file is an unedited copy of a built-in scenario.</summary>
+    /// <remarks>
+    /// The file may hold the original text or the text of <c>CopyNamed</c>, which adapts the scenario's name and usage
+    /// comments for a copy in the current folder.
+    /// </remarks>
     private static bool IsUnchangedCopy(string path, ShippedScenario shipped, string name)
     {
         var text = Load(path, new DiagnosticList());

@@ -29,7 +29,8 @@ internal sealed record MeasuredRow(
     /// <summary>Converts a value from the unit of the metric to the unit in which the file gives this row.</summary>
     public double InOwnUnit(double value)
     {
-        // A file cannot use the scenario's time unit t, so the length of t does not matter.
+        // The size of the file's unit is the number 1 converted to SI, such as 0.001 for ms. A file cannot use the
+        // scenario's time unit t, so the length of t does not matter.
         var unitSize = Unit.ToSi("1", timeUnitSeconds: 0);
         return value / unitSize;
     }
@@ -156,6 +157,7 @@ internal sealed partial class MeasuredFile
                 continue;
             }
 
+            // The value of a key of the kind Command is the command line of a user's program.
             if (ScenarioKeys.IsKey(name) && ScenarioKeys.Get(name).Kind == KeyKind.Command)
             {
                 throw Error(line, name, "measurements cannot name a program; set it in the scenario");
@@ -253,7 +255,10 @@ internal sealed partial class MeasuredFile
 
     private static string DescribeCell(string cell) => $"found '{TextNode.Printable(cell)}'";
 
-    /// <summary>Matches the ".0" or ",00" of a whole number, but not ".000", which may mean thousands.</summary>
+    /// <summary>
+    /// Matches a fraction of only zeros, such as ".0" or ",00". Exactly three zeros do not match, because they may mean
+    /// thousands.
+    /// </summary>
     [GeneratedRegex(@"(?<=\A-?[0-9]+)[.,](0{1,2}|0{4,})\z")]
     private static partial Regex ZeroFraction();
 

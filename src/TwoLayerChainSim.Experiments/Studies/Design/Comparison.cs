@@ -8,10 +8,13 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The run plan of the command <c>compare</c>.</summary>
 /// <remarks>
 /// It has up to four kinds of study: accuracy by episode, delay by devices per MEC node, the time that malfunctions
-/// cost, and what-ifs, each of which repeats a comparison with one change. Each study has a label, its purpose, which
-/// marks its result rows. "The paper" is Feng et al. 2022, whose comparison this command extends. The compared
-/// <em>designs</em> are the scenario's variants if it has any, and otherwise schemes. The <em>ideal reference</em> is a
+/// cost, and what-ifs. A what-if repeats a comparison with one change. Each study has a label, its <em>purpose</em>,
+/// which marks its result rows.
+/// <para>
+/// "The paper" is Feng et al. 2022, whose comparison this command extends. A <em>design</em> is one of the things that
+/// are compared: a variant if the scenario has variants, and otherwise a scheme. The <em>ideal reference</em> is a
 /// scheme that ignores all attacks, to show the best possible result.
+/// </para>
 /// </remarks>
 internal static class Comparison
 {
@@ -50,6 +53,7 @@ internal static class Comparison
             return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).PlanRuns();
         }
 
+        // Zero delay replications switch the delay study off.
         if (compare.DelayReplications == 0 && !scenario.Trains)
         {
             const string Key = "compare.delay-replications";
@@ -58,6 +62,8 @@ internal static class Comparison
                 "at least 1, or learning.mode: real")]);
         }
 
+        // Adapt the environment and the data partition to the compare section. A what-if starts from this scenario,
+        // because it applies the defence only after its own change.
         var adapted = ApplyPartition(MoveToEdge(scenario));
         var defended = ApplyDefence(adapted);
         return
@@ -163,6 +169,8 @@ internal static class Comparison
     {
         const string Key = "compare.paper-episodes";
         var episodes = Math.Min(scenario.Settings.Compare.PaperEpisodes, scenario.Settings.Episodes);
+
+        // Zero episodes switch this figure off.
         if (episodes == 0)
         {
             return [];
@@ -199,7 +207,10 @@ internal static class Comparison
                 ? scenario.WithVariant(variant).Settings.Scheme
                 : id).IgnoresAttacks);
 
-    /// <summary>Plans the delay study for one value of the setting <c>delays</c>, which is its last axis.</summary>
+    /// <summary>
+    /// Plans one panel (chart) of the delay figure: the delay study for one value of the setting <c>delays</c>, which
+    /// is the study's last axis.
+    /// </summary>
     private static ImmutableArray<PlannedRun> PlanDelayPanel(ResolvedScenario scenario, string delays)
     {
         var study = Delay(scenario);
@@ -253,6 +264,8 @@ internal static class Comparison
         return scenario.Settings.Compare.Defence switch
         {
             CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
+
+            // A check that the scenario sets in aggregation.check is kept.
             CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
                 scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
             _ => scenario,

@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// The run plan of the command <c>stress</c>: consensus trials with Byzantine members, and training under attack.
 /// </summary>
 /// <remarks>
-/// A trial simulates a single decision of a committee. In a targeted attack, the attacker controls some nodes of a
-/// chosen group, the target, and makes them misbehave in consensus during a full training run.
+/// A trial simulates a single decision of a committee. A targeted attack is a full training run in which the attacker
+/// makes some nodes misbehave in consensus. The <em>target</em> is the group to which these nodes belong. The nodes
+/// that the attacker controls are called <em>taken</em>.
 /// </remarks>
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
@@ -59,6 +60,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     }
 
     /// <summary>Plans a single run per point, because that run performs all trials of the point.</summary>
+    /// <remarks>Setting <c>Trials</c> makes a run execute consensus trials instead of a scheme.</remarks>
     private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
         new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Create(committee, point.Settings) }
             .PlanRuns();

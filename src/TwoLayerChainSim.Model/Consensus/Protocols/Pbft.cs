@@ -38,8 +38,8 @@ internal class Pbft : ViewReplica
         ViewChange.Highest(viewChanges);
 
     /// <summary>
-    /// PBFT replicas may begin a height in different views. A replica that is ahead therefore repeats its view change,
-    /// so that the others can catch up.
+    /// True, because PBFT replicas may begin a height in different views. A replica that is in a later view than others
+    /// repeats its view change on its first timeout instead of moving on, so that they can catch up.
     /// </summary>
     protected override bool RepeatsViewChange => true;
 
@@ -67,7 +67,8 @@ internal class Pbft : ViewReplica
     }
 
     /// <summary>
-    /// Proposes if this replica leads. If there is a client, the proposal of the first height waits for its request.
+    /// Proposes if this replica leads. The committee may have a client, a user who requests the first block. The leader
+    /// then waits for that request before it proposes at the first height.
     /// </summary>
     protected override void BeginHeight() => ProposeIfAsked();
 

@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// </summary>
 /// <remarks>
 /// A rational client always uses its whole deadline, so the model owner only minimises the payment. The payment must
-/// cover the energy, which is lowest when training and mining run at the same frequency. Prices that exactly cover it
-/// leave the client this one feasible choice. Clients that follow Theorem 3.1 of arXiv:2202.10938 choose the same.
+/// cover the energy, which is lowest when training and mining run at the same frequency. The optimal prices cover
+/// exactly this energy. At these prices, any other frequencies would make the client lose money or miss its deadline.
+/// Clients that follow Theorem 3.1 of Wang et al. 2022 (arXiv:2202.10938) choose the same frequencies.
 /// </remarks>
 /// <param name="Prices">The prices per minute of training and of mining that exactly cover their energy.</param>
 public readonly record struct LeaderOptimum(double TrainingMinutes, double MiningMinutes, Prices Prices)
@@ -53,8 +54,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
             return work;
         }
 
-        // The shortest durations grow with the share, so the feasible shares are an interval. The bisection returns the
-        // largest feasible share as Last.
+        // The shortest durations grow with the share, so the feasible shares are an interval. The bisection searches
+        // from shareMin to 1. Its result Last is the last, and so the largest, share that is feasible.
         return IsFeasible(shareMin) ? Cut(Bisection.Of(shareMin, 1, IsFeasible).Last) : null;
 
         ClientWork Cut(double share) => work with { TrainingGhzMinutes = share * work.TrainingGhzMinutes };

@@ -20,7 +20,10 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// </summary>
     private const int ShapleyOrders = 4000;
 
-    /// <summary>The largest training work of any client; the posted-price rule sets one price that covers it.</summary>
+    /// <summary>
+    /// The largest training work of any client. The pricing rule <c>PostedPrice</c>, which offers all clients the same
+    /// price, needs it because that price must cover this work.
+    /// </summary>
     private readonly double _largestGhzMinutes = clients.Max(client => client.TrainingGhzMinutes);
 
     /// <summary>Plays a round.</summary>
@@ -49,16 +52,16 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
         * (client.Reply.TrainingMinutes + client.Reply.MiningMinutes + client.Reply.Payment);
 
     // The training budget is split by Shapley share, Eq. (6), and the mining budget evenly, Eq. (3).
-    private PaymentBounds ComputeBounds(double share, int clients) =>
-        new(Training: share * (options.Budget - options.MiningBudget), Mining: options.MiningBudget / clients);
+    private PaymentBounds ComputeBounds(double share, int clientCount) =>
+        new(Training: share * (options.Budget - options.MiningBudget), Mining: options.MiningBudget / clientCount);
 
     /// <summary>
     /// Offers the prices of the leader's rule, then the optimal prices. A client that declines both abstains.
     /// </summary>
     private ClientOutcome Negotiate(ClientWork work, PaymentBounds bounds)
     {
-        // The margin is a markup on the exact prices. There is no quote if no prices within the bounds let the client
-        // meet its deadline, so that case counts as OutOfTime.
+        // Only the pricing rule Exact uses the margin, as a markup on the prices of LeaderOptimum. There is no quote if
+        // no prices within the bounds let the client meet its deadline. That case counts as OutOfTime.
         var quote = options.Leader.Quote(work, bounds, options.Margin, _largestGhzMinutes);
         var reply =
             quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.Decline(ReplyKind.OutOfTime);

@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Model.Learning;
 /// subfolders (torchvision's MNIST/raw, or Kaggle's one folder per file). A folder may hold several data sets, as that
 /// of EMNIST does; each is then called a <em>split</em> and is named by a prefix of its file names.
 /// </summary>
+/// <remarks>
+/// A split is not the division into training and test samples. The code calls each of those two a <em>set</em>.
+/// </remarks>
 internal sealed partial class IdxFolder
 {
     private const int MaximumDepth = 3;
@@ -78,7 +81,10 @@ internal sealed partial class IdxFolder
             + (others.Length > 0 ? $"; there are {string.Join(", ", others)}" : ""));
     }
 
-    /// <summary>Returns a message that lists the available splits and asks the user to choose one.</summary>
+    /// <summary>
+    /// Returns a message that lists the available splits and asks the user to choose one. The message calls a split a
+    /// "set", short for data set.
+    /// </summary>
     private static string AskForSplit(string[] splits)
     {
         var names = string.Join(", ", splits.Select(name => name.Length == 0 ? "without name" : name));

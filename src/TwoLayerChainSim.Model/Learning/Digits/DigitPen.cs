@@ -35,9 +35,9 @@ internal sealed class DigitPen(int size)
     /// <summary>Returns the point of the Catmull-Rom spline after a number of steps.</summary>
     private static Vector2 Interpolate(ReadOnlySpan<Vector2> points, int step)
     {
-        // A piece is the stretch of the curve between two consecutive points, p1 and p2. It runs from p1 to p2 as t
-        // goes from 0 to 1. It is the cubic polynomial whose slope at each of these points is given by that point's two
-        // neighbours.
+        // A piece is the stretch of the curve between two consecutive points, p1 and p2. It is a cubic polynomial that
+        // runs from p1 to p2 as t goes from 0 to 1. The slope at a point is half the vector from the previous point to
+        // the next.
         var piece = Math.Min(step / CurveSteps, points.Length - 2);
         var t = step / (float)CurveSteps - piece;
         var p1 = points[piece];

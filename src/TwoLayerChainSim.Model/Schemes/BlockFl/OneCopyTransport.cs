@@ -28,7 +28,8 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         _devices = devices;
         _traffic = traffic;
 
-        // A MEC node's time to relay a message is a multiple of the processing time, which is given in time units t.
+        // ProcessingUnits is the time to process a consensus message, in multiples of the time unit t. A MEC node needs
+        // RelayProcessing times as long to relay a message. Units converts the product to a duration.
         _serviceTime = world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.RelayProcessing);
         _relays = RelayTransport.CreateRelays(world);
     }

@@ -31,7 +31,10 @@ public sealed class LedgerAudit
     /// <summary>Number of stalls. Consecutive failed decisions count as one.</summary>
     public int Stalls { get; private set; }
 
-    /// <summary>Number of entries that were submitted for blocks that were never decided.</summary>
+    /// <summary>
+    /// Number of entries that were submitted for blocks that were never decided. An entry is an update, or a block of a
+    /// lower layer.
+    /// </summary>
     public int EntriesLost { get; private set; }
 
     /// <summary>Records that a block was appended.</summary>

@@ -26,8 +26,8 @@ public sealed class TransactionLoad(
     private long _batchCount;
 
     /// <summary>
-    /// Queues a member's check of a batch: (replica index, number of transactions) gives the time at which the check
-    /// ends. Null if checking takes no time.
+    /// A function that queues a member's check of a batch and returns the time at which the check ends. Its arguments
+    /// are the replica index and the number of transactions. Null if checking takes no time.
     /// </summary>
     internal Func<int, double, SimTime>? Check { get; init; }
 
@@ -67,7 +67,8 @@ public sealed class TransactionLoad(
             long[] missing = [.. _pendingBatches[receiver].Except(_pendingBatches[transmission.From])];
             var proposal = new ProposalInTransit(this, receiver, missing, transmission.ArrivalAt(i));
 
-            // The network calls proposal.Handle on arrival. That handler ignores its token.
+            // On arrival, the network calls proposal.Handle with the token, a number that the sender may choose freely.
+            // A proposal needs none.
             Send(transmission.From, receiver, transmission.SizeBits, proposal, token: 0);
         }
     }

@@ -9,16 +9,17 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 internal sealed class LeaderInbox(
     Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
-    /// <summary>
-    /// The leader's processor. An explanation of the run's delays quotes the two texts: the first names the activity,
-    /// and the second (<c>With</c>) names the resource that it occupies.
-    /// </summary>
+    /// <summary>The leader's processor, which verifies one submission at a time.</summary>
+    /// <remarks>
+    /// Its name appears in the explanation of a run's delays. The first text labels the activity, and <c>With</c>
+    /// labels the resource that the activity occupies.
+    /// </remarks>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
 
     private int _submissions;
 
-    /// <summary>The number of edge servers whose submissions close the inbox. By default all must submit.</summary>
+    /// <summary>The inbox closes once this many edge servers have submitted. Default: all awaited servers.</summary>
     public int RequiredSubmissions { get; init; } = awaited;
 
     /// <summary>A signal that the leader accepts no more submissions.</summary>

@@ -46,7 +46,9 @@ public static class CheckedAggregation
     }
 
     /// <summary>Lets each of some devices validate and aggregate the updates, and waits for the slowest.</summary>
-    /// <param name="samplesOf">The MEC node whose validation samples the devices use.</param>
+    /// <param name="samplesOf">
+    /// The MEC node whose clean samples the devices use for the quality check. That node does none of the work.
+    /// </param>
     internal static async Task<AggregatedModel> AggregateOnDevices(
         this Episode episode,
         IEnumerable<int> devices,
@@ -101,7 +103,9 @@ public static class CheckedAggregation
     }
 
     /// <summary>Runs the check, queues its cost, and records the rejections in the episode.</summary>
-    /// <param name="judge">The MEC node whose samples validate all updates; null if each cell uses its own.</param>
+    /// <param name="judge">
+    /// The MEC node whose clean samples are used to validate all updates; null if each cell uses its own node's.
+    /// </param>
     /// <param name="holders">
     /// The MEC nodes that hold all updates; null if devices validate instead of MEC nodes.
     /// </param>
@@ -126,8 +130,9 @@ public static class CheckedAggregation
         var rejectedSenders = new HashSet<int>();
         foreach (var group in updates.GroupBy(update => judge ?? world.CellOf(update)))
         {
-            var trustedNode = holders is null ? group.Key : FindValidator(episode, group.Key, holders);
-            if (trustedNode is not { } validator)
+            // If devices validate (holders is null), the node only supplies the samples and is never replaced.
+            var chosenNode = holders is null ? group.Key : FindValidator(episode, group.Key, holders);
+            if (chosenNode is not { } validator)
             {
                 continue;
             }

@@ -49,7 +49,7 @@ public sealed class Episode
 
     internal SimulatedWorld World { get; }
 
-    /// <summary>Episode number, from 1.</summary>
+    /// <summary>The episode number, from 1; 0 for the one-off set-up.</summary>
     public int Number { get; }
 
     /// <summary>Simulated time at which the episode began.</summary>
@@ -74,7 +74,7 @@ public sealed class Episode
     /// <summary>The devices that are drawn for the next episode, and so need this episode's model.</summary>
     internal DeviceSample NextSample => field ??= new DeviceSample(World, Task, Number + 1);
 
-    /// <summary>The test that abandons the episode if too few updates arrive.</summary>
+    /// <summary>The minimum share of updates that must arrive. With fewer, the episode aggregates none.</summary>
     internal CollectionMinimum Minimum { get; }
 
     /// <summary>The attachment of devices to base stations.</summary>
@@ -182,7 +182,8 @@ public sealed class Episode
             Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
         }
 
-        // Train, add noise and watermarks, let attackers tamper, and compress.
+        // Train, add privacy noise and watermarks, let attackers tamper, and compress. A watermark lets the quality
+        // check expose an update that is a copy of another.
         var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
         {
             // A malicious device that does not attack in this episode behaves like an honest one.
@@ -274,7 +275,10 @@ public sealed class Episode
         EndTraining(device, World.Simulator.Now);
     }
 
-    /// <summary>Counts the energy of a device's training, unless it is lazy and only waits to copy an update.</summary>
+    /// <summary>
+    /// Counts the energy of a device's training. A lazy attacker uses none: it does not train, but waits to copy the
+    /// updates of others.
+    /// </summary>
     /// <returns>The duration and the label of the delay.</returns>
     internal (SimDuration Time, Cause Cause) BeginTraining(int device)
     {
@@ -295,6 +299,7 @@ public sealed class Episode
         var remainingCycles = CountTrainingAndSigningCycles(device) - (elapsed.TotalSeconds * frequencyHz);
         if (remainingCycles > 0 && Attacks.GetCopyWait(device) is null)
         {
+            // A negative number of cycles subtracts their energy.
             Energy.Compute(-remainingCycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         }
     }

@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. The source papers ignore these costs, so
-/// only measured environments count them. The exception is <see cref="TrainReference"/>, which always takes time.
+/// only measured environments count them. However, a scheme may call <see cref="TrainReference"/> directly, and that
+/// call takes time in every environment.
 /// </remarks>
 /// <param name="sizeOf">Returns the size of an update in bits.</param>
 internal sealed class UpdateProcessing(
@@ -155,7 +156,10 @@ internal sealed class UpdateProcessing(
     /// </summary>
     private double SignatureSeconds => world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
 
-    /// <summary>Cycles of a signature on a device, which is slower than a MEC node by a given factor.</summary>
+    /// <summary>The processor cycles for a device to create or verify a signature.</summary>
+    /// <remarks>
+    /// A device that runs at <c>ReferenceFrequencyHz</c> needs <c>DeviceProcessing</c> times as long as a MEC node.
+    /// </remarks>
     private double DeviceSignatureCycles =>
         SignatureSeconds * world.Options.Chain.DeviceProcessing * world.Options.Devices.ReferenceFrequencyHz;
 

@@ -44,7 +44,8 @@ internal sealed class LatencyCells
             throw LatencyError.Expected(line: 1, "names of places in the first row");
         }
 
-        // A title is a row with a single cell above the table. The last two rows are never taken for titles.
+        // A title is a row above the table with a single filled cell. The last two rows are never taken for titles, so
+        // that a heading and one row of data remain.
         Titles = [.. rows.TakeWhile((row, index) => IsTitle(row) && index + 2 < rows.Count)];
         rows.RemoveRange(0, Titles.Length);
         if (separator == ' ')
@@ -107,16 +108,18 @@ internal sealed class LatencyCells
         return (row[0] is "" or "-") && !row.Cells.Any(IsNumber) && !hasOnlyDashes;
     }
 
-    /// <summary>
-    /// Returns true for a row with a single filled cell. A lone 0 is data, not a title: it is the first row of a matrix
-    /// that has no names and fills only its lower triangle.
-    /// </summary>
+    /// <summary>Returns true for a row with a single filled cell, unless the row begins with the number 0.</summary>
+    /// <remarks>
+    /// A lone 0 is the first row of a matrix that has no names and fills only its lower triangle. <c>Read</c> returns
+    /// null for text, so text passes the test against 0.
+    /// </remarks>
     private bool IsTitle(LatencyRow row) =>
         row.Cells.Count(cell => cell.Length > 0) == 1 && Numbers.Read(row[0]) != 0;
 
     private static (List<LatencyRow> Rows, char Separator) ReadRows(string text)
     {
-        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
+        // A spreadsheet error, such as #N/A, begins with the comment prefix. SpreadsheetText keeps the parser from
+        // skipping a row that begins with such an error.
         using var table = new SpreadsheetText(new StringReader(text));
         using var csv = CsvReader.Create(table, new()
         {

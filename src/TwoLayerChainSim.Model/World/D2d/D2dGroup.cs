@@ -5,9 +5,10 @@ namespace TwoLayerChainSim.Model.World;
 /// in the order given. Immutable.
 /// </summary>
 /// <remarks>
-/// Two members <em>conflict</em> if they are in range of each other, or if a third member is in range of both and would
-/// hear them collide (protocol model of Gupta and Kumar 2000). On one channel, conflicting members take turns, because
-/// a device listens before it talks. Members that do not conflict may send at the same time, and then interfere.
+/// Two members <em>conflict</em> if they are in range of each other. They also conflict if a third member is in range
+/// of both, because their transmissions would collide there. This is the interference model that Gupta and Kumar 2000
+/// call the protocol model. On one channel, conflicting members take turns, because a device listens before it talks.
+/// Members that do not conflict may send at the same time, and then interfere.
 /// </remarks>
 public sealed class D2dGroup
 {

@@ -7,8 +7,11 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// A busy D2D channel takes its bandwidth from the cell's uplink, unless D2D has its own band. A device can receive on
-/// all channels while it sends. Propagation streams are keyed by device pair and episode (learning round), so they do
-/// not depend on earlier traffic. Public methods take device numbers; private ones take member indices.
+/// all channels while it sends. Each pair of devices draws its propagation delays from its own random stream, which is
+/// new in every episode. The delays therefore do not depend on other pairs or on earlier episodes.
+/// <para>
+/// A member is a device of this network. Public methods take device numbers; private ones take member indices.
+/// </para>
 /// </remarks>
 public sealed class D2dNetwork : IEventHandler
 {
@@ -77,6 +80,7 @@ public sealed class D2dNetwork : IEventHandler
 
             // Members that must take turns share one RadioChannel, which is created for the first of them.
             // schedule.Turns gives the index of that first member.
+            // The channel's listener tells the spectrum whenever a transmission starts or stops.
             var firstSharingMember = schedule.Turns[member];
             _channels[member] = firstSharingMember < member
                 ? _channels[firstSharingMember]
@@ -206,6 +210,7 @@ public sealed class D2dNetwork : IEventHandler
     /// <summary>A message between two members, with the handler and the token for reporting its arrival.</summary>
     private readonly record struct Delivery(int From, int To, IReceiver Receiver, long Token);
 
+    /// <summary>The handler for the end of a propagation delay. Its token is a slot of <c>_deliveries</c>.</summary>
     private sealed class Arrivals(D2dNetwork network) : IEventHandler
     {
         public void Handle(long token)

@@ -13,15 +13,21 @@ internal static class TraceUnits
     /// </summary>
     private const double SpeedThreshold = 0.005;
 
+    /// <summary>A median step between waypoints below this value suggests that the times are not seconds.</summary>
     private const double MinimumStepSeconds = 0.005;
+
+    /// <summary>A median speed above this value suggests that the times are not seconds.</summary>
     private const double MaximumMetresPerSecond = 1000;
 
     /// <summary>
-    /// Returns true if the coordinates appear to be degrees, as the traffic simulator SUMO writes with
-    /// --fcd-output.geo. They must be valid longitudes and latitudes, and the median speed must be too low to be in
-    /// m/s. If no node moves, there must instead be several distinct positions that all lie within one degree of each
-    /// other.
+    /// Returns true if the coordinates appear to be degrees. The traffic simulator SUMO writes degrees with the option
+    /// <c>--fcd-output.geo</c>.
     /// </summary>
+    /// <remarks>
+    /// All coordinates must be valid longitudes and latitudes. If a node moves, the median speed must be below
+    /// <c>SpeedThreshold</c>. If none moves, there must be several distinct positions, which span less than one degree
+    /// in each direction.
+    /// </remarks>
     public static bool AreDegrees(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
         Position[] positions = [.. nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];

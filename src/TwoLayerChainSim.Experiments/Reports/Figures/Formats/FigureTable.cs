@@ -39,12 +39,18 @@ internal static class FigureTable
         $"{GetCurveName(figure, curve)}_{GetColumnName(figure.Y)}";
 
     /// <summary>
-    /// Builds the displayed table of a map of winners. Each cell names the best design and its lead over the second
-    /// best. Each curve of the figure holds the cells that one design wins in the row <see cref="Curve.Place"/>.
+    /// Builds the table that shows a map of winners to the user. Each table cell names the best design and its lead
+    /// over the second best.
     /// </summary>
+    /// <remarks>
+    /// Each curve of the figure belongs to one design and one row of the map. <see cref="Curve.Place"/> is the number
+    /// of that row, and the curve has a point wherever the design wins in it.
+    /// </remarks>
     public static ResultTable BuildWinnerTable(Figure figure)
     {
         var vertical = figure.CurveAxis!;
+
+        // The title and unit of the y quantity, with a lower-case first letter for use inside the table's title.
         var quantity = $"{char.ToLowerInvariant(figure.Y.Title[0])}{figure.Y.TitleWithUnit[1..]}";
         Column<int>[] columns =
         [
@@ -110,7 +116,7 @@ internal static class FigureTable
             ],
             figure.Curves.SelectMany(curve => curve.Points, (curve, point) => (curve, point))) with
         {
-            KeyColumns = 2,
+            KeyColumns = 2, // The first two columns, the x and the vertical position, identify a row.
         };
 
     private static string GetColumnType(FigureAxis axis) => axis.Names.IsEmpty ? "number" : "string";
@@ -129,6 +135,8 @@ internal static class FigureTable
             .. figure.Quantities.SelectMany((quantity, i) => EstimateColumns<Curve>(
                 GetColumnName(quantity), quantity.TitleWithUnit, "its 95 % interval",
                 point => point.Points[i].Estimate)),
+
+            // 1 if the point is Pareto-optimal: no other is better in one quantity and at least as good in the rest.
             new("not_dominated", "integer", "1 when no other point is as good in all that is drawn and better in one",
                 point => figure.IsNotDominated(point, figure.GetObjectives()) ? 1 : 0),
             new("n", "integer", "replications", point => point.Points.Min(value => value.Estimate.Count)),

@@ -70,17 +70,14 @@ internal static class StageFigures
         }
     }
 
-    /// <summary>
-    /// Builds the stacked chart. <c>LastPlace</c> describes the delay figure's last x value in words. The unit "1"
-    /// means that an axis has no unit.
-    /// </summary>
+    /// <summary>Builds the stacked chart. An axis with the unit "1" has no unit.</summary>
     private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
     {
         Id = $"{delay.Id}-stages",
-        Title = $"Stages of the delay {delay.LastPlace}",
+        Title = $"Stages of the delay {delay.LastPlace}", // LastPlace is the last x value in words: "at 50 devices".
         Description = "Mean time of each stage of an episode, one bar per scheme. "
             + "Each stage is counted from the end of the previous one.",
-        WidthMillimetres = Figure.TwoColumns,
+        WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.
         Form = FigureForm.Stacks,
         X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. designs.Select(design => design.Style.Label)] },
         Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
@@ -92,8 +89,8 @@ internal static class StageFigures
     /// </summary>
     private static IEnumerable<Curve> BuildStages(Figure delay, Curve[] designs, IReadOnlyList<SummaryRow> summary)
     {
-        // Rows says which results the delay figure shows: XKey is the swept key on its x axis, and Panel names the
-        // values of the other swept keys. The stages are taken from the same panel.
+        // The property Rows identifies the result rows that the delay figure shows. Its XKey is the swept key on the x
+        // axis, and its Panel names the values of the other swept keys. The stages use the same values.
         var rows = delay.Rows!;
         var x = delay.Positions[^1];
         foreach (var (index, metric) in AllStages.Index())

@@ -13,9 +13,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// </remarks>
 /// <param name="height">The index of the decision that the graph is for.</param>
 /// <param name="isForOneCommit">
-/// True if the graph ends when its first leader block is committed. If the leader of round 0 is correct, only the
-/// blocks of round 0 must be certified for that. The echoes of later blocks are therefore held back until there is a
-/// sign that this leader has failed.
+/// True if the graph ends when its first leader block is committed. With a correct leader in round 0, that commit needs
+/// certificates only for the blocks of round 0. The replica therefore holds back its echoes of later blocks until it
+/// sees a sign that this leader has failed.
 /// </param>
 internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int height, bool isForOneCommit)
 {
@@ -56,6 +56,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         else if (block.Round > 1 || block.VotesFor == default)
         {
             // A block beyond round 1, or one that votes for no leader, shows that the first leader may have failed.
+            // VotesFor is the id of the leader block voted for, and the default digest means no vote.
             ReleaseEchoes();
         }
     }
@@ -73,6 +74,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// <summary>
     /// Requests missing blocks from the author of a block that references them, choosing another author each time.
     /// </summary>
+    /// <param name="view">The number for the message's field <c>View</c>; the caller derives it from its round.</param>
     public void AskForParents(int view)
     {
         // Orphans are blocks whose parents are missing. Their authors are listed newest first, without this replica.
@@ -84,6 +86,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     }
 
     /// <summary>Asks all replicas for the blocks and echoes that this replica lacks.</summary>
+    /// <param name="view">The number for the message's field <c>View</c>; the caller derives it from its round.</param>
     public void AskAll(int view) => context.Broadcast(CreateSyncRequest(view));
 
     /// <summary>
@@ -134,7 +137,7 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         foreach (var vertex in _graph.Held)
         {
             var block = vertex.Block;
-            var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, default);
+            var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, Value: default);
 
             // The inventory maps the id of each block that the requester has to whether it is certified there.
             var requesterHasBlock = inventory.Blocks.TryGetValue(block.Id, out var requesterHasCertificate);
