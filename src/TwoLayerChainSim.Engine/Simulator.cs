@@ -17,6 +17,8 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 
     private readonly IEventCalendar _calendar = calendar ?? new LadderCalendar();
     private readonly RunLimits _limits = limits ?? new RunLimits();
+
+    /// <summary>The number of the next event to be scheduled. It orders events of equal time and priority.</summary>
     private long _sequence;
     private long _eventsThisInstant;
 
@@ -48,9 +50,12 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 
     /// <summary>
     /// Calls <paramref name="handler"/> after a delay. If <see cref="Causes"/> is set, the delay is attributed to
-    /// <paramref name="cause"/>. A what-if change, here a factor on the durations of one resource's activities, may
-    /// then lengthen or shorten the delay.
+    /// <paramref name="cause"/>.
     /// </summary>
+    /// <remarks>
+    /// To explain a delay, a run may be repeated with one resource made faster or slower (a what-if). If the activity
+    /// uses that resource, its delay is multiplied by the what-if's factor.
+    /// </remarks>
     /// <param name="cause">The activity that takes the time.</param>
     public void After(SimDuration delay, Cause cause, IEventHandler handler, long token)
     {
@@ -72,7 +77,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     /// <summary>
     /// Returns an awaitable that resumes a process at <paramref name="at"/>, or now if that time has passed.
     /// </summary>
-    public DelayAwaitable Until(SimTime at) => new(this, SimDuration.Max(at - Now, SimDuration.Zero), default);
+    public DelayAwaitable Until(SimTime at) => new(this, SimDuration.Max(at - Now, SimDuration.Zero), cause: default);
 
     /// <summary>
     /// Starts a process at the current instant. A process that throws ends the run. Awaiting the returned completion is
@@ -141,7 +146,10 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     /// Runs independent parts of a model to completion, each on its own built-in calendar that starts now. Small
     /// calendars fit in the processor cache, and the parts can run in parallel.
     /// </summary>
-    /// <remarks>A part here is a piece of the simulated model, such as the uploads of one cell.</remarks>
+    /// <remarks>
+    /// A part here is a piece of the simulated model, such as the uploads of one cell. The clock of this simulator does
+    /// not advance.
+    /// </remarks>
     /// <param name="parts">Number of parts.</param>
     /// <param name="begin">Schedules the first events of the part with a given index.</param>
     /// <param name="threads">Maximum number of concurrent parts, at least 1; it does not affect results.</param>

@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="Cause">The label of the activity; its text is null for unlabelled time.</param>
 /// <param name="Times">Number of consecutive activities merged into the segment.</param>
 /// <param name="Shared">The part of the time that is due to sharing a resource, such as a link, with others.</param>
-/// <param name="Note">A remark on the last of the merged activities.</param>
+/// <param name="Note">
+/// A remark on the last of the merged activities, stored like a label. Its text is null if there is no remark.
+/// </param>
 /// <param name="Next">
 /// The runner-up, if the segment was the last of several awaited activities: the activity that ended second to last,
 /// and how much earlier it ended.
@@ -27,7 +29,9 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
     {
         var segments = new List<PathSegment>();
         (Cause, SimDuration)? runnerUp = null;
-        Cause note = default;
+        Cause note = default; // The default value means no note.
+
+        // A step is an event at the time At. Before is the earlier step that caused it.
         for (var step = last; step.At > start; step = step.Before)
         {
             if (step.Before is null)

@@ -16,7 +16,8 @@ internal sealed class KeyCondition(string text)
     public static KeyCondition Always { get; } = new("");
 
     /// <summary>
-    /// The clauses that must all hold, parsed on first use. They include the conditions of the keys that they test.
+    /// The clauses that must all hold, parsed on first use. A clause may test a key that has a condition of its own. If
+    /// the clause has a single term, the clauses of that condition are included too.
     /// </summary>
     public ImmutableArray<KeyClause> Clauses => field.IsDefault
         ? field = [.. Parse(text).SelectMany(AddInheritedClauses).DistinctBy(clause => clause.Text)]
@@ -62,6 +63,8 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
     public static KeyTerm Parse(string text)
     {
         var equalsSign = text.IndexOf('=', StringComparison.Ordinal);
+
+        // At least two characters must precede the equals sign, so the key is never empty, even before "!=".
         Require.That(equalsSign > 1, $"'{text}' is no condition such as key=word");
         var isNot = text[equalsSign - 1] == '!';
         var key = text[..(isNot ? equalsSign - 1 : equalsSign)];

@@ -39,6 +39,8 @@ internal static partial class NumberText
                 || lower.StartsWith("0o", StringComparison.Ordinal) =>
                 "only decimal numbers are read",
             _ when lower.Contains('_', StringComparison.Ordinal) => "digits must not be separated by '_'",
+
+            // Some YAML parsers interpret 010 as the octal number 8.
             _ when LeadingZero().IsMatch(lower) => "leading zeros are refused (octal in some readers)",
             _ when lower.Contains(',', StringComparison.Ordinal) => "the decimal separator is '.'",
             _ when lower.StartsWith('.') || lower.EndsWith('.') => "digits are needed on both sides of '.'",

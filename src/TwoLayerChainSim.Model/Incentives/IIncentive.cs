@@ -15,8 +15,10 @@ public interface IIncentive
     /// <returns>The terms of each candidate, in the same order.</returns>
     IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs);
 
-    /// <summary>Computes the payments due for work that a chain has recorded, without changing any state.</summary>
-    /// <param name="work">The work that the block records.</param>
+    /// <summary>
+    /// Computes the payments that are due for some work, so that a block can list them. It changes no state.
+    /// </summary>
+    /// <param name="work">The work that the block would record.</param>
     IReadOnlyList<Payment> Due(EpisodeWork work);
 
     /// <summary>Makes the payments that are due; called once, after each episode.</summary>
@@ -82,7 +84,8 @@ public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnly
     public IReadOnlyList<Account> Proposers { get; init; } = [];
 
     /// <summary>
-    /// Bits that each device in the cells of those blocks broadcast over device-to-device links, ordered by device.
+    /// The bits that each device broadcast over device-to-device links, ordered by device. Only the cells whose block
+    /// reached the global chain are included.
     /// </summary>
     public IReadOnlyList<(int Device, long Bits)> D2dBits { get; init; } = [];
 }
@@ -94,6 +97,7 @@ public readonly record struct Payment(Account Payee, Tokens Amount);
 public sealed class NoIncentive : IIncentive
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
+    /// <remarks>Its factory reads <c>Instance</c> only when it is called, after both are initialised.</remarks>
     public static IncentiveEntry Entry { get; } = new(
         "none", "Every device works at its own frequency and nobody is paid", "[P]", _ => Instance!)
     {

@@ -15,7 +15,8 @@ public enum TransactionKind : byte
     Aggregate = 3,
 
     /// <summary>
-    /// The anchor of a local chain's block: its digest, relayed to the global chain with the block's certificate.
+    /// The digest of a local chain's block, relayed to the global chain with the block's certificate. Such an entry is
+    /// called an anchor.
     /// </summary>
     RelayedBlock = 4,
 

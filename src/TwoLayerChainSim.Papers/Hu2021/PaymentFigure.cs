@@ -32,8 +32,9 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     public PaymentGameOptions Game { get; init; } = new();
 
     /// <summary>
-    /// The leader's zero-determinant strategy, which forces the two players' long-run payoffs onto a line. By default,
-    /// the line has the slope 2, and the scale factor in the leader's probabilities is 0.1. The paper states neither.
+    /// The leader's zero-determinant strategy. It enforces a linear relation between the two players' long-run payoffs.
+    /// The slope of that relation (χ) is 2 by default. A second parameter (φ), 0.1 by default, scales the leader's
+    /// probabilities. The paper states neither value.
     /// </summary>
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
@@ -45,6 +46,10 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
 
     /// <summary>Simulates the game against a leader's strategy, for each rule and each initial probability.</summary>
     /// <param name="leader">The leader's probability of publishing after each outcome of the previous round.</param>
+    /// <returns>
+    /// One play per rule. A play holds an <c>Adaptation</c> for each initial probability: the simulated course of the
+    /// game, averaged over the replications.
+    /// </returns>
     protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings)
     {
         // The mix holds the probabilities of paying after a published and after a withheld model; both start equal.

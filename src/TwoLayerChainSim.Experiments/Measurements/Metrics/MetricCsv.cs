@@ -32,8 +32,9 @@ internal static class MetricCsv
     }
 
     /// <summary>
-    /// Reads only the rows that reports need, so the file may be larger than memory. These are the rows of whole runs,
-    /// the last episode's row of each metric (see <see cref="LastRows{TRow}"/>), and all delays.
+    /// Reads only the rows that reports need, so the file may be larger than memory. It keeps the rows without an
+    /// episode, which describe a whole run. It also keeps the last episode's row of each metric (see
+    /// <see cref="LastRows{TRow}"/>) and all delays.
     /// </summary>
     /// <exception cref="FormatException">The text is not a metrics table.</exception>
     public static MetricTable ReadLast(Stream text)
@@ -45,7 +46,7 @@ internal static class MetricCsv
         {
             if (row.Run != run)
             {
-                // A new run begins. Collect the previous run's last rows, which also empties the filter.
+                // A new run begins. Take returns the rows kept for the previous run and then forgets them.
                 rows.AddRange(last.Take());
                 run = row.Run;
             }

@@ -20,6 +20,7 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     /// <summary>
     /// The settings of one of the runs that train a model to measure accuracy; null if there is none.
     /// </summary>
+    /// <remarks>The purpose column says why a run was planned, for example to measure accuracy.</remarks>
     private readonly ScenarioSettings? _training = runs
         .Where(run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
         .Select(run => run.Scenario.Settings)
@@ -55,7 +56,8 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         Figure[] completeDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
         var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(completeDelays, table), []);
 
-        // The overview needs accuracy and delay in both environments, and has room for only one learning task.
+        // The overview has four panels: accuracy and delay, each in the paper's and in the edge environment. It has
+        // room for only one learning task. The delay figure of the paper's environment comes first.
         var hasFourPanels = edge is not null && paper.Length == 1 && byTime.Length == 1 && delays.Length == 2;
         Figure[] overview = [];
         if (hasFourPanels)
@@ -105,8 +107,8 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         Figure[] byEpisode = [.. accuracies.Select(figure => figure with { Targets = settings.TargetAccuracy })];
         return
         [
-            .. byEpisode.Select(figure => TimeFigures.BuildAccuracyByTime(figure, table, byEpisode.Length))
-                .OfType<Figure>(),
+            .. byEpisode.Select(figure => TimeFigures.BuildAccuracyByTime(figure, table, panels: byEpisode.Length))
+                .OfType<Figure>(), // A figure is null if no episode took time.
         ];
     }
 
@@ -117,8 +119,8 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         var plainDesigns = _schemeOfDesign.Keys.Where(id => plainSchemes.Contains(_schemeOfDesign[id])).ToHashSet();
         return
         [
-            .. delays.Select(figure => TimeFigures.BuildAddedDelay(figure, table, plainDesigns, delays.Length))
-                .OfType<Figure>(),
+            .. delays.Select(figure => TimeFigures.BuildAddedDelay(figure, table, plainDesigns, panels: delays.Length))
+                .OfType<Figure>(), // A figure is null unless there are designs both with and without a chain.
         ];
     }
 
@@ -130,7 +132,8 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
         [
             .. figures.Select(figure => _legend.Apply(figure) with
             {
-                Id = figure.Rows!.FileName("fig5a-paper", figures.Count),
+                // Rows identifies the results behind the figure. "fig5a" refers to Fig. 5a of the paper.
+                Id = figure.Rows!.FileName("fig5a-paper", panels: figures.Count),
                 Title = figure.Rows.Title("Accuracy by episode, under the paper's conditions", figures.Count),
                 Description = $"{figure.Description} Each design uses only its own defence.",
 

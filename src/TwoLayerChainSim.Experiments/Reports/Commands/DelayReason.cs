@@ -29,8 +29,8 @@ internal static class DelayReason
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";
 
-        // A saving is the time gained when the episode is simulated again with one change. Ignore the speed-up of a
-        // resource that these steps do not use, because it would help the faster scheme too.
+        // A saving is the time gained when the episode is simulated again with one change. Only a change that removes a
+        // fault, or speeds up the resource that these steps use, addresses the reason given above.
         bool IsRelevant(Saving saving)
         {
             // A change either speeds up a resource or removes a fault. In the second case, it names no resource.
@@ -54,5 +54,5 @@ internal static class DelayReason
     private static double SumSeconds(CriticalPath? path, string? kind) =>
         path?.Segments.Where(segment => segment.Cause.What == kind).Sum(segment => segment.Time.TotalSeconds) ?? 0;
 
-    private static string Format(SimDuration time) => $"{EstimateText.Significant(time.TotalSeconds, 3)} s";
+    private static string Format(SimDuration time) => $"{EstimateText.Significant(time.TotalSeconds, digits: 3)} s";
 }

@@ -60,7 +60,8 @@ internal static class InactiveSettings
             yield return new Inactive($"update attack ({attacks.UpdateAttack})", cause);
         }
 
-        // A "timed" attack is one in a timing-only run, which has no real labels or updates to change.
+        // HasTimedAttack means that devices attack in a timing-only run. Such a run has no real labels or updates, so
+        // there are no changes to count. The attack is inactive only if no device attacked.
         if (point.HasTimedAttack && FindWhyNoDeviceAttacked(point) is { } timedCause)
         {
             yield return new Inactive("attack by devices", timedCause);

@@ -31,6 +31,8 @@ internal static class ChainAssumptions
     [
         Scale("consensus.processing", 0.1, 10, "from batched to slow signature checks").AsCost(),
         Scale("consensus.device-processing", 0.3, 10, "from a new phone to a sensor"),
+
+        // The time to relay a message is a multiple of consensus.processing.
         Choose("consensus.relay-processing", "a relay may or may not verify messages", "0", "1"),
         Choose("consensus.entry-processing", "members may check each entry of a block", "0 s", "1 ms"),
         Choose("consensus.workers", "servers differ in their number of cores", "1", "4"),
@@ -40,6 +42,8 @@ internal static class ChainAssumptions
         Scale("consensus.signature-size", 0.75, 40, "from BLS to post-quantum signatures"),
         Choose("consensus.fork-policy", DesignChoice),
         Scale("consensus.confirmations", 0, 6, "from no wait to the depth that Bitcoin users wait for"),
+
+        // With the skew 0, all stakes are equal. With 1, the k-th member's stake is proportional to 1/k.
         Choose("consensus.stake-skew", "stakes may be equal or concentrated", "0", "1"),
         Choose("consensus.leader", DesignChoice, "turns", "first"),
         Scale("consensus.view-timeout", 0.3, 3, Tuning),
@@ -56,9 +60,13 @@ internal static class ChainAssumptions
         Choose("gmuc.shard-mec-nodes", "a task may span few or many sites", "2", "4"),
         Scale("gmuc.exchange-interval", 0.2, 2, Tuning),
         Choose("gmuc.chains", DesignChoice),
+
+        // The factors turn the default of 4 members into 7 and 10, which tolerate 2 and 3 Byzantine members.
         Scale("gmuc.members", 1.75, 2.5, "a chain may have to tolerate two or three faults"),
         Scale("gmuc.block-limit", 0.25, 4, Tuning),
         Choose("gmuc.window", DesignChoice, "1", "4"),
+
+        // The count 0 sets no limit on the entries of a block. With the time 0 s, a block does not wait for more.
         Choose("gmuc.batch-count", Tuning, "0", "10"),
         Choose("gmuc.batch-time", Tuning, "0 s", "1 s"),
         Choose("gmuc.shared-sending", DesignChoice),
@@ -70,6 +78,8 @@ internal static class ChainAssumptions
         // These two keys act in other schemes too, despite their names.
         Scale("two-layer.mec-cpu", 0.25, 10, "from a small server to one with an accelerator"),
         Choose("two-layer.quality-check", "other published checks", "reference", "roni", "cosine").WithAccuracy(),
+
+        // Capped is the form of the two-layer scheme in which only the devices with the best reputation vote.
         .. RestrictToSchemes(
             [TwoLayerScheme.Entry, TwoLayerScheme.Capped],
             [

@@ -7,9 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// <remarks>
 /// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
 /// factor, <c>Shift</c> a difference in decibels, and <c>Choose</c> gives values or, without any, all other choices.
-/// <c>AsCost</c> and <c>AsCapacity</c> say whether more or less is slower. See <see cref="AssumptionCatalog"/>.
-/// <c>WithAccuracy</c> marks a setting that changes both delay and accuracy. <c>RestrictToAccuracy</c> marks settings
-/// that change accuracy only.
+/// <c>AsCost</c> marks a setting whose higher values make episodes longer. <c>WithAccuracy</c> marks a setting that
+/// changes both delay and accuracy. <c>RestrictToAccuracy</c> marks settings that change accuracy only. See
+/// <see cref="AssumptionCatalog"/>.
 /// </remarks>
 internal static class LearningAssumptions
 {
@@ -74,8 +74,11 @@ internal static class LearningAssumptions
     private static Assumption[] Defences =>
     [
         Choose("compare.defence", "designs may share a defence or keep their own").WithAccuracy(),
+
+        // The rule affects delay too. With a robust rule, two-layer relays every update instead of each cell's mean.
         Choose("aggregation.rule", "robust rules need every update", [.. MeanAndMedian]).WithAccuracy(),
         .. RestrictToAccuracy(
+            // Mixing replaces each update by the mean of its nearest neighbours before the rule combines them.
             Choose("aggregation.mixing", "mixing helps robust rules on skewed data"),
             Scale("aggregation.assumed-malicious", 0.5, 1.5, "the share of attackers is unknown"),
             Choose("aggregation.reference-threshold", Tuning, "-0.2", "0.1"),

@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications);
 
 /// <summary>The result of a <see cref="Probe"/>: a ranking, or the reason why there is none.</summary>
-/// <param name="IsInvalid">True if the alternative does not fit the scenario; false if a run failed.</param>
+/// <param name="IsInvalid">
+/// True if the alternative does not fit the scenario, causes an overload, or lets a design win without aggregating
+/// updates. False if there is a ranking or a run failed.
+/// </param>
 internal sealed record ProbeResult(Ranking? Ranking, string Problem = "", bool IsInvalid = false);
 
 /// <summary>Executes probes and returns their results in the same order.</summary>
@@ -100,13 +103,15 @@ internal sealed class ProbeRunner(
     /// <summary>Summarises the replications of one design.</summary>
     private static DesignResult Summarise(IGrouping<string, ReplicationResult> design, Metric metric)
     {
+        // The metric Aggregated is the number of updates that went into an episode's aggregate.
         var updates = design.SelectMany(run => run.Measurements).Where(one => one.Metric == Metrics.Aggregated);
         return new DesignResult(
             design.Key, [.. design.Select(run => GetValue(run, metric)!.Value)], updates.Average(one => one.Value));
     }
 
     /// <summary>
-    /// Plans the runs of a probe. Their keys get the hash of the folder's settings, as the keys of stored runs have.
+    /// Plans the runs of a probe. A stored run's key contains a hash of the result folder's settings
+    /// (<c>Configuration</c>). The planned keys get that hash too, so that runs already stored are found.
     /// </summary>
     private PlannedRun[] Plan(RankingQuestion question, Probe probe) =>
     [
@@ -140,8 +145,10 @@ internal sealed class ProbeRunner(
         ReplicationResult[] results = [.. runs.Select(run => folder.Find(run.Key)!)];
         if (Array.Find(results, run => GetValue(run, question.Metric) is null) is { } failed)
         {
-            // An overloaded run was skipped, because its background load exceeds the capacity of a link.
             var reason = failed.CensoredBecause ?? $"{failed.Run.Scheme} reports no {question.Metric.Name}";
+
+            // A run is skipped if its background load exceeds the capacity of a link or a chain. Such an overload makes
+            // the alternative invalid; it is not a failure.
             return new ProbeResult(Ranking: null, reason, IsInvalid: Overload.IsReason(reason));
         }
 

@@ -23,7 +23,10 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedMismatches = [];
 
-    /// <summary>The hashes by which the result identifies its programs, so that a changed one is rejected.</summary>
+    /// <summary>
+    /// The hashes of the programs. They are stored with the results, so that a program that has changed since is
+    /// rejected.
+    /// </summary>
     private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
@@ -233,8 +236,8 @@ internal sealed class LearningPrograms : IDisposable
             {
                 Scenario = scenario,
 
-                // Size is the estimate of the run's cost. It stays the same for a run that only tests consensus
-                // (Trials), which uses no model.
+                // Size is the estimate of the run's cost. A run with Trials only tests consensus and uses no model, so
+                // its estimate does not change.
                 Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
             };
     }
@@ -258,7 +261,7 @@ internal sealed class LearningPrograms : IDisposable
         {
             using var stopOnCancellation = _cancellation.Register(program.Stop);
 
-            // "hello" is the program's description of itself. Complete runs the self-check.
+            // "hello" is the program's description of itself. ProgramIntroduction.Complete runs the self-check.
             facts = program.Introduce((process, hello) => ProgramIntroduction.Complete(scenario, process, hello));
         }
         catch (ProgramException exception)

@@ -13,9 +13,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// request goes to one operating-system process of that program.
 /// </summary>
 /// <remarks>
-/// Requests and answers are frames. A frame is one message: a letter for its kind, and a body. docs/write-your-own.md
-/// lists the kinds and their bodies. Each request first sends the images and the model if the process does not hold
-/// them yet. Every method throws <see cref="ProgramException"/> if the process fails to answer.
+/// Requests and answers are frames. A frame is one message: a letter for its kind, and a body. The kinds used here are
+/// D (data set), M (model), E (episode), T (train), S (score), A (aggregate) and I (inspect). docs/write-your-own.md
+/// describes the bodies. Each request first sends the data set and the model if the process does not hold them yet.
+/// Every method throws <see cref="ProgramException"/> if the process fails to answer.
 /// </remarks>
 /// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
@@ -153,6 +154,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Encodes a training request. The shard is the trainer's local samples, not a committee.</summary>
     private byte[] EncodeTraining(TrainingTask task, ulong seed)
     {
+        // A program may ask to be told whether the device is malicious. It then gets one more byte, 1 or 0.
         byte[] maliciousFlag = facts.ReadsMaliciousFlag ? [Convert.ToByte(task.IsMalicious)] : [];
         return
         [

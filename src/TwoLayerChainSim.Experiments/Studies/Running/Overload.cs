@@ -31,7 +31,7 @@ internal static class Overload
         // to the messages of episodes.
         var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
 
-        // The utilisation of the workers that check transactions at the busiest MEC node.
+        // The share of time that the busiest MEC node spends on checking background transactions.
         var checkUtilisation = run.World.LastingCheckerShare;
         if (checkUtilisation > 1 && checkUtilisation > linkUtilisation)
         {
@@ -46,6 +46,7 @@ internal static class Overload
             return null;
         }
 
+        // The message calls the most utilised link "the slowest".
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{ReasonPrefix}the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>The components of a committee: its members, their network and their signing keys.</summary>
-/// <param name="Members">The replicas by index, at least 1.</param>
+/// <param name="Members">The replicas, indexed from 0. The list must not be empty.</param>
 /// <param name="Transport">The network that carries their messages.</param>
 /// <param name="Keys">The signing keys of the nodes.</param>
 public sealed record CommitteeWiring(

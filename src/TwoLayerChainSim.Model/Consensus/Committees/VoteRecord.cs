@@ -58,6 +58,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     public void AssignBlame(
         CommitteeProtocol protocol, ImmutableArray<int> voters, int firstLeader, SimTime latestProposal)
     {
+        // A missing vote proves something only if the member receives all votes and the voter had time to vote. The
+        // comparison is false if the value was never proposed, because _proposed is then null.
         var hasSeenAllVotes = protocol.VotesGoToAll && _proposed <= latestProposal;
         Blamed = voters.Contains(member) ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];
 
@@ -86,7 +88,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
         // Kind.Vote() returns the voting phase of a message, or null if the message is not a vote.
         var isSupportingVote = message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value);
 
-        // Raft's followers do not validate the leader's entries, so any AppendEntries message counts as support.
+        // AppendEntries is the message in which a Raft leader sends its entries. Raft does not validate them, so the
+        // sender counts as a supporter whatever the entries contain.
         if (isSupportingVote || message.Kind == MessageKind.AppendEntries)
         {
             _supporters.Add(message.From);

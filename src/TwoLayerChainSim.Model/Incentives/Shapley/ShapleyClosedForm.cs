@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// The game's <c>Reading</c> says which distance counts. A formula exists for:
 /// <list type="bullet">
 /// <item>Squared, the squared distance of the set's mean work: always.</item>
-/// <item>Sum, the distance of (the set's total work) / N: if this quotient exceeds the target for no set.</item>
+/// <item>Sum, the distance of (the set's total work) / N: if the clients' mean work is at most the target.</item>
 /// <item>Mean, the distance of the set's mean work: if all clients are on one side of the target.</item>
 /// </list>
 /// </remarks>
@@ -55,7 +55,8 @@ public static class ShapleyClosedForm
         return (harmonic * work) - ((harmonic - 1) * othersMean);
     }
 
-    // Above the target, joining the empty set gains 2 target - work, and raising a mean is a loss.
+    // Joining the empty set changes the distance from target to (work - target), which gains 2 × target - work. Above
+    // the target, raising the mean of a non-empty set is a loss, so the harmonic term is subtracted.
     private static double SumAboveTarget(ContributionGame game, double work, double othersMean) =>
         (2 * game.Target) - work - ((Harmonic(game.Works.Count) - 1) * (work - othersMean));
 
@@ -69,6 +70,7 @@ public static class ShapleyClosedForm
 
         // Sum the expected marginal contributions to sets of 0 to n other clients. Each is the expected squared
         // distance before joining minus that after, by E[(mean - target)²] = variance of the mean + squared bias.
+        // The sum starts with the contribution to the empty set, whose work is 0.
         var sum = Square(target) - Square(work - target);
         for (var size = 1; size <= n; size++)
         {

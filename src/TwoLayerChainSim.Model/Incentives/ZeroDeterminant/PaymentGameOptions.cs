@@ -3,6 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <summary>
 /// The outcome of a round of the payment game: the leader's move, then the requestor's; c is cooperate, d is defect.
 /// </summary>
+/// <remarks>The leader is the node that finalises a model. The requestor owns the task and pays for it.</remarks>
 public enum PaymentOutcome
 {
     /// <summary>The leader publishes the model, the requestor pays in full.</summary>
@@ -42,7 +43,8 @@ public sealed record PerOutcome(
     };
 
     /// <summary>
-    /// Returns the dot product, which is the mean of <paramref name="other"/> if this is a distribution.
+    /// Returns the dot product. If this record holds the probabilities of the outcomes and <paramref name="other"/>
+    /// holds payoffs, the result is the expected payoff.
     /// </summary>
     public double Dot(PerOutcome other) => (Cc * other.Cc) + (Cd * other.Cd) + (Dc * other.Dc) + (Dd * other.Dd);
 }

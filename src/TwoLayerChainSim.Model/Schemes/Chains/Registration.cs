@@ -21,7 +21,8 @@ internal static class Registration
         // An announcement and a registration each consist of a signature and a payload of the size of a digest.
         var messageBits = Transaction.RecordBits + world.Options.Chain.SignatureSizeBits;
 
-        // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration.
+        // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration. Clock.Finish
+        // records the end of a stage, so that the episode's delay can be broken down by stage.
         await world.ForEach(Enumerable.Range(0, world.Options.MecNodes), async cell =>
         {
             await episode.SendBetweenMecNodes(episode.Task.Cells[0], cell, messageBits);
@@ -52,6 +53,9 @@ internal static class Registration
     {
         var world = episode.World;
         var publisher = SimulatedWorld.NodeOfMec(episode.Task.Cells[0]);
+
+        // Each device registers by signing the initial model's digest. A node number identifies a device or a MEC node
+        // in keys and transactions.
         ImmutableArray<int> nodes = [.. cells.SelectMany(cell => episode.DevicesIn(cell)).Select(world.NodeOfDevice)];
         var signatures = world.Keys.SignAll(nodes, initialModel.Digest);
         Transaction[] registrations = [.. nodes.Zip(signatures, (node, signature) => new Transaction(

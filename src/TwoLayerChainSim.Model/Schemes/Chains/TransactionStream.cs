@@ -3,15 +3,15 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The background transactions of one chain, when they arrive one by one. These are other users' transactions,
-/// unrelated to learning. The stream generates the arrivals and counts the outcome of each transaction.
+/// The source of one chain's background transactions, which are other users' transactions unrelated to learning. It
+/// generates their arrivals one by one and counts the outcome of each. It is not used if they arrive in batches.
 /// </summary>
 /// <remarks>
 /// They arrive at the chain's block cutter, a queue that is cut into blocks as in Hyperledger Fabric. A block is due
 /// when it is full or when its oldest request has waited for the <em>batch time</em>.
 /// </remarks>
 /// <param name="chainName">The chain's name, which selects the random stream and appears in errors.</param>
-/// <param name="cutter">The chain's queue. The stream only reads it, to detect an overload.</param>
+/// <param name="cutter">The chain's queue. This class only reads it, to detect an overload.</param>
 /// <param name="submit">Queues a transaction at the chain.</param>
 internal sealed class TransactionStream(
     SimulatedWorld world, string chainName, BlockCutter cutter, Action<ChainRequest> submit)
@@ -104,7 +104,7 @@ internal sealed class TransactionStream(
             return;
         }
 
-        // Part is the model of a learning task. A background transaction has none.
+        // Part holds a learning task's contribution to a block. It is null for a background transaction.
         submit(new ChainRequest(world.Simulator.Now, _options.SizeBits, Part: null));
     }
 }

@@ -28,8 +28,8 @@ public enum SubmissionSolution
 public sealed record CrowdsensingOptions
 {
     /// <summary>
-    /// The parameters of the negotiation. One of them, the privacy leakage, is replaced by a random value for each
-    /// device.
+    /// The parameters of the negotiation. One of them is the privacy leakage, the degree to which the edge server leaks
+    /// the data that it buys. It is replaced by a random value for each device.
     /// </summary>
     [Section]
     public DataSubmissionOptions Submission { get; init; } = new();
@@ -47,6 +47,7 @@ public sealed record CrowdsensingOptions
     [Setting("Transmitted size of a rule or an offer", "[P] two numbers and a signature", "0 bit", "1 MB")]
     public long MessageSizeBits { get; init; } = 128 * 8;
 
+    // "[P] length" means that the paper describes the timeout, but this project chose its duration.
     [Setting("How long a device waits for an offer before giving up", "Hu 2021, Sec. IV-B; [P] length", "0 t",
         "10000 t")]
     public SimDuration ReplyTimeout { get; init; } = SimDuration.FromSeconds(1);

@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// block. A repeated game between leader and requestor decides whether it is paid. A leader that defects withholds the
 /// model. A requestor that defects pays only <see cref="SettlementOptions.DefectionShare"/> of the bill, and the payees
 /// lose the rest; the paper leaves this case open.
+/// A round is an episode. An edge server is identified by the number of its cell.
 /// </remarks>
 internal sealed class TaskPayments
 {
@@ -26,6 +27,8 @@ internal sealed class TaskPayments
 
     /// <summary>The probability that the leader cooperates, for each outcome of the previous round.</summary>
     private readonly PerOutcome _leaderStrategy;
+
+    /// <summary>The repeated game between leader and requestor.</summary>
     private readonly PaymentContract _contract;
     private readonly TokenLedger _books = new();
     private readonly TokenAudit _audit = new();
@@ -71,9 +74,10 @@ internal sealed class TaskPayments
 
     private Account Requestor => new(AccountOwner.Requestor, _task);
 
+    /// <summary>The escrow account through which the requestor's payment passes to the payees.</summary>
     private Account Contract => new(AccountOwner.Contract, _task);
 
-    /// <summary>Reserves the price of a datum in an edge server's account.</summary>
+    /// <summary>Reserves the price of a datum (one item of sensing data) in an edge server's account.</summary>
     /// <returns>False if the server's unreserved balance is too low.</returns>
     public bool Reserve(int cell, Tokens payment)
     {

@@ -60,7 +60,7 @@ public static class Placement
     /// </summary>
     public static bool HasRoom(PlacementOptions options, int devices)
     {
-        // Compare the areas of discs; the factor π cancels.
+        // The available area must exceed twice the area that the devices block. The factor π cancels.
         var radius = options.Kind == PlacementKind.HotSpot ? options.HotSpotRadiusMetres : options.CellRadiusMetres;
         return (radius * radius) - (options.MinDistanceMetres * options.MinDistanceMetres)
             > 2 * devices * options.DeviceSpacingMetres * options.DeviceSpacingMetres;

@@ -59,7 +59,8 @@ internal static partial class GmlReader
             }
             else
             {
-                // LatencyError.Echo shortens any text from a file for quoting in an error message.
+                // Echo shortens a text for quoting in an error message. It is shared with the reader of latency tables,
+                // which is why it belongs to LatencyError.
                 var shortenedToken = LatencyError.Echo(token);
                 var expected = pending is null ? "a key" : $"the value of {LatencyError.Echo(pending.Key)}";
                 throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");

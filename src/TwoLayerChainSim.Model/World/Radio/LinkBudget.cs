@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Model.World;
 /// current distance, shadowing and line of sight. Each link has its own random draws, independent of other links.
 /// </summary>
 /// <param name="streams">
-/// The random streams of the replication. A link's streams for shadowing, line of sight and fading are selected by the
-/// ids of its two ends. A device's id is its <c>StableId</c>, which does not change when other cells get more devices.
+/// The random streams of the replication. Each link has streams for shadowing, line of sight and fading. The ids of the
+/// link's two ends select them. A device's id is its <c>StableId</c>. Unlike its index, this id does not change when
+/// other cells get more devices, so the link keeps its draws.
 /// </param>
 /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
 public sealed class LinkBudget(

@@ -35,7 +35,7 @@ internal static class FigureText
             return value.ToString("0.######", CultureInfo.InvariantCulture).Replace('-', '−');
         }
 
-        // The logarithm of a power of ten may come out slightly too low. Adding 1e-9 keeps Floor from losing 1.
+        // Rounding error may make Log10(100000) slightly less than 5. Adding 1e-9 makes Floor return 5, not 4.
         var power = (int)Math.Floor(Math.Log10(magnitude) + 1e-9);
         var digits = Math.Abs(power).ToString(CultureInfo.InvariantCulture).Select(digit => Superscripts[digit - '0']);
         var exponent = (power < 0 ? "⁻" : string.Empty) + string.Concat(digits);

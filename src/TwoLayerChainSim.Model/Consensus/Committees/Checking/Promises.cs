@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
 /// <summary>
 /// A record of the promises of correct replicas, used to detect contradictions. A promise is a statement that must not
-/// be contradicted later: a vote, a claim to be the leader, or a checkpoint.
+/// be contradicted later: a vote, a claim to be the leader, or a checkpoint (the digest of its state at a height).
 /// </summary>
 /// <remarks>
 /// A correct replica votes for one value per height, view and message kind. All correct replicas together have one
@@ -56,8 +56,8 @@ internal sealed class Promises
 /// </summary>
 /// <remarks>
 /// A prepare vote must be for a proposal of the view's leader. A pre-commit or commit vote needs the prepare votes of a
-/// quorum. A proposal counts as its sender's prepare vote. The checker does not know the leader. It therefore requires
-/// that some single replica proposed all the values for which correct replicas voted in the view.
+/// quorum. A proposal counts as its sender's prepare vote. The checker does not know the leader, so it only checks that
+/// a leader can exist: one replica must have proposed every value that got a correct prepare vote in the view.
 /// </remarks>
 internal sealed class PrepareVotes(int quorum)
 {

@@ -13,7 +13,7 @@ internal class DagBlock : IMessageBody
 
     /// <param name="ballot">
     /// The author's signed vote for the previous round's leader block, or for none. Its View is this block's round. Its
-    /// Height is the height of the chain at which the graph of blocks is to decide a value.
+    /// Height is the position in the chain that the replicas are deciding.
     /// </param>
     /// <param name="others">The references other than the vote.</param>
     /// <param name="payload">Digest of the value that the block carries, if any.</param>
@@ -50,6 +50,9 @@ internal class DagBlock : IMessageBody
     public virtual long SizeBits => References.Length * ReferenceBits;
 
     /// <summary>Creates a signed vote for a leader block or, with the default digest, for no leader.</summary>
+    /// <remarks>
+    /// Every signed statement names a phase. A ballot uses Commit, and a leader's signature on its block uses Prepare.
+    /// </remarks>
     public static VoteCertificate CreateBallot(VoteSigner signer, int height, int round, in Digest leader) => new(
         VotePhase.Commit, height, round, leader, [signer.Replica],
         [signer.Sign(VoteSigner.Statement(VotePhase.Commit, height, round, leader))]);
@@ -109,6 +112,7 @@ internal sealed class LeaderBlock(
     /// <summary>The digest that replicas vote for. It is the block's id, not the proposed value's digest.</summary>
     Digest IProposalBody.Vote => Id;
 
+    /// <summary>Returns a copy that proposes another value. Faulty replicas use it to alter a proposal.</summary>
     IProposalBody IProposalBody.Replace(Proposal other) =>
         new LeaderBlock(Certificate, Others, other, isRepeated: false, noVotes);
 
