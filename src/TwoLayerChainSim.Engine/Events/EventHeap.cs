@@ -2,12 +2,13 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Engine;
 
-/// <summary>The sort key of an event, with the slot in which the calendar stores the rest of it.</summary>
+/// <summary>The sort key of an event, with a reference to the event's other data.</summary>
 /// <param name="Time">Instant in nanoseconds.</param>
 /// <param name="Order">
 /// The order among events of one instant, lowest first. The high 16 bits hold the event's priority, and the low 48 bits
 /// its sequence number.
 /// </param>
+/// <param name="Slot">The index at which the event calendar stores those data. It does not affect the order.</param>
 internal readonly record struct EventKey(long Time, ulong Order, int Slot)
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -20,14 +20,17 @@ internal static partial class NameRule
 
     /// <summary>
     /// Returns whether the text is allowed as the value of a swept key. It must be a name, hyphenated words in any
-    /// script, or a finite number such as <c>-3</c> or <c>1E-05</c>.
+    /// alphabet, or a finite number such as <c>-3</c> or <c>1E-05</c>.
     /// </summary>
     public static bool IsValue(string text) =>
         IsName(text)
             || (NumberPattern().IsMatch(text) && double.IsFinite(double.Parse(text, CultureInfo.InvariantCulture)))
             || IsHyphenatedWords(text);
 
-    /// <summary>Returns the words of a text in any script, joined by hyphens. Other characters are dropped.</summary>
+    /// <summary>
+    /// Returns the words of a text in any alphabet, joined by hyphens. Spaces, punctuation and symbols separate the
+    /// words and are dropped.
+    /// </summary>
     public static string JoinWords(string text)
     {
         var spaced = text.EnumerateRunes().Select(character => IsInWord(character) ? character.ToString() : " ");

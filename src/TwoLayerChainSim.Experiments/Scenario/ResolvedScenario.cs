@@ -13,6 +13,7 @@ internal sealed class ResolvedScenario
     /// <summary>The first line of <see cref="ToYaml"/>, which marks a file as written by the tool.</summary>
     public const string FirstLine = "# Effective scenario: every key with its value.";
 
+    /// <summary>The facts that the user's training program reported; null if none has reported.</summary>
     private readonly ProgramFacts? _program;
 
     internal ResolvedScenario(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
@@ -90,11 +91,12 @@ internal sealed class ResolvedScenario
     /// </summary>
     public string ToYaml()
     {
+        // The second line is a YAML comment that names the revision of the simulation model.
         var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
         var section = "";
 
-        // Variants and what-ifs derive other scenarios from this one. So does the key compare.edge if it names an
-        // environment to use in place of the paper's (HasEdge).
+        // Three things derive other scenarios from this one: variants, what-ifs and the key compare.edge. HasEdge is
+        // true if that key makes the command compare use another environment than the paper's.
         var compare = Settings.Compare;
         var hasVariants = !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
         foreach (var (key, value, origin) in Portable)

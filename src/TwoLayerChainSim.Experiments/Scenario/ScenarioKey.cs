@@ -39,8 +39,8 @@ internal sealed record ScenarioKey
     public required string Default { get; init; }
 
     /// <summary>
-    /// The value that reproduces the results of the releases before this key was added; null for a key that the first
-    /// release had.
+    /// The value with which the simulator behaves as it did before this key was added. It is null if the key has
+    /// existed since the first release.
     /// </summary>
     public string? Before { get; init; }
 
@@ -143,7 +143,7 @@ internal static class ScenarioKeys
     public static int IndexOf(string path) => Table.IndexOf(path);
 
     /// <summary>Returns the current name of a key that may have been renamed.</summary>
-    public static string GetCurrentName(string path) => RenamedWords.GetCurrentName(path, IsKey);
+    public static string GetCurrentName(string path) => RenamedWords.GetCurrentName(path, isKnown: IsKey);
 
     /// <summary>Returns the text of a key's value with renamed choices replaced by their current names.</summary>
     public static string GetCurrentValue(string path, string value)

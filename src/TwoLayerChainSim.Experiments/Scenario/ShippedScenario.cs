@@ -13,8 +13,8 @@ internal sealed record ShippedScenario(string FileName)
     private const string GameFolder = "games/";
 
     /// <summary>
-    /// The commands that have a section of the same name in a scenario. A file with several of these sections is meant
-    /// for the one that comes first in this list.
+    /// The commands whose settings are in a scenario section with the command's name, such as <c>sweep:</c>. If a file
+    /// has several of these sections, it is meant for the command that comes first in this list.
     /// </summary>
     private static readonly string[] CommandSections = ["plan", "map", "sweep", "stress", "compare"];
 

@@ -13,7 +13,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// </summary>
 /// <param name="Rules">Creates the protocol's rules for one node.</param>
 /// <param name="NeedsAcknowledgements">
-/// True if a block is ordered only after a quorum of blocks has referenced it, as in Starfish.
+/// True if a block is ordered only after a quorum of committed blocks has referenced it, as in Starfish. Each such
+/// reference is called an acknowledgement.
 /// </param>
 internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rules, bool NeedsAcknowledgements = false)
 {
@@ -28,7 +29,9 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
     /// <summary>Each link delay varies uniformly by up to this share in either direction.</summary>
     private const double Jitter = 0.03;
 
-    /// <summary>Period at which a node sends its collected echoes (acknowledgements of received blocks).</summary>
+    /// <summary>
+    /// Period at which a node sends its collected echoes. An echo is a message that confirms the receipt of a block.
+    /// </summary>
     private const double EchoBatchMs = 5;
 
     /// <summary>Period at which a polling node checks whether it can commit.</summary>
@@ -163,7 +166,8 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
             // RequiredEchoes counts the author's own echo, so 1 means that the protocol sends no echoes.
             var isPolled = testbed.HasTimers && rules.RequiredEchoes == 1;
             return new DagNode(
-                rules, context, application, height: 0, CountedRounds + (2 * MarginRounds), RecordCommit);
+                rules, context, application, height: 0, commits: CountedRounds + (2 * MarginRounds),
+                committed: RecordCommit);
 
             void RecordCommit(Vertex leader)
             {

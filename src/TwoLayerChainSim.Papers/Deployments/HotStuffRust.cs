@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// regions, with the 3-chain and the 2-chain commit rule.
 /// </summary>
 /// <remarks>
-/// A row is one measured configuration. It is simulated in three ways: with link delays alone, with added transaction
-/// load, and with a processing time per message. That time is fitted to the first row. Simulated times are means over
-/// placements, which are random assignments of the replicas to the regions.
+/// A row is one measured configuration. It is simulated in three ways: with link delays alone, with link delays and the
+/// transaction load, and with link delays and a processing time per message. That time is fitted to the first row.
+/// Simulated times are means over placements, which are random assignments of the replicas to the regions.
 /// </remarks>
 internal sealed class HotStuffRust() : Reproduction(
     "real/hotstuff-rust", "Latency of HotStuff between five regions of AWS",
@@ -48,6 +48,9 @@ internal sealed class HotStuffRust() : Reproduction(
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
             };
+
+            // Each placement is a replication with its own random streams. Decide simulates one decision, and First is
+            // the time from the proposal to the first commit.
             return Enumerable.Range(0, placements)
                 .Average(placement => deployment.Decide(settings.Streams(placement)).First.TotalSeconds * 1e3);
         }

@@ -29,8 +29,8 @@ internal sealed class DataSubmission() : Game(
     {
         var options = Mechanism with { PrivacyLeakage = PrivacyLeakage };
 
-        // The rule v*(s) is defined only if the device's privacy loss per unit of value is greater than 1. The paper
-        // writes this loss as eta × xi.
+        // The paper's linear rule v*(s) needs a privacy loss per unit of value greater than 1. Otherwise the device
+        // asks for either 0 or the maximum value. The paper writes this loss as eta × xi ("eta xi" below).
         if (options.LossPerValue <= 1)
         {
             file.Reject(
@@ -48,6 +48,8 @@ internal sealed class DataSubmission() : Game(
 
         var game = new SubmissionGame(options);
         var outcome = game.Solve();
+
+        // Published returns the paper's solution. It is null only without a linear rule, which the checks above reject.
         var published = game.Published()!.Value;
         return new GameResult
         {
@@ -77,6 +79,7 @@ internal sealed class DataSubmission() : Game(
     private static ResultTable CreateTable(
         SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
             "submission", "Submission of a datum",
+            // The column "reading" says which solution a row shows: the exact optimum or the paper's.
             ["reading", "profit", "value", "probability", "payment", "server_utility", "device_utility"],
             [
                 [
@@ -102,6 +105,7 @@ internal sealed class DataSubmission() : Game(
             "Utilities by the offered profit",
             "Utilities per period of server and device against the profit that the server offers, when the device "
                 + "answers by its rule.",
+            // The unit "1" marks a dimensionless number.
             new FigureAxis("profit", "Offered profit", Unit: "1"),
             new FigureAxis("utility", "Utility per period", Unit: "1"),
             CurveChart.Curve(

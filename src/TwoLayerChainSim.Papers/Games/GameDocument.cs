@@ -10,7 +10,7 @@ public static class GameDocument
     /// <summary>The page's path in the repository.</summary>
     public const string FileName = "docs/games.md";
 
-    /// <summary>The allowed values of the key <c>kind</c>.</summary>
+    /// <summary>The allowed values of a game file's key <c>kind</c>, which selects the game.</summary>
     public static IReadOnlyList<string> Kinds { get; } = [.. GameCatalog.All.Select(game => game.Kind)];
 
     /// <summary>Returns the page with its generated section brought up to date.</summary>
@@ -29,7 +29,8 @@ public static class GameDocument
                 .Append($"[{game.Kind}.yaml](../topologies/games/{game.Kind}.yaml).\n\n");
             Append(text, GameCatalog.GetKeys(game));
 
-            // NewClient returns an item of the game file's list "clients", or null if the game has no such list.
+            // Some game files have a list "clients", which describes the players. NewClient returns a default item of
+            // that list, whose keys are documented here. It returns null if the game has no such list.
             if (game.NewClient() is { } client)
             {
                 text.Append("\nItems of its list `clients`:\n\n");

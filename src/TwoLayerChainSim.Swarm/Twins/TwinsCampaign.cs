@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Swarm.Twins;
 /// <remarks>
 /// A schedule is one test case. It fixes the leader and the network partition of each view, encoded as an integer.
 /// </remarks>
+/// <param name="Events">Number of simulation events executed in all schedules.</param>
 /// <param name="AllDecided">Number of schedules in which all three correct replicas decided.</param>
 /// <param name="SomeDecided">Number of schedules in which only one or two of them decided.</param>
 /// <param name="Broken">Number of schedules in which a checker found a violation.</param>
@@ -18,7 +19,7 @@ internal sealed record TwinsReport(
 
 /// <summary>
 /// An exhaustive Twins test of a protocol (Bano et al., OPODIS 2021), in which one of four replicas runs as two nodes
-/// with one identity. It runs all schedules of leaders and partitions, or every n-th one, in parallel.
+/// with one identity. It runs all schedules of leaders and partitions, or an evenly spaced sample of them, in parallel.
 /// </summary>
 /// <param name="judge">
 /// The protocol whose quorum size the checkers require; null for <paramref name="protocol"/>. To test a protocol with a
@@ -57,6 +58,8 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
     private TwinsReport RunSchedule(int schedule, int views)
     {
         var result = new TwinsRun(schedule, views).Run(protocol, judge);
+
+        // Each replica has one identity. The replica that runs as two nodes is the only faulty one.
         const int correctReplicas = TwinsSpace.Identities - 1;
         return new TwinsReport(
             Schedules: 1,

@@ -10,7 +10,10 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private const int ListLimit = 1_000;
     private const double ClockResolutionSeconds = 1e-9;
 
-    /// <summary>Seconds in one <c>t</c>; set as soon as the key <c>time-unit</c> has been read.</summary>
+    /// <summary>
+    /// The length in seconds of the scenario's time unit <c>t</c>, in which durations may be written. It is 0.1 until
+    /// the key <c>time-unit</c> has been read.
+    /// </summary>
     public double TimeUnitSeconds { get; set; } = 0.1;
 
     /// <summary>The recorded hashes of input files; set as soon as the key <c>input-files</c> has been read.</summary>
@@ -20,6 +23,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     /// <param name="folder">Folder to which paths are relative; null when the value does not come from a file.</param>
     public ScenarioValue? Parse(ScenarioKey key, ScenarioNode node, string? folder)
     {
+        // Variants are named sets of changed keys. This nested mapping has a reader of its own.
         if (key.Kind == KeyKind.Variants)
         {
             return new VariantReader(diagnostics, this, key).Read(node, folder);
@@ -153,7 +157,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return CreateWord(node.Value);
         }
 
-        // Accept the former name of a choice, unless replacing the name is not enough and a field must be added too.
+        // Accept the former name of a choice, unless it implied a further field (Adds) that the user must now write.
+        // For example, the former fault kind "pause" is now "crash" with the field "pause: true".
         var renamed = RenamedWords.Find(node.Value, key.IsChoice);
         if (renamed is null || renamed.Adds.Length > 0)
         {
@@ -294,6 +299,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             path = found;
         }
 
+        // Results record the machine-independent name. The simulator opens the full path, which Text holds.
         return File.Exists(path)
             ? Quoted(name) with { Text = path, FileName = name }
             : Reject(key, node, "no such file");

@@ -25,7 +25,7 @@ internal sealed record Preparation(
 
     /// <summary>Loads the data, creates the factories and checks that the runs can be built.</summary>
     /// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
-    /// <param name="programs">The user's learning programs; null if no run will be executed.</param>
+    /// <param name="programs">The user's training programs. Null if the caller only checks the input.</param>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
     public static Preparation Create(
         ResolvedScenario scenario,
@@ -66,8 +66,8 @@ internal sealed record Preparation(
             CheckFirstRun(point, factories[point]);
         }
 
-        // A point is overloaded if its background transactions exceed the capacity of a link or a chain. Such points
-        // are normally skipped, but a study that consists only of them is rejected.
+        // A point is overloaded if its background transactions exceed the capacity of a link or a chain. The runs of
+        // such a point are skipped later. If that would leave no run at all, the study is rejected now.
         var hasOnlySchemeRuns = schemeRuns.Length > 0 && schemeRuns.Length == runs.Count;
         if (hasOnlySchemeRuns && schemeRuns.All(run => factories[run.Scenario].OverloadReason is not null))
         {
@@ -99,8 +99,8 @@ internal sealed record Preparation(
     /// </summary>
     private static void CheckFirstRun(ResolvedScenario point, RunFactory factory)
     {
-        // Without training, one device per cell reveals the same errors as many, and is faster to build.
-        // With 0 episodes, the run consists only of the setup before the first episode.
+        // A point that trains is built unchanged. A timing-only point is reduced to 0 episodes and one device per cell,
+        // which reveals the same errors and is faster to build.
         var change = point.Trains ? null : new RunChange(Episodes: 0, world => world with { DevicesPerMec = 1 });
         var run = AttributeErrors(
             point,

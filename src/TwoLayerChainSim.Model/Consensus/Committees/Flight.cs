@@ -33,18 +33,27 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     /// </summary>
     private long[] _arrivals = [];
 
-    /// <summary>By receiver, a network fault's decision to hold, duplicate or drop the message.</summary>
+    /// <summary>
+    /// The verdict for each receiver. Here a verdict is a network fault's decision to pass, hold, duplicate or drop the
+    /// message.
+    /// </summary>
     private MessageVerdict[]? _verdicts;
 
     private ConsensusMessage _message;
     private SimTime _sentAt;
 
-    /// <summary>The step of the causal trace at which the message was sent; null if no trace is recorded.</summary>
+    /// <summary>
+    /// The step of the causal trace at which the message was sent; null if no trace is recorded. The causal trace
+    /// records which event led to which, to explain delays.
+    /// </summary>
     private CausalStep? _sendingStep;
 
     private bool _hasVerdicts;
 
-    /// <summary>True from <see cref="Begin"/> until the transport has accepted the transmission.</summary>
+    /// <summary>
+    /// True from <see cref="Begin"/> until <see cref="ScheduleArrivals"/>, while the host hands the message to the
+    /// transport.
+    /// </summary>
     private bool _isBeingSent;
 
     private int _pendingDeliveries;
@@ -99,7 +108,9 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
         _arrivals[_arrivalCount++] = (delay.Nanoseconds << ReceiverBits) | (uint)receiver;
     }
 
-    /// <summary>Schedules the first arrival, after the transport has accepted the transmission.</summary>
+    /// <summary>
+    /// Schedules the first arrival. The host calls this after it has handed the message to the transport.
+    /// </summary>
     public void ScheduleArrivals()
     {
         _isBeingSent = false;

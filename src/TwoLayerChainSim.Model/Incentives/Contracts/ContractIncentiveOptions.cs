@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// rewards of Feng et al. 2022.
 /// </summary>
 /// <remarks>
-/// Devices are grouped into types by data quality ("local accuracy"). The task publisher offers each type an item: a
-/// CPU frequency and a reward. The source "[P]" marks a choice made by this project.
+/// Devices are grouped into types by the quality of their data, which the paper calls "local accuracy". A higher
+/// accuracy means better data. The task publisher offers each type an item of the contract: a CPU frequency at which to
+/// train, and a reward for doing so. The source "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record ContractIncentiveOptions
 {
@@ -57,6 +58,7 @@ public sealed record ContractIncentiveOptions
         "[P] with measured speeds, 1.4 times that of the slowest device", "1 kHz", "1000 GHz")]
     public double FrequencyUnitHz { get; init; } = 2e9;
 
+    // Tokens are the money of the simulation.
     [Setting("Tokens per reward unit of the contract", "[P]", 1e-6, 1e6)]
     public double RewardUnit { get; init; } = 0.01;
 
@@ -74,9 +76,9 @@ public sealed record ContractIncentiveOptions
         "Feng 2022, Table 1; [P] value", 0, 1e6)]
     public double RelayReward { get; init; } = 1;
 
-    /// <summary>
-    /// Creates the contract problem of an episode from the shares of the types and the number of devices.
-    /// </summary>
+    /// <summary>Creates the input from which the optimal items of an episode are computed.</summary>
+    /// <param name="shares">The fraction of the devices that belongs to each type, lowest accuracy first.</param>
+    /// <param name="devices">The number of devices.</param>
     public ContractOptions ProblemFor(IReadOnlyList<double> shares, int devices) => new()
     {
         Types = ContractOptions.WithShares(shares, AccuracyLow, AccuracyHigh),

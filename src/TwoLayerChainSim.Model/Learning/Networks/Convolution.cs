@@ -17,7 +17,10 @@ internal sealed class Convolution
     /// <param name="side">Height and width of the image.</param>
     /// <param name="kernel">Height and width of a patch.</param>
     /// <param name="stride">Distance between two patches.</param>
-    /// <param name="patch">The dense layer, with kernel × kernel × channels inputs and one output per filter.</param>
+    /// <param name="patch">
+    /// The shape of the dense layer that is applied to each patch. It has kernel × kernel × channels inputs and one
+    /// output per filter.
+    /// </param>
     public Convolution(int side, int kernel, int stride, LayerShape patch)
     {
         var channels = patch.Inputs / (kernel * kernel);

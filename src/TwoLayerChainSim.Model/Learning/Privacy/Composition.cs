@@ -15,7 +15,7 @@ public static class Composition
     /// <param name="epsilon">Epsilon of each release, above 0.</param>
     /// <param name="delta">Delta of each release, in [0, 1).</param>
     /// <param name="releases">At least 1.</param>
-    /// <param name="total">The limit on the total delta, which is the delta of all releases together.</param>
+    /// <param name="total">The largest delta that all releases together may have (the total delta).</param>
     /// <returns>The total epsilon; null if even the smallest total delta exceeds <paramref name="total"/>.</returns>
     public static double? Epsilon(double epsilon, double delta, int releases, double total)
     {
@@ -42,7 +42,9 @@ public static class Composition
     /// </summary>
     /// <remarks>
     /// The worst case is randomised response, in which each release lies with probability 1 / (1 + e^epsilon). Each
-    /// number of lies contributes its binomial probability times 1 - e^(total epsilon - privacy loss of that outcome).
+    /// number of lies contributes its binomial probability times 1 - e^(total epsilon - privacy loss). The privacy loss
+    /// of an outcome is (releases - 2 · lies) · epsilon. Only outcomes with fewer than i lies contribute, because only
+    /// their loss exceeds the total epsilon.
     /// </remarks>
     private static double ComputePureDelta(double epsilon, int releases, int i) => Enumerable.Range(0, i).Sum(lies =>
     {

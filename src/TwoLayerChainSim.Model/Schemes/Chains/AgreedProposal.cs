@@ -23,7 +23,8 @@ internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : 
             return true;
         }
 
-        // The digests differ. Accept the block if its digest is genuine and only its time stamp differs from ours.
+        // The digests differ. Accept the block if the proposed digest matches its header, and that header differs from
+        // this replica's header only in the time stamp.
         return proposal.Content is Block block && own.Content is Block ownBlock
             && block.Header.ComputeDigest() == proposal.Value
             && block.Header with { Time = ownBlock.Header.Time } == ownBlock.Header;

@@ -17,8 +17,8 @@ internal sealed record DecisionRequest
     public required ChainLayers Layer { get; init; }
 
     /// <summary>
-    /// False if the block holds no model, only transactions of the chain's other users. The episode that is passed with
-    /// such a block determines the active faults. Its metrics do not count the block.
+    /// Whether an episode's metrics count the block. False if the block holds no model, only transactions of the
+    /// chain's other users. <c>Chain.Decide</c> still needs an episode for such a block, to find the active faults.
     /// </summary>
     public bool IsChargedToEpisode { get; init; } = true;
 
@@ -66,7 +66,10 @@ internal sealed record DecisionRequest
     /// </summary>
     public required ImmutableArray<RelayedEntry> Relayed { get; init; }
 
-    /// <summary>The MEC nodes that store the block. Default none.</summary>
+    /// <summary>
+    /// The MEC nodes that store the block. If tasks share such a node, the block waits there behind other blocks. By
+    /// default the list is empty, and storing takes its time without any queue.
+    /// </summary>
     public ImmutableArray<int> StoredAt { get; init; } = [];
 }
 
@@ -113,10 +116,12 @@ internal class Chain(SimulatedWorld world, string name)
             request = AddEntryChecks(request);
         }
 
-        // Run the consensus with the scenario's faults.
+        // Give the members their stakes, which proof of stake needs. Then run the consensus with the scenario's faults.
         var members = world.Options.Chain.WithStakes(request.Members);
         var wiring = ApplyFaults(episode, request, members);
-        var (run, height, outcome) = await RunConsensus(request, wiring, members);
+
+        // One execution of the protocol may decide several blocks. heightInRun is this block's index among them.
+        var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
         if (request.IsChargedToEpisode)
         {
             CountCosts(episode, request, wiring, outcome);
@@ -128,7 +133,7 @@ internal class Chain(SimulatedWorld world, string name)
             // does not count as lost.
             if (await WaitForEarlierBlocks(request))
             {
-                RecordFailure(episode, request, wiring, run, outcome);
+                RecordFailure(episode, request, wiring, committeeRun, outcome);
             }
 
             return null;
@@ -136,9 +141,11 @@ internal class Chain(SimulatedWorld world, string name)
 
         if (request.Layer == ChainLayers.Global && request.IsChargedToEpisode)
         {
+            // The episode reports the latencies of its last decision on the global chain.
             episode.Counts = episode.Counts with
             {
-                Decided = DecisionTimes.Of(outcome, request.Options.FirstLeader, run.Committee.Quorum, request.Client),
+                Decided = DecisionTimes.Of(
+                    outcome, request.Options.FirstLeader, committeeRun.Committee.Quorum, request.Client),
             };
         }
 
@@ -150,8 +157,8 @@ internal class Chain(SimulatedWorld world, string name)
         }
 
         var block = (Block)outcome.Decisions[0].Proposal.Content!;
-        var certified = block with { Certificate = run.Certify(height) };
-        return Append(certified, run.Committee, request.Relayed, request.FurtherCheck);
+        var certified = block with { Certificate = committeeRun.Certify(heightInRun) };
+        return Append(certified, committeeRun.Committee, request.Relayed, request.FurtherCheck);
     }
 
     /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>
@@ -160,8 +167,8 @@ internal class Chain(SimulatedWorld world, string name)
         request.InFlight?.WaitForTurn() ?? Task.FromResult(true);
 
     /// <summary>
-    /// Makes each member check the block's entries once, and extends the timeouts by twice the slowest member's time
-    /// for that.
+    /// Makes each member check the block's entries once. The timeouts grow by twice the slowest member's time for that,
+    /// so that the checks alone cause no view change.
     /// </summary>
     private DecisionRequest AddEntryChecks(DecisionRequest request)
     {
@@ -301,6 +308,7 @@ internal class Chain(SimulatedWorld world, string name)
             return RecordLoss(episode, relayed);
         }
 
+        // No storing MEC nodes are named, so storing takes its time without any queue.
         await episode.Store();
         return Append(block, committee: null, relayed);
     }

@@ -35,8 +35,8 @@ internal sealed class ActivityCounter
     public IReadOnlySet<QualityCheck> Checks => _checks;
 
     /// <summary>
-    /// The largest number of MEC nodes that malfunctioned in one episode. An episode is ignored if the scheme never
-    /// relied on a malfunctioning node in it.
+    /// The largest number of MEC nodes that malfunctioned in one episode. An episode counts only if the scheme used
+    /// such a node in it, for example to forward an update or to publish a model.
     /// </summary>
     public int MalfunctioningNodes { get; private set; }
 
@@ -58,7 +58,7 @@ internal sealed class ActivityCounter
         }
     }
 
-    /// <summary>Records that the scheme relied on a malfunctioning MEC node.</summary>
+    /// <summary>Records that the scheme used a malfunctioning MEC node.</summary>
     /// <param name="nodesInEpisode">The number of MEC nodes that malfunction in that episode.</param>
     public void AddMalfunction(int nodesInEpisode)
     {

@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// The estimate treats the uplink, the downlink and each D2D channel as a queue that works at its mean rate, and keeps
 /// the time at which each will be free. If D2D has no band of its own, a busy D2D channel borrows bandwidth from the
 /// uplink and so adds to the uplink's queue too. A device that cannot reach all voters over D2D always uses the base
-/// station, whose multicast also serves the near voters. All times are simulated seconds.
+/// station. The base station then delivers the message to all voters, including those in the device's D2D range. All
+/// times are simulated seconds.
 /// </remarks>
 internal sealed class LinkChoice
 {
@@ -97,8 +98,9 @@ internal sealed class LinkChoice
             var uplinkTimeWithD2d = (isForMec ? uploadTime : 0) + (_borrowedShare * broadcastTime);
             var d2dEnd = Math.Max(broadcastEnd, uplinkStart + uplinkTimeWithD2d);
 
-            // The slower of the two cellular hops limits the cell's throughput. D2D must not occupy the uplink for
-            // longer than that hop would take, even if this one message arrived sooner.
+            // Over the base station, the slower of upload and download limits the cell's throughput. If D2D occupied
+            // the uplink for longer than that, it would lower the throughput. D2D is then not chosen, even if this one
+            // message would arrive sooner.
             var keepsThroughput = uplinkTimeWithD2d <= Math.Max(uploadTime, downloadTime);
             if (keepsThroughput && d2dEnd + _d2dLatency < cellularEnd + _cellularLatency)
             {

@@ -63,8 +63,8 @@ public sealed class LatencyMatrix
         var links =
             from a in Enumerable.Range(0, count)
             from b in Enumerable.Range(a + 1, count - a - 1)
-            let delayMs = new NormalDistribution(GetOneWayMs(placeOfNode[a], placeOfNode[b]), 0)
-            select new BackboneLink(a, b, rateBitsPerSecond, new DelayDistribution(delayMs, Millisecond));
+            let delayMs = new NormalDistribution(mu: GetOneWayMs(placeOfNode[a], placeOfNode[b]), sigma: 0)
+            select new BackboneLink(a, b, rateBitsPerSecond, new DelayDistribution(delayMs, Unit: Millisecond));
         return new BackboneGraph([.. Enumerable.Range(0, count).Select(CreateNode)], [.. links])
         {
             // Always take the direct link, even where a detour would be faster, so that the measured delays apply.

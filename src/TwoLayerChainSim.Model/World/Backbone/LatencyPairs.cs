@@ -6,8 +6,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 internal static class LatencyPairs
 {
+    /// <summary>Reads the round trips of all pairs into a table.</summary>
     /// <param name="columns">The columns of the two places and of the delay.</param>
-    /// <param name="cells">The rows of the file.</param>
+    /// <param name="cells">The content of the file, split into rows and table cells.</param>
     /// <param name="scale">
     /// The converter to round trips in ms. It learns the unit, and whether delays are one-way, from the heading of the
     /// delay column and from free text in the file, such as a title.

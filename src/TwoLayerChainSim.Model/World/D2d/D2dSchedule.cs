@@ -4,11 +4,11 @@ namespace TwoLayerChainSim.Model.World;
 /// An assignment of device-to-device channels to the members of a group, with the resulting interference. Immutable.
 /// </summary>
 /// <remarks>
-/// A group is the devices of one cell's local chain. Two members conflict if they are in range of each other or of a
-/// common member. Members on one channel that conflict, directly or through others, form a <em>turn set</em> and send
-/// one at a time. Other turn sets on that channel are assumed to interfere all the time, which is conservative. Their
-/// signals count at the mean channel gain, without random fading. A member's <em>hearers</em> are the members in its
-/// range; without any, it does not transmit.
+/// A group is the devices of one cell's local chain. A member's <em>hearers</em> are the members in its radio range;
+/// without any, it does not transmit. Two members conflict if they hear each other or have a common hearer. Members on
+/// one channel that are connected by a chain of conflicts form a <em>turn set</em>, and send one at a time. Other turn
+/// sets on that channel are assumed to interfere all the time, which is conservative. Their signals count at the mean
+/// channel gain, without random fading.
 /// </remarks>
 public sealed class D2dSchedule
 {
@@ -39,7 +39,8 @@ public sealed class D2dSchedule
                 turns[member] = transmitters[labels[i]];
                 var links = group.Hearers[member].Select(hearer => group.Link(member, hearer) with
                 {
-                    // Interference power (W) divided by noise density (W/Hz) has the unit Hz.
+                    // The power (W) that the hearer receives from the other turn sets, divided by the noise density
+                    // (W/Hz). The quotient has the unit Hz.
                     InterferenceToNoiseHz =
                         D2dChannelLoad.InterferenceHz(group, hearer, transmitters, labels, labels[i]),
                 });

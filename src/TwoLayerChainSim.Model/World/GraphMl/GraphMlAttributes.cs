@@ -3,7 +3,8 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>A GraphML attribute that the backbone import supports.</summary>
 /// <param name="Domain">The kind of element that has the attribute: "node" or "edge".</param>
 /// <param name="Names">
-/// Accepted names, case-insensitive, in order of precedence. The Internet Topology Zoo's name comes first.
+/// Accepted names, case-insensitive, in order of precedence. If the Internet Topology Zoo (a public collection of real
+/// networks in GraphML) has the attribute, its name comes first.
 /// </param>
 /// <param name="Meaning">Description for the documentation, with the unit.</param>
 public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
@@ -144,7 +145,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
 
     /// <summary>
     /// Returns an element's value of an attribute. Of several matching keys, the first with a non-blank value counts.
-    /// The result is blank or null if there is no such key.
+    /// Otherwise the result is the first blank value, or null if the element has no value at all.
     /// </summary>
     private string? Value(NetworkAttribute attribute, IReadOnlyDictionary<string, string> data)
     {

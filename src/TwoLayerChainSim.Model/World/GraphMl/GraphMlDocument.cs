@@ -5,7 +5,9 @@ namespace TwoLayerChainSim.Model.World;
 /// domain and name.
 /// </summary>
 /// <param name="Domain">The kind of element that has the attribute: "node", "edge", "graph" or "all".</param>
-/// <param name="Type">boolean, int, long, float, double or string; some tools write the non-standard integer.</param>
+/// <param name="Type">
+/// "boolean", "int", "long", "float", "double" or "string". Some tools write "integer", which is not standard GraphML.
+/// </param>
 /// <param name="Default">Value where an element has none; null when there is no default.</param>
 public sealed record GraphMlKey(string Id, string Domain, string Name, string Type, string? Default);
 

@@ -59,7 +59,10 @@ public class DevicePositions
             : WalkRandomly(device, areas[device.Id], options, streams);
     }
 
-    /// <summary>Shares the paths of another instance, for the subclass that keeps this type's former name.</summary>
+    /// <summary>
+    /// Creates a copy that shares the paths of the original. It exists for the obsolete subclass <c>Whereabouts</c>,
+    /// which keeps this type's former name usable.
+    /// </summary>
     private protected DevicePositions(DevicePositions original)
     {
         _simulator = original._simulator;

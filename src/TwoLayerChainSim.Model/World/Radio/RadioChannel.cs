@@ -10,9 +10,10 @@ namespace TwoLayerChainSim.Model.World;
 /// <remarks>
 /// Rates are recomputed in one event whenever the set of active senders changes and, with block fading, when a
 /// coherence block (a period of constant gain) ends. They are constant in between, so completion times are exact to the
-/// nanosecond. A long transfer skips hundreds of coherence blocks at once (see <see cref="FadingSum"/>). An idle
-/// channel has no events. Transmit power does not depend on the share, and propagation within a cell is neglected. The
-/// optional <see cref="Simulator.Causes"/> records which event caused which, to explain delays.
+/// nanosecond. A long transfer needs no event for each block: <see cref="FadingSum"/> approximates the bits of hundreds
+/// of blocks at once. An idle channel has no events. Transmit power does not depend on the share, and propagation
+/// within a cell is neglected. The optional <see cref="Simulator.Causes"/> records which event caused which, to explain
+/// delays.
 /// </remarks>
 /// <param name="listener">Notified when the channel becomes busy or idle.</param>
 /// <param name="sent">Called with the sender and the airtime of each completed transfer.</param>
@@ -22,7 +23,9 @@ public sealed class RadioChannel(
     IOccupancyListener? listener = null,
     Action<int, SimDuration>? sent = null) : IEventHandler
 {
-    /// <summary>The share of the bandwidth that cannot be lent.</summary>
+    /// <summary>
+    /// The fraction of the bandwidth that the channel always keeps, however much it lends to other uses such as D2D.
+    /// </summary>
     internal const double MinimumAvailableFraction = 0.05;
 
     private readonly TransferQueues _waiting = new();
@@ -191,6 +194,7 @@ public sealed class RadioChannel(
             }
         }
 
+        // Restore the cause that was current before the callbacks.
         causes?.Return(causeBeforeCallbacks!);
     }
 
@@ -211,6 +215,8 @@ public sealed class RadioChannel(
             if (transmission.HasEnded(now))
             {
                 var queue = transmission.Queue;
+
+                // TryClose removes the queue if no transfer waits in it.
                 var wasEmpty = _waiting.TryClose(queue);
                 if (wasEmpty)
                 {

@@ -5,7 +5,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// The <em>share</em> is the sender's current part of the channel bandwidth. The rate changes with the share, and with
-/// the fading gain, which is constant during a <em>coherence block</em>.
+/// the fading gain. Time is divided into <em>coherence blocks</em> (here just "blocks"), each with its own gain.
+/// With <c>FadingMode.Block</c> the gain of a transfer changes with each block. With <c>FadingMode.PerTransfer</c> a
+/// transfer keeps the gain of the block in which it starts.
 /// </remarks>
 internal struct Transmission
 {
@@ -127,17 +129,20 @@ internal struct Transmission
     }
 
     /// <summary>
-    /// Returns the time of the next update, normally the end of the current block. If the remaining
-    /// <paramref name="bits"/> almost certainly need many more blocks, those blocks are skipped to save events.
+    /// Returns the time of the next update, normally the end of the current block. If the transfer almost certainly
+    /// needs many more blocks, the update comes after those blocks, which saves events.
     /// </summary>
-    private readonly SimTime NextUpdateTime(double bits)
+    /// <param name="bitsAfterBlock">The bits that remain at the end of the current block.</param>
+    private readonly SimTime NextUpdateTime(double bitsAfterBlock)
     {
         var coherence = _options.CoherenceTime;
 
-        // The rate of a block per Hz is its spectral efficiency. To carry the bits, the efficiencies of the remaining
-        // blocks must add up to this sum. BlocksBelow returns a number of blocks that almost certainly stay below the
-        // sum. It returns 0 if they are too few to be worth skipping.
-        var spectralEfficiencySum = bits / (_shareHz * coherence.TotalSeconds);
+        // A block's spectral efficiency is its rate per Hz. The transfer ends when the efficiencies of the following
+        // blocks add up to this sum.
+        var spectralEfficiencySum = bitsAfterBlock / (_shareHz * coherence.TotalSeconds);
+
+        // BlocksBelow returns a number of blocks that almost certainly do not reach the sum. It returns 0 if they are
+        // too few to be worth skipping.
         var skippedBlocks = FadingSum.BlocksBelow(Transfer.Path.MeanWorstSnr(_shareHz), spectralEfficiencySum);
         return skippedBlocks * coherence.TotalSeconds < LongestTransferSeconds
             ? GainEndsAt + (coherence * (long)skippedBlocks)

@@ -18,7 +18,7 @@ internal static class OverviewFigure
     /// <param name="accuracyByTime">The accuracy over simulated time in the measured environment.</param>
     /// <param name="delay">
     /// The delay in the measured environment: the time that a blockchain adds to plain federated learning, or the whole
-    /// episode delay if the study has no design without a blockchain.
+    /// episode delay if the study has no scheme without a blockchain.
     /// </param>
     /// <param name="measured">The settings of the training runs in the measured environment.</param>
     public static Figure Build(
@@ -37,14 +37,15 @@ internal static class OverviewFigure
         var isAddedTime = delay.Y.Column == TimeFigures.AddedDelayColumn;
         Figure[] subplots =
         [
+            // The titles call a scheme a "design".
             paperAccuracy with { Title = "(a) Paper's conditions: each design's own defence" },
             paperDelay with { Title = "(b) Paper's conditions: episode delay" },
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },
             delay with { Title = $"(d) {environment}: {(isAddedTime ? "time that the chain adds" : "episode delay")}" },
         ];
 
-        // The figure's own curves have no points; they form the legend that all panels share.
-        var designs = subplots.SelectMany(subplot => subplot.Curves).DistinctBy(curve => curve.Scheme);
+        // All panels share one legend. To fill it, the combined figure gets one curve per scheme, without points.
+        var legendCurves = subplots.SelectMany(subplot => subplot.Curves).DistinctBy(curve => curve.Scheme);
         return new Figure
         {
             Id = Id,
@@ -55,7 +56,7 @@ internal static class OverviewFigure
             WidthMillimetres = Figure.TwoColumns,
             X = delay.X,
             Y = delay.Y,
-            Curves = [.. designs.Select(curve => curve with { Points = [] })],
+            Curves = [.. legendCurves.Select(curve => curve with { Points = [] })],
             Subplots = [.. subplots],
             HasSummaryTable = false,
         };
