@@ -10,6 +10,9 @@ internal static class ScenarioSource
     /// <summary>
     /// The scenario keys that the option <c>--quick</c> lowers to shorten a study, with their maxima.
     /// </summary>
+    /// <remarks>
+    /// Each key counts repetitions. A trial of the command <c>stress</c> simulates one decision of a committee.
+    /// </remarks>
     private static readonly (string Key, int Maximum)[] QuickLimits =
         [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 

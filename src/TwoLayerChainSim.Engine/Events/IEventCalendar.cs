@@ -58,7 +58,7 @@ public interface IEventHandler
 {
     /// <summary>Called by the event loop at the event's instant.</summary>
     /// <param name="token">
-    /// The number given when the event was scheduled, e.g. a message slot or a timer generation.
+    /// The number given when the event was scheduled. The handler defines its meaning, e.g. the index of a message.
     /// </param>
     void Handle(long token);
 }

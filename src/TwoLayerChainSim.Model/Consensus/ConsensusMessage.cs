@@ -17,8 +17,8 @@ public readonly record struct ConsensusMessage(
     public int From { get; init; }
 
     /// <summary>
-    /// Index of the protocol instance that the message belongs to. Redundant BFT runs several instances in parallel, of
-    /// which only instance 0 decides. Protocols with one instance use 0.
+    /// Index of the protocol instance that the message belongs to. The protocol Redundant BFT (RBFT) runs several
+    /// instances in parallel, of which only instance 0 decides. All other protocols use 0.
     /// </summary>
     public int Instance { get; init; }
 }

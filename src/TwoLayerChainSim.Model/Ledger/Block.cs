@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// <param name="Chain">Name of the chain, which binds the block to it; 1 to 64 ASCII characters.</param>
 /// <param name="Height">Position in the chain, from 0.</param>
 /// <param name="Previous">Digest of the previous block's header; all zero at height 0.</param>
-/// <param name="Proposer">Stable number of the proposing node.</param>
+/// <param name="Proposer">The proposing node's number in the whole network, not its index in a committee.</param>
 public sealed record BlockHeader(
     string Chain, long Height, Digest Previous, Digest MerkleRoot, int Proposer, SimTime Time)
 {

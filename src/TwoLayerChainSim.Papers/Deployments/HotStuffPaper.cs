@@ -8,8 +8,9 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// without an added delay of 10 ms per link.
 /// </summary>
 /// <remarks>
-/// Each row is simulated with link delays alone. A processing time per message and a constant overhead are then fitted
-/// to two rows and used to predict the others.
+/// A row is one measurement of the paper: a number of replicas in one of the two networks. Each row is first simulated
+/// with link delays alone. A processing time per message and a constant overhead are then fitted to two rows and used
+/// to predict the others.
 /// </remarks>
 internal sealed class HotStuffPaper() : Reproduction(
     "real/hotstuff-paper", "Latency of HotStuff by replicas in one data centre",
@@ -100,6 +101,7 @@ internal sealed class HotStuffPaper() : Reproduction(
         $"{Judge.Text(rows.Min(row => row.Latency * row.Rate))} to "
             + $"{Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
 
+    /// <summary>Creates a full mesh with a constant delay and the paper's link rate, 1.2 GB/s (9.6 Gbit/s).</summary>
     private static BackboneGraph CreateNetwork(int replicas, double linkMs)
     {
         var millisecond = SimDuration.FromMilliseconds(1);

@@ -29,8 +29,9 @@ internal sealed class Fig5() : Reproduction(
         """;
 
     /// <summary>
-    /// The amounts of data. <c>Share</c> is the fraction of its data set, FEMNIST, that the paper uses. <c>Samples</c>
-    /// is the number of samples per server here. Both give a server the same number of samples per class.
+    /// The amounts of data. <c>Share</c> is the fraction of the FEMNIST data set that the paper uses. <c>Samples</c> is
+    /// the number of samples per server in this simulation. It is chosen so that a server has as many samples per class
+    /// as in the paper.
     /// </summary>
     private static readonly (int Samples, double Share)[] Amounts = [(3, 0.001), (17, 0.005), (165, 0.05)];
 
@@ -41,16 +42,19 @@ internal sealed class Fig5() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The learners are spread over the scenario's five cells.
+        // The servers are divided evenly among the scenario's 5 MEC nodes, as their devices.
         string[] CreateOverrides(int samples, int servers) =>
             [$"learning.samples-per-device={samples}", $"network.devices-per-mec={servers / 5}"];
+
+        // Each element of runs holds all replications of one configuration.
         var runs = settings.Run(
             Scenario,
             [
                 .. Amounts.Select(entry => CreateOverrides(entry.Samples, ServerCounts[0].Servers)),
                 .. ServerCounts.Skip(1).Select(entry => CreateOverrides(entry.Samples, entry.Servers)),
             ]);
-        // The largest amount (35 servers with 165 samples) is also the first server count, so both share that run.
+
+        // 35 servers with 165 samples are both the last amount and the first server count, so the two slices overlap.
         var byAmount = runs[..Amounts.Length];
         var byServers = runs[(Amounts.Length - 1)..];
         string[] shares = [.. Amounts.Select(entry => FormattableString.Invariant($"data fraction {entry.Share}"))];

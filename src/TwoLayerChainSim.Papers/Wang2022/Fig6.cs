@@ -8,9 +8,10 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// per minute of training.
 /// </summary>
 /// <remarks>
-/// A client's reply is the pair of frequencies that it chooses at given prices. Each sweep of the training price has
-/// two readings (interpretations): first the paper's reply, Theorem 3.1, then the client's exact optimum. ρ is the chip
-/// constant, which scales the cost of energy; ψ is the mining work and pm the price of mining.
+/// A client's reply is the pair of frequencies that it chooses at given prices. A sweep computes the replies over a
+/// range of training prices, in two ways called readings. Reading 0 follows the paper's Theorem 3.1. Reading 1 is the
+/// client's exact optimum. ρ is the chip constant, which scales the cost of energy. ψ is the number of CPU cycles that
+/// mining needs, in GHz min (1 GHz for one minute). pm is the price of mining.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
     "wang2022/fig6", "CPU frequencies by the unit price of training", $"{WangSetting.Paper}, Fig. 6")
@@ -78,15 +79,20 @@ internal sealed class Fig6() : Reproduction(
             readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
     /// <summary>Checks that the training frequency at the sweep's highest price is between 0 and 5 GHz.</summary>
+    /// <remarks>A point's <c>At</c> is the client's reply at that price.</remarks>
     private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
         Judge.Level(
             FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, low: 0,
             high: 5);
 
     /// <summary>
-    /// Checks that the reply of Theorem 3.1 never mines at a loss, which Eq. (9) forbids. Prices at which training
-    /// alone uses up the deadline are not counted.
+    /// Checks that the reply of Theorem 3.1 never mines at a loss. The paper's Eq. (9) requires the price of mining to
+    /// cover its energy. Prices at which training alone uses up the deadline are not counted.
     /// </summary>
+    /// <remarks>
+    /// "Both payments" are those for training and for mining. <c>AsPublished</c> names the reading that uses the
+    /// paper's formulas as printed.
+    /// </remarks>
     private Claim CheckTheorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
     {
         var losing =

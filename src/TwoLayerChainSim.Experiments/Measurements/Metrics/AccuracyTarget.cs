@@ -4,13 +4,14 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The three metrics that record when a run reaches one of the accuracies in <c>compare.target-accuracy</c>.
+/// The three metrics of one target accuracy, which record when a run reaches it. The key <c>compare.target-accuracy</c>
+/// lists the targets.
 /// </summary>
 /// <param name="Value">The target accuracy itself, so that the tables are self-contained.</param>
 /// <param name="Time">
 /// The simulated time until the target is reached, or the run's whole duration if it never is.
 /// </param>
-/// <param name="Censored">The flag that is 1 if the run never reaches the target.</param>
+/// <param name="Censored">1 if the run ends before it reaches the target (a censored time); otherwise 0.</param>
 internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric Censored)
 {
     /// <summary>

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// A write-only stream that stores a new file in chunks and hashes it on the way, so the file may be larger than
 /// memory.
 /// </summary>
+/// <param name="store">The file operations, which tests can replace.</param>
 internal sealed class StoreStream(IResultStore store, string path) : Stream
 {
     private const int ChunkBytes = 1 << 20;
@@ -47,6 +48,7 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
     }
 
     /// <summary>Writes a file atomically: it writes a temporary file, flushes it to the disk and renames it.</summary>
+    /// <returns>The file's length in bytes and its SHA-256 in hexadecimal.</returns>
     public static (long Length, string Sha256) WriteAtomically(IResultStore store, string path, Action<Stream> write)
     {
         var temporary = path + ResultFolder.TemporaryEnding;

@@ -32,7 +32,7 @@ internal static class ParetoAnswer
     /// <summary>Builds the verdict and the table of the Pareto front; null if the front is empty.</summary>
     public static Conclusion? Conclude(Figure figure)
     {
-        // An objective is an index into the figure's quantities, and into the values of each option.
+        // Each objective is an index. It selects a quantity in figure.Quantities, and its value in an option's Points.
         var objectives = figure.GetObjectives();
         Curve[] front = [.. figure.Curves.Where(option => figure.IsNotDominated(option, objectives))];
         if (front.Length == 0)
@@ -42,7 +42,9 @@ internal static class ParetoAnswer
 
         string[] names = [.. objectives.Select(objective => figure.Quantities[objective].Column)];
         var criteria = $"{string.Join(", ", names[..^1])} and {names[^1]}";
-        // An ideal reference scheme is drawn for orientation, but cannot be chosen.
+
+        // IsReference marks an ideal scheme that ignores all attacks. It shows the best possible result, but is not
+        // counted as an option.
         var optionCount = figure.Curves.Count(option => !ParetoFigures.IsReference(option));
         var verdict = front is [var best]
             ? $"{best.Style.Label} is best: no other option beats it in any of {criteria}."

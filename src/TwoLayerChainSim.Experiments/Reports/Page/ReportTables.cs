@@ -46,8 +46,8 @@ internal static class ReportTables
 
     /// <summary>Builds the table of a figure's values.</summary>
     /// <remarks>
-    /// <c>Winners</c> is a grid of the best designs, <c>Cells</c> is a heat map, and <c>Panels</c> is a set of scatter
-    /// plots. <c>hasCounts</c> adds a column with the number of replications.
+    /// <c>Winners</c> is a grid that shows the best scheme or variant at each point. <c>Cells</c> is a heat map, and
+    /// <c>Panels</c> is a set of scatter plots. <c>hasCounts</c> adds a column with the number of replications.
     /// </remarks>
     private static ResultTable BuildFigureTable(Figure figure) => figure.Form switch
     {
@@ -107,6 +107,11 @@ internal static class ReportTables
         }
     }
 
+    /// <summary>Builds the table of the metrics that describe whole runs.</summary>
+    /// <remarks>
+    /// "Swept keys" are the keys that the study varies. "Half width" is that of the confidence interval, and "sd" is
+    /// the standard deviation. "n" counts the replications that gave a value, and "planned" counts all replications.
+    /// </remarks>
     private static ResultTable BuildRunTable(IReadOnlyList<SummaryRow> rows) => ResultTable.Of<SummaryRow>(
         "runs",
         "summary.csv without its rows of single episodes",

@@ -11,12 +11,17 @@ internal sealed record MapAxis(string Name, ImmutableArray<string> Places);
 /// </summary>
 internal static class Region
 {
-    /// <summary>The maximum number of alternatives, joined by "or", that a readable sentence can have.</summary>
+    /// <summary>
+    /// The maximum number of phrases that a description may join with "or". More would be hard to read.
+    /// </summary>
     private const int MaxAlternatives = 3;
 
     private const string Or = " or ";
 
-    /// <summary>Describes cells with a phrase such as <c>where devices is at least 10 and nodes is 4</c>.</summary>
+    /// <summary>
+    /// Describes cells with a phrase such as <c>where devices is at least 10 and nodes is 4</c>, in which "devices" and
+    /// "nodes" are the names of the axes.
+    /// </summary>
     /// <remarks>
     /// The cells are described row by row and also column by column, and the description with fewer alternatives is
     /// used. If even that has too many, the phrase only gives the number of cells.

@@ -4,9 +4,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Environments;
 /// The environments: presets of measured values, of which a scenario selects one with the key <c>environment</c>.
 /// </summary>
 /// <remarks>
-/// Each value is a key, its text and its source. The mark [P] stands for a decision of this project.
-/// topologies/README.md has the full references. A value is not used if the scenario sets one of the keys in its
-/// <c>Unless</c> list, which describe the same property in another way.
+/// An <c>EnvironmentValue</c> has three arguments: a key, the value as a scenario file would write it, and the source.
+/// The mark [P] stands for a decision of this project. topologies/README.md has the full references. The keys in a
+/// value's <c>Unless</c> list describe the same property in another way. If the scenario sets one of them, the value is
+/// not used.
 /// </remarks>
 internal static class EnvironmentCatalog
 {
@@ -17,6 +18,8 @@ internal static class EnvironmentCatalog
         // A source that begins with "gives" names the measured data rate that the bandwidth was chosen to yield.
         new("radio.uplink-bandwidth", "12.5 MHz", "gives 72 Mbit/s: Narayanan 2021, 5G NSA, low band"),
         new("radio.downlink-bandwidth", "10.7 MHz", "gives 118 Mbit/s: Narayanan 2021, 5G NSA, low band"),
+
+        // The access delay is a random latency of each cellular transfer.
         new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
         new("radio.access-deviation", "2.3 ms", "Narayanan 2021"),
     ];
@@ -39,6 +42,8 @@ internal static class EnvironmentCatalog
         {
             Unless = ["devices.cpu-min", "devices.cpu-max"],
         },
+
+        // Each phone's speed is drawn uniformly within 20 % of its item's speed.
         new("devices.cpu-spread", "0.2", "[P] each of these three phones stands for many kinds")
         {
             Unless = ["devices.cpu-min", "devices.cpu-max", "devices.cpu-shares"],
@@ -49,6 +54,8 @@ internal static class EnvironmentCatalog
         {
             Unless = ["learning.model", "learning.hidden-units", "learning.program"],
         },
+
+        // The number of multiply-adds with which that network classifies one sample.
         new("learning.operations", "12273152", "Own count of that network")
         {
             Unless = ["learning.model", "learning.hidden-units", "learning.program", "learning.parameters"],
@@ -61,7 +68,8 @@ internal static class EnvironmentCatalog
         new("consensus.store", "20 ms",
             "Median of 18 commits in public logs of Hyperledger Fabric peers, 2019 to 2023"),
 
-        // The MEC node trains the reference because it owns the clean samples.
+        // The MEC node trains the reference because it owns the clean samples. A phone would need as long for the
+        // reference as for its own update.
         new("two-layer.reference-trainer", "mec-node",
             "[P] the samples are its own; a phone would take as long as for training"),
         new("backbone.port", "shared", "[P] a server has one network card; a router of backbone.file has one per link")
@@ -138,6 +146,8 @@ internal static class EnvironmentCatalog
             "campus", "A factory or campus with private 5G and its servers in one building", MeasuredSource,
             [
                 new("backbone.delay-mean", "0.045 ms", "IBM Cloud 2024: half of 0.09 ms within a zone"),
+
+                // "The table" is IBM's table of latencies, which gives only two digits.
                 new("backbone.delay-deviation", "0.01 ms", "[P] a guess; the table has two digits"),
                 new("radio.access-mean", "7 ms", "Rischke 2021: 95 % of the packets take 4 to 10 ms"),
                 new("radio.access-deviation", "1.5 ms", "Rischke 2021"),

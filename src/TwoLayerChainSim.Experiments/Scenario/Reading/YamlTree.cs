@@ -11,7 +11,7 @@ internal abstract record ScenarioNode(ValueOrigin Origin)
     public abstract string Quoted { get; }
 }
 
-/// <summary>A scalar. It is kept as text, with or without quotes, even if it looks like a number.</summary>
+/// <summary>A scalar. Its value is always kept as text, even if it looks like a number.</summary>
 /// <param name="IsPlain">True if the scalar has no quotes. This tells <c>key:</c> from <c>key: ""</c>.</param>
 internal sealed record TextNode(string Value, bool IsPlain, ValueOrigin Origin) : ScenarioNode(Origin)
 {
@@ -57,6 +57,8 @@ internal sealed class YamlTree
 {
     private const int DepthLimit = 64;
     private const int NodeLimit = 100_000;
+
+    /// <summary>Error messages of YamlDotNet are cut off after this many characters.</summary>
     private const int MessageLength = 200;
 
     private readonly Parser _parser;

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The files that make up a user's learning program, found without starting it.</summary>
+/// <remarks>Results record the hash of these files, so that a later change to the program is noticed.</remarks>
 /// <param name="Named">The files that the command names. Earlier releases hashed only these.</param>
 /// <param name="Imported">The user's Python modules that the program imports, directly or indirectly.</param>
 internal sealed record ProgramFiles(ImmutableArray<string> Named, ImmutableArray<string> Imported)

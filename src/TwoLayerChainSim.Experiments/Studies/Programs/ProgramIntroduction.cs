@@ -28,7 +28,8 @@ internal static class ProgramIntroduction
         var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
         if (facts.KeepsState)
         {
-            // A program that keeps state between requests, such as a Flower app, runs a trial training of its own.
+            // A program that keeps state between requests, such as an app of the learning framework Flower, gets no
+            // self-check. SessionTrial asks it for a trial training instead.
             facts = facts with { Notes = [DescribeSize(facts, learning, operationsSource)] };
             return scenario.Trains ? SessionTrial.Run(process, facts) : facts;
         }
@@ -105,6 +106,8 @@ internal static class ProgramIntroduction
         // learning.operations, if above 0, override the program's own numbers.
         var size = learning.Counted(facts);
         var forwardMultiplyAdds = size.OperationCount;
+
+        // Training takes 6 operations for each multiply-add of the forward pass: 2 forward and 4 backward.
         var operations = ProgramFacts.OperationsPerMultiplyAdd * forwardMultiplyAdds;
         var overridingKeyOrBytes =
             learning.Parameters > 0 ? "learning.parameters" : $"{sizeof(float) * (long)size.ParameterCount:N0} B";

@@ -3,12 +3,12 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>A scanner that finds the user's Python modules behind a command by reading import statements.</summary>
+/// <summary>A scanner that reads import statements to find the user's Python files that a command loads.</summary>
 /// <remarks>
-/// Nothing is executed, so imports inside functions are found too. A module is looked up in the search roots: the
-/// script's folder, the command's folder and its <c>src</c>, <c>PYTHONPATH</c>, and folders that a source adds to
-/// <c>sys.path</c>. Installed packages are not followed. Where a name is computed at run time, the scanner prefers
-/// too many files to too few.
+/// The files are hashed, so that a change to the user's program is noticed. Nothing is executed, so imports inside
+/// functions are found too. A module is looked up in the search roots: the script's folder, the command's folder and
+/// its <c>src</c>, <c>PYTHONPATH</c>, and folders that a source file adds to <c>sys.path</c>. Installed packages are
+/// not followed. Where a name is computed at run time, the scanner prefers too many files to too few.
 /// </remarks>
 internal sealed partial class PythonImports
 {

@@ -21,6 +21,9 @@ public enum Fidelity
 }
 
 /// <summary>The input of <see cref="PbftRound"/>: the parameters of one fault-free decision.</summary>
+/// <remarks>"Round" in these type names means one consensus decision, not a round of learning.</remarks>
+/// <param name="ProposalBits">The size of the leader's proposal message, including its header.</param>
+/// <param name="VoteBits">The size of a vote, which is also the size of every message's header.</param>
 /// <param name="RepliesNeeded">Number of matching replies that the client waits for; 0 for no client.</param>
 public sealed record RoundRequest(
     int Replicas, int Quorum, int Leader, long ProposalBits, long VoteBits, int RepliesNeeded, IMessageDelays Delays);
@@ -44,8 +47,8 @@ public static class PbftRound
     /// <param name="leaderPrepares">True when the leader sends a prepare vote as well (IBFT).</param>
     public static RoundSample Sample(RoundRequest request, bool leaderPrepares)
     {
-        // The content of the value is irrelevant. The simulation adds a header of VoteBits to every message, so
-        // subtract it here.
+        // The proposed value is irrelevant, so it is the digest of an arbitrary byte. The simulation adds a header of
+        // VoteBits to every message. ProposalBits already includes that header, so it is subtracted here.
         var proposal = new Proposal(Digest.Of([1]), request.ProposalBits - request.VoteBits);
         var application = new Application(proposal);
         var members =

@@ -12,7 +12,10 @@ internal partial class Raft
     /// <summary>The term of the last decision.</summary>
     private int _startTerm;
 
-    /// <summary>True if the running election timer was shortened after rejecting an outdated candidate.</summary>
+    /// <summary>
+    /// True if the running election timer was shortened. A replica shortens it after it rejects a candidate whose log
+    /// is behind its own, because it is then more likely to win than that candidate.
+    /// </summary>
     private bool _isTimerShortened;
 
     /// <summary>
@@ -80,6 +83,8 @@ internal partial class Raft
         _votedFor = _settings.Index;
         _supporters[_settings.Index] = true;
         ResetElectionTimer();
+
+        // Election messages concern no proposed value, so Value is the default (all-zero) digest.
         _context.Broadcast(new ConsensusMessage(
             MessageKind.RequestVote, Height, Term, Value: default,
             Body: new VoteRequest(_log.LastIndex, _log.LastTerm)));

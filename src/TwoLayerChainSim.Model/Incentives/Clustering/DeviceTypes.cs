@@ -4,9 +4,10 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// The assignment of devices to types. The contract incentive offers each type its own CPU frequency and reward.
 /// </summary>
 /// <remarks>
-/// It stands in for the learned clustering of Feng et al. 2022, whose neural network the paper does not give. Devices
-/// below the minimum reputation are rejected. The others are clustered by k-means, on the z-scores of their features or
-/// on an autoencoder's codes of these scores. The clusters, ranked by mean reputation, are the types.
+/// Feng et al. 2022 cluster devices with a neural network that the paper does not specify. This class stands in for it.
+/// Devices below the minimum reputation are rejected. The features of the others are standardised to z-scores, and an
+/// autoencoder optionally compresses these. Then k-means clusters the devices. The clusters, ranked by mean reputation,
+/// are the types.
 /// </remarks>
 /// <param name="TypeOf">Type of each device, from 0 for the lowest reputation; null for a rejected device.</param>
 /// <param name="Shares">

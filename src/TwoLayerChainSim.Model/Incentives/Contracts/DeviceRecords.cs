@@ -20,8 +20,9 @@ internal sealed class DeviceRecords(int rounds)
         var used = work.Used.ToHashSet();
         var rejected = work.Refused.ToHashSet();
         var late = work.Late.ToHashSet();
-        // In timing-only runs no update has a parameter change (Delta), and all similarities are 0. Otherwise every
-        // update has one. In both cases, similarity i belongs to update i.
+
+        // Either every update has a parameter change (Delta) or, in a timing-only run, none has. So the similarities
+        // have the same indices as work.Updates. Without parameter changes, they are all 0. The median ignores Weight.
         ImmutableArray<ModelUpdate> deltas =
         [
             .. from update in work.Updates
@@ -51,8 +52,8 @@ internal sealed class DeviceRecords(int rounds)
     }
 
     /// <summary>
-    /// Returns the clustering features of each candidate, averaged over its recorded rounds. A device without any gets
-    /// an accepted rate of 0.5 and a similarity of 0, and is assumed to be on time.
+    /// Returns the clustering features of each job's device, averaged over its recorded rounds. A device without
+    /// records gets an accepted rate of 0.5 and a similarity of 0, and is assumed to be on time.
     /// </summary>
     public IReadOnlyList<DeviceFeatures> GetFeatures(IReadOnlyList<DeviceJob> jobs)
     {
@@ -73,7 +74,10 @@ internal sealed class DeviceRecords(int rounds)
     }
 
     /// <summary>The behaviour of one device in one round.</summary>
-    /// <param name="IsAccepted">True if its update was used, false if it was rejected, otherwise null.</param>
+    /// <param name="IsAccepted">
+    /// True if its update was used, and false if the quality check rejected it. Null if neither happened, for example
+    /// because the device was late.
+    /// </param>
     /// <param name="IsComplete">True if the device met its deadline.</param>
     /// <param name="Similarity">Cosine between its update and the round's median; 0 if no model is trained.</param>
     /// <param name="ElapsedRatio">Actual over expected training time; null if it missed its deadline.</param>

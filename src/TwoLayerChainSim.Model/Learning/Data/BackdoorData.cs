@@ -12,13 +12,13 @@ namespace TwoLayerChainSim.Model.Learning;
 /// training images; a copy of each, stamped with the trigger but with its true label; and the <em>probes</em>. A probe
 /// is a stamped test image of a class other than the target, labelled as the target. A model's accuracy on the probes
 /// is the success rate of the backdoor. Nobody trains on probes.
+/// <para>A <c>DigitData</c> holds the training and test images of any data set. They need not show digits.</para>
 /// </remarks>
 internal sealed class BackdoorData
 {
     private const int ColourChannels = 3;
 
     /// <summary>The latest extension of each data set, which all runs with the same trigger and target share.</summary>
-    /// <remarks>A <c>DigitData</c> holds the training and test images of a data set. They need not be digits.</remarks>
     private static readonly ConditionalWeakTable<DigitData, BackdoorData> Latest = [];
 
     private readonly int _originalCount;
@@ -86,7 +86,10 @@ internal sealed class BackdoorData
         }
     }
 
-    /// <summary>Returns the shape of a square grey or colour image with this many values; null if none fits.</summary>
+    /// <summary>
+    /// Returns the side in pixels and the channels of a square grey or colour image; null if neither fits.
+    /// </summary>
+    /// <param name="features">The number of values in one image: its pixels times its channels.</param>
     public static (int Side, int Channels)? FindShape(int features)
     {
         foreach (var channels in (int[])[1, ColourChannels])
@@ -130,6 +133,7 @@ internal sealed class BackdoorData
     }
 
     /// <summary>Undoes <see cref="Poison"/>: returns the original images with their true labels.</summary>
+    /// <remarks>The index of a stamped copy, modulo the number of originals, is the index of its original.</remarks>
     public TrainingShard Restore(TrainingShard poisoned) =>
         new(Data.Train, [.. poisoned.Indices.ToArray().Select(index => index % _originalCount)]);
 }

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Model.Learning;
 public sealed class LocalTraining(IModel model, TrainingOptions options)
 {
     /// <summary>
-    /// Number of images to prefetch ahead. Without prefetching, half of the read time is memory latency.
+    /// The number of images by which prefetching into the processor's cache runs ahead of reading. Without prefetching,
+    /// half of the time to read an image is spent waiting for memory.
     /// </summary>
     private const int PrefetchDistance = 4;
 
@@ -81,6 +82,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             if (options.Proximal > 0)
             {
                 // The proximal term (FedProx) pulls the parameters towards the global model.
+                // Proximal is its weight, which the FedProx paper calls mu.
                 var pull = options.LearningRate * options.Proximal;
                 TensorPrimitives.Multiply(parameters, 1 - pull, parameters);
                 TensorPrimitives.MultiplyAdd(globalParameters, pull, parameters, parameters);

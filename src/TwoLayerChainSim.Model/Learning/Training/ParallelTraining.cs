@@ -59,7 +59,13 @@ public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memo
     /// <summary>The initial parameters; null for the global model.</summary>
     public float[]? Start { get; init; }
 
-    /// <summary>The node that trains: a device's number, or -1 - m if MEC node m trains on its own samples.</summary>
+    /// <summary>
+    /// The node that trains on the samples. Values of 0 or more are devices. Negative values are MEC nodes: -1 is
+    /// MEC node 0, -2 is MEC node 1, and so on.
+    /// </summary>
+    /// <remarks>
+    /// This property and the next two are sent to a user's program. The built-in training ignores them.
+    /// </remarks>
     public int Trainer { get; init; }
 
     /// <summary>Episode number, from 1.</summary>

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// devices' updates. Either each full device (a voter of the local chain) trains it, or the MEC node does so once.
 /// </summary>
 /// <remarks>
-/// Devices test a MEC node's reference before they use it. If it is corrupt, they download that of the task's nearest
-/// other MEC node. They train their own only if every MEC node in reach malfunctions.
+/// Devices test a MEC node's reference before they use it. If it is corrupt, they download a reference from another MEC
+/// node of the task, nearest first. They train their own only if every MEC node in reach malfunctions.
 /// </remarks>
 internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOptions options)
 {
@@ -59,7 +59,8 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
     }
 
     /// <summary>
-    /// Replaces a corrupt reference: after each failed test, all full devices download that of the next MEC node.
+    /// Tries the MEC nodes in turn until one has a correct reference. After each failed test, all full devices download
+    /// the next MEC node's reference.
     /// </summary>
     /// <param name="testers">The full devices that spend time on the failed tests.</param>
     /// <returns>The MEC node whose reference the devices use; null if they have to train their own.</returns>
@@ -89,6 +90,7 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 return node;
             }
 
+            // Judge lets the time pass that a device needs for the failed test.
             var testOperations = episode.Task.Learning.ReferenceTrialOperations;
             await world.ForEach(testers, async device => await episode.Judge(device, testOperations));
         }
@@ -108,6 +110,7 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
 
     private DelayAwaitable WaitForTraining(Episode episode, int node)
     {
+        // TrainReference starts the node's training at most once per episode, so readyAt may be in the past.
         var readyAt = episode.Processing.TrainReference(node, options.QualityCheck);
         return world.Simulator.Delay(
             SimDuration.Max(readyAt - world.Simulator.Now, SimDuration.Zero), EpisodeCauses.ReferenceTrained(node));

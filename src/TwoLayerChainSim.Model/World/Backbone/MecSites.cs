@@ -8,7 +8,7 @@ public enum SiteRule
     [Choice("The first nodes by id, or the first rows of a list of sites", "[P]")]
     First,
 
-    // Every backbone node hosts a MEC node, so network.mec-nodes must be at least the number of backbone nodes.
+    // Every backbone node must get a MEC node. It is an error if network.mec-nodes is below the number of these nodes.
     [Choice("Every node; network.mec-nodes must be at least their number", "[P]")]
     All,
 
@@ -83,7 +83,8 @@ public sealed record MecSites(
                 break;
         }
 
-        // Space the MEC nodes evenly over the candidates, or take the first candidates.
+        // With Spread, or with more MEC nodes than candidates, the MEC nodes are distributed evenly over the
+        // candidates. Otherwise, they take the first candidates.
         return Rule == SiteRule.Spread || mecNodes > nodes.Length
             ? [.. Enumerable.Range(0, mecNodes).Select(mecNode => nodes[(long)mecNode * nodes.Length / mecNodes])]
             : [.. nodes.Take(mecNodes)];

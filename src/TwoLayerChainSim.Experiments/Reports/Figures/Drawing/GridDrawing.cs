@@ -14,7 +14,8 @@ internal static class GridDrawing
     private const double RightMargin = 14;
     private const double LegendRowHeight = FigureText.Size + 5;
 
-    // A legend entry starts with a sample of the curve's line. The gaps follow the sample and the whole entry.
+    // A legend entry is a short sample of the curve's line, followed by its label. SampleGap separates the sample from
+    // the label. EntryGap separates two entries.
     private const double SampleLength = 22;
     private const double SampleGap = 3;
     private const double EntryGap = 8;

@@ -29,8 +29,8 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     public Vertex? Vote => block.VotesFor == default ? null : Parents[^1];
 
     /// <summary>
-    /// The echoes of the block. In a protocol without echoes, a leader block has only its author's signature here, and
-    /// any other block has null.
+    /// The echoes of the block. The author's own signature counts as the first. In a protocol without echoes, only a
+    /// leader block has this set, with just that signature; for other blocks it is null.
     /// </summary>
     public VoteSet? Echoes { get; set; }
 
@@ -122,6 +122,10 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     /// </summary>
     public bool IsCertified(Vertex vertex) => echoes == 1 || vertex.Echoes!.Count(vertex.Block.Id) >= echoes;
 
+    /// <summary>
+    /// Combines the echoes of a block into a certificate. It gets the height of the author's signed vote, which
+    /// <c>block.Certificate</c> holds.
+    /// </summary>
     public VoteCertificate CreateEchoCertificate(DagBlock block) =>
         GetEchoes(block.Round, block.Id)
             .ToCertificate(VotePhase.Prepare, block.Certificate.Height, block.Round, block.Id);
