@@ -60,7 +60,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
     public ResultPlan Plan { get; }
 
-    /// <summary>All planned runs. The interface asks for at least one run of each point of the study.</summary>
+    /// <summary>At least one run of each point of the study. This class returns all planned runs.</summary>
     public IReadOnlyList<PlannedRun> Points => _experiment.Runs;
 
     public Legend Legend => _experiment.Legend;
@@ -70,7 +70,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
 
     public void Run(ResultFolder folder)
     {
-        // Share is set if this process runs one part of a split study. The note tells collect which part it is.
+        // Share is set if this process runs one part of a split study. The command "collect" later merges the parts,
+        // and the note tells it which part this folder holds.
         if (_settings.Share is var (part, command))
         {
             var note = new PartNote(command, part.Number, part.Count, _ownRuns.Length);
@@ -138,8 +139,8 @@ internal sealed class PreparedExperiment : IPreparedStudy
             return AddConclusion(content, table, ledgers) with { Map = map, Player = player };
         }
 
-        // A remark describes a single run, so it would mislead in a study with several points. Remarks on diverged
-        // training are left out, because they are summarised above.
+        // A remark is a note about a single run, e.g. that a movement trace moved no device. It would mislead in a
+        // study with several points. Remarks on diverged training are left out, because they are summarised above.
         var remarks = results.Select(result => result.Remark)
             .Where(remark => remark.Length > 0 && !Divergence.IsMarked(remark));
         var shownRemarks = Plan.SweptKeys.Count == 0 ? remarks.Take(1) : [];
@@ -182,10 +183,10 @@ internal sealed class PreparedExperiment : IPreparedStudy
             return content;
         }
 
-        var blockchains = ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
+        var schemesWithLedger = ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
         var optional = new OptionalSections();
-        var conclusion =
-            optional.TryBuild("the verdict", () => conclude(table, content.Figures, blockchains), fallback: null);
+        var conclusion = optional.TryBuild(
+            "the verdict", () => conclude(table, content.Figures, schemesWithLedger), fallback: null);
         return content with { Conclusion = conclusion, LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
     }
 

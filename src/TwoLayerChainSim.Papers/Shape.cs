@@ -108,12 +108,12 @@ public sealed class Shape
     {
         get
         {
-            if (_pieces is [(0, _)])
+            if (_pieces is [(Sign: 0, End: _)])
             {
-                return $"is constant at {FormatY(0)}";
+                return $"is constant at {FormatY(point: 0)}";
             }
 
-            var start = $"from {FormatY(0)} at {FormatX(0)}";
+            var start = $"from {FormatY(point: 0)} at {FormatX(point: 0)}";
             return _pieces.Count > MaxPieces
                 ? $"goes up and down {start} to {FormatY(_points.Count - 1)} at {FormatX(_points.Count - 1)}"
                 : string.Join(", ", _pieces.Select((piece, i) => Describe(piece, i == 0 ? $" {start}" : "")));

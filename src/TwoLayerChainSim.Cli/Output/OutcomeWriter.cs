@@ -34,8 +34,8 @@ internal static class OutcomeWriter
         var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
         TableWriter.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
-            // An outcome without results, such as that of an interrupted study, names the command to run next. It is
-            // printed in full, so that this command can be copied.
+            // The short answer is used only if there are results. Other outcomes, such as that of an interrupted study,
+            // are printed in full, because they name the command to run next.
             if (hasResults && !parsed.GetValue(SharedOptions.Verbose))
             {
                 var shortAnswer = outcome.Summarise();

@@ -23,6 +23,7 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
     /// </summary>
     public string? Check(Block block)
     {
+        // The anchors are the transactions of the kind RelayedBlock.
         foreach (var anchor in block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock))
         {
             if (!lower.TryGetValue(anchor.Sender, out var chain))
@@ -36,7 +37,8 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
             }
         }
 
-        // Any lower block after the last anchored one must have been reported lost.
+        // No lower block may still be waiting for its anchor once an upper block is appended. Any lower block after the
+        // last anchored one must therefore have been reported lost.
         foreach (var (node, chain) in lower)
         {
             if (!IsAccountedFor(node, end: chain.Blocks.Count))

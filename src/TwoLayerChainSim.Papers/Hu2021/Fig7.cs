@@ -21,8 +21,9 @@ internal sealed class Fig7() : PaymentFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Each result has one entry per adaptation rule of the requestor, with one simulation per initial probability
-        // of paying ("start").
+        // Play simulates the game against one strategy of the leader. It returns a Reading, a named series of results,
+        // for each adaptation rule of the requestor. The series has one Adaptation, the simulated course of the game,
+        // for each initial probability of paying ("start"). The property ZeroDeterminant holds χ and φ.
         var zd = Play(ZeroDeterminant.Strategy(Game), settings);
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
@@ -83,6 +84,7 @@ internal sealed class Fig7() : PaymentFigure(
         var isBelowFull = lowest.High < Full;
         if (!isFull && !isBelowFull)
         {
+            // The confidence interval contains the threshold, so the claim is undecided.
             return new Finding(rule, ClaimVerdict.NotReproducible, Judge.Text(lowest));
         }
 
@@ -121,7 +123,8 @@ internal sealed class Fig7() : PaymentFigure(
         var maxScale = ZeroDeterminantOptions.GreatestScale(Game, minSlope);
         var zd = new ZeroDeterminantOptions { Slope = minSlope, Scale = maxScale }.Strategy(Game);
         var tft = LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant);
-        // Cc to Dd are the leader's probabilities of cooperating after each outcome (c cooperate, d defect).
+        // Cc to Dd are the leader's probabilities of cooperating after each outcome of a round. The first letter is the
+        // leader's move and the second is the requestor's (c for cooperate, d for defect).
         var distance = new[] { zd.Cc - tft.Cc, zd.Cd - tft.Cd, zd.Dc - tft.Dc, zd.Dd - tft.Dd }.Max(Math.Abs);
         return new Claim(
             "Sec. V-C",

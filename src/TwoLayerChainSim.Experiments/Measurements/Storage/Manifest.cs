@@ -44,7 +44,7 @@ internal sealed record Manifest
     /// <summary>Number of runs whose numbers are in metrics.csv.</summary>
     public required int UsedRuns { get; init; }
 
-    /// <summary>The planned runs that have no measurements.</summary>
+    /// <summary>The censored runs: planned runs without measurements, because they failed or did not finish.</summary>
     public required IReadOnlyList<CensoredRun> CensoredRuns { get; init; }
 
     /// <summary>The outcomes of the claims that the study tested, the most important first.</summary>
@@ -98,7 +98,8 @@ internal sealed record CensoredRun(string RunId, string Scheme, int Replication,
 /// <param name="Rows">Number of data rows of a table; null for other files.</param>
 internal sealed record WrittenFile(string Path, long Bytes, string Sha256, int? Rows);
 
-/// <summary>The content of timing.json, the only file with values that may differ when a command is repeated.</summary>
+/// <summary>The content of timing.json: when and on which machine the command ran.</summary>
+/// <remarks>Apart from PNG pictures, only this file may differ when a command is repeated.</remarks>
 internal sealed record RunTiming
 {
     public const string FileName = "timing.json";

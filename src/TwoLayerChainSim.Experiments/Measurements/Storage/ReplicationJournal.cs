@@ -155,7 +155,7 @@ internal sealed record JournalHead([property: JsonRequired] string Basis, ToolBu
 /// <summary>
 /// The stored form of a <see cref="ReplicationResult"/> and its <see cref="RunKey"/>, which document the members.
 /// </summary>
-/// <param name="Configuration">The hash of the settings with which the run's id begins.</param>
+/// <param name="Configuration">The first digits of a hash of the settings. The run's id begins with them.</param>
 /// <param name="Captured">The number of blocks whose content a malicious coalition chose.</param>
 /// <param name="Delays">The duration of each episode in seconds, if the command keeps them.</param>
 internal sealed record JournalLine(

@@ -40,9 +40,9 @@ internal static class ResultBasis
             var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
 
-            // A new key, which the earlier basis lacks, is not reported if it has its default. HasChangedDefaults tests
-            // whether that default changes the results. A new list of input files is not reported either, because the
-            // study fills it in.
+            // A key is new if the earlier basis lacks it. Two kinds of new key are not reported:
+            // - The list of input files, because the study fills it in.
+            // - A key at its default. HasChangedDefaults tests whether that default changes the results.
             var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
             if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
             {
@@ -54,7 +54,8 @@ internal static class ResultBasis
     }
 
     /// <summary>
-    /// Returns true if a key that the earlier version lacked now has a value that does not reproduce that version.
+    /// Returns true if a key is missing from the earlier basis and now differs from its former value. The former value
+    /// is the one with which the simulator ran before the key existed.
     /// </summary>
     public static bool HasChangedDefaults(string earlierBasis, string basis)
     {

@@ -109,6 +109,10 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(longestAxis.Source), Key: "", problem)]);
     }
 
+    /// <summary>
+    /// Returns the variant at a point; null if no axis has variants as its values. A variant is a named set of changed
+    /// keys.
+    /// </summary>
     private Variant? FindVariant(ImmutableArray<int> coordinates) =>
         Axes.Select((axis, i) => axis.FindVariant(axis.Values[coordinates[i]])).OfType<Variant>().FirstOrDefault();
 
@@ -123,9 +127,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var axesWithoutVariants = Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty);
         foreach (var (axis, index) in axesWithoutVariants)
         {
-            // An axis may change several keys together; its value then has one part per key.
-            var parts = axis.SplitValue(axis.Values[index]);
-            values.AddRange(axis.Keys.Zip(parts, (key, value) => new ScenarioOverride(key, value, axis.Source)));
+            // An axis may change several keys together. Each value of the axis then holds one value per key.
+            var keyValues = axis.SplitValue(axis.Values[index]);
+            values.AddRange(axis.Keys.Zip(keyValues, (key, value) => new ScenarioOverride(key, value, axis.Source)));
         }
 
         var variant = FindVariant(coordinates);

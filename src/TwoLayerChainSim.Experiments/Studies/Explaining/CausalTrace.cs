@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>An interval of simulated time with its cause, for a trace viewer.</summary>
 /// <param name="Words">The description of the cause, such as "device 3 trained".</param>
-/// <param name="Kind">The name of all resources of this kind, such as "the processor of every device".</param>
+/// <param name="Kind">The kind of the busy resource, such as "the processor of every device".</param>
 /// <param name="Resource">The name of the resource that was busy, such as "the processor of device 3".</param>
 /// <param name="Follows">The index of the span that led to this one; null if that span was not kept.</param>
 internal sealed record TraceSpan(string Words, string Kind, string Resource, SimTime Begin, SimTime End, int? Follows);
@@ -30,7 +30,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
     public int LeftOut { get; private set; }
 
     /// <summary>
-    /// Adds a step whose cause has just been recorded, if it lies in the window and matches the filters.
+    /// Adds the span that ends at a step, once the step's cause is recorded. The span is kept only if it lies in the
+    /// time window and mentions a wanted node.
     /// </summary>
     public void Add(CausalStep step, Cause cause)
     {

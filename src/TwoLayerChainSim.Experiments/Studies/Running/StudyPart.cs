@@ -8,8 +8,8 @@ public sealed record StudyPart(int Number, int Count)
     private const int MaximumParts = 100_000;
 
     /// <summary>
-    /// The environment variables that hold the index of a job in a job array, in Slurm and in Kubernetes. Each comes
-    /// with the index that stands for part 1.
+    /// The environment variables that hold the index of a job in a job array, in Slurm and in Kubernetes. <c>First</c>
+    /// is the index of the job that executes part 1.
     /// </summary>
     /// <remarks>
     /// The number of parts is never read from the environment: resubmitting some jobs would change it, and with it the

@@ -28,7 +28,7 @@ public sealed record FaultSpec
     public FaultWindow Window { get; init; } = FaultWindow.Always;
 
     // A scenario limits a fault either by episodes (from-episode, to-episode) or by the times of the window (start,
-    // stop). The two defaults below span the whole allowed range of episodes.
+    // stop). "Replaces" means that the episode is given instead of the time. By default, all episodes are included.
     [Setting("First episode of the fault; replaces start", "[P]", 1, 100_000, Name = "from-episode")]
     public int FirstEpisode { get; init; } = 1;
 
@@ -73,6 +73,9 @@ public sealed record FaultSpec
     public int AfterOutputs { get; init; }
 
     /// <summary>True if the fault has no effect, because it has no victims, no duration or zero strength.</summary>
+    /// <remarks>
+    /// <c>Kind.Strength</c> reads the setting that measures this kind of fault, such as its probability or its delay.
+    /// </remarks>
     public bool IsNothing =>
         Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
@@ -105,6 +108,7 @@ public enum FaultTarget
     [Choice("The members of each committee, in the order in which they lead", "[P]")]
     Leaders,
 
+    // Links have no numbers, so only the setting "fraction" can select them.
     [Choice("The links between the members of each committee; they are chosen by fraction", "[P]")]
     Links,
 }

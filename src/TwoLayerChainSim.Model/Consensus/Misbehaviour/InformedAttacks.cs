@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
 /// <remarks>
 /// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.
-/// If no honest update is known, the attackers' own updates take their place. <c>Observed</c> holds the updates in use.
+/// If no honest update is known, the attackers' own updates take their place.
+/// <c>AttackerKnowledge.Observed</c> holds the updates from which μ and σ are computed.
 /// The accomplices are all colluding attackers, including the one that crafts the update.
 /// The reference check is the defence that compares each update with a reference update trained on clean samples.
 /// </remarks>
@@ -86,15 +87,18 @@ internal static class InformedAttacks
     }
 
     /// <summary>
-    /// Returns the largest z, at least 0, at which enough honest updates lie beyond μ - zσ to form a majority with the
-    /// attackers, if honest updates are normally distributed.
+    /// Returns the largest z, at least 0, at which the attackers and their supporters form a majority.
     /// </summary>
+    /// <remarks>
+    /// A supporter is an honest update that lies farther out than μ - zσ. Honest updates are assumed to be normally
+    /// distributed.
+    /// </remarks>
     internal static double ComputeAlieZ(int honest, int attackers)
     {
         var majority = ((honest + attackers) / 2) + 1;
         var honestNeeded = Math.Max(1, majority - attackers);
 
-        // The needed honest updates form one tail of the distribution. z is the quantile at which that tail begins.
+        // The needed supporters form one tail of the distribution. z is the quantile at which that tail begins.
         var shareOutsideTail = (double)(honest - honestNeeded) / honest;
         return shareOutsideTail > 0.5 ? Normal.InvCDF(mean: 0, stddev: 1, shareOutsideTail) : 0;
     }

@@ -167,6 +167,7 @@ public sealed class PbftRound
 
     private SimDuration SendingTime(long bits) => SimDuration.FromSeconds(bits / _options.UplinkBitsPerSecond);
 
+    /// <summary>Returns the queue of each replica. If the queue is shared, all entries are the host's queue.</summary>
     private FifoServer[] CreateQueues(bool isShared)
     {
         var host = new FifoServer(_simulator);

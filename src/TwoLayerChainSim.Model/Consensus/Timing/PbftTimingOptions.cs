@@ -11,7 +11,8 @@ public enum PbftTimingMode
     [Choice("All nodes run on one host with one queue", "Hu 2021, Fig. 6 (a laptop)")]
     SingleHost,
 
-    // The source tag means that this project added the mode to model an unoptimized implementation.
+    // This mode is like SingleHost, but every vote also contains the whole block. The source "[P] naive code" means
+    // that this project added the mode to model an unoptimized implementation.
     [Choice("As single-host, and every vote carries the block", "[P] naive code")]
     SingleHostFullVotes,
 }

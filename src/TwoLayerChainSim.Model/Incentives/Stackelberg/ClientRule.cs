@@ -36,7 +36,8 @@ public enum ClientRule
 public static class ClientStrategy
 {
     /// <summary>
-    /// Relative tolerance within which a loss counts as rounding; the paper's prices leave a client exactly 0.
+    /// The relative tolerance within which a loss counts as a rounding error. It is needed because the paper's prices
+    /// leave a client with a profit of exactly 0.
     /// </summary>
     private const double RelativeTolerance = 1e-9;
 
@@ -61,6 +62,8 @@ public static class ClientStrategy
     {
         // A minute moved from mining to training changes the payment by the price difference.
         var priceDifference = prices.TrainingPerMinute - prices.MiningPerMinute;
+
+        // The result holds the minutes of training and of mining. Its kind says which case applies, such as OutOfTime.
         var (kind, training, mining) = DeadlineSplit.FindBest(
             work, shortestTraining, shortestMining, paymentSlope: _ => priceDifference);
         return kind == ReplyKind.OutOfTime
@@ -113,8 +116,8 @@ public static class ClientStrategy
     /// raise the utility.
     /// </summary>
     /// <remarks>
-    /// Deviation: the theorem ignores Eq. (9) and the maximum frequency. A client whose reply violates them takes no
-    /// part, but the reply keeps its numbers.
+    /// The theorem ignores Eq. (9) and the maximum frequency, but this method checks both. If one is violated, the
+    /// reply's kind says that the client takes no part. The reply still holds the values that the theorem gives.
     /// </remarks>
     private static ClientReply ReplyByTheorem(ClientWork work, Prices prices)
     {

@@ -87,8 +87,9 @@ internal static unsafe class MatrixProduct
     {
         unchecked
         {
-            // r0 to r3 are the indices of the block's rows. a1 to a3 are the offsets in A of rows 1 to 3 from row 0.
-            // In A, stride leads to the next row, and step leads to the next value of the same sum.
+            // r0 to r3 are the four rows of C that this block computes. In A, stride leads to the value for the next
+            // row of C, and step leads to the next value of the same sum. a1 to a3 lead from the value for row r0 to
+            // the values for rows r1 to r3.
             var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
             var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
             var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);

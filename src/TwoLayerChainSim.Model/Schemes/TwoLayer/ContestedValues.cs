@@ -40,8 +40,9 @@ internal sealed class ContestedValues(long sizeBits)
     public IReplicaApplication Correct => new FixedApplication(_correct, [_correct.Value, _alternative.Value]);
 
     /// <summary>
-    /// The circumstances that the trial's faults depend on. They give Byzantine members the alternative value (the
-    /// property <c>Variant</c>) and the poisoned value.
+    /// The context in which faults are applied to the trial's committee. Its function <c>Variant</c> gives an
+    /// equivocating leader the alternative value. Its function <c>Poisoned</c> gives Byzantine members an application
+    /// that proposes and accepts only the poisoned value.
     /// </summary>
     /// <remarks>
     /// A trial has no chain name, episode or times, so those are left empty. Its layer is <c>All</c>, so that a fault

@@ -19,15 +19,15 @@ internal sealed class LocalRadio
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
     /// <summary>
-    /// The receivers of the device messages that base stations forward on the downlink. They identify the transfers
-    /// that <c>AbortDeviceMessages</c> stops. Null if the scenario always waits for all updates, because nothing is
-    /// aborted then.
+    /// The delivery callbacks of the device messages that base stations forward on the downlink.
+    /// <c>AbortDeviceMessages</c> uses them to identify the transfers to stop. The set is null if the scenario always
+    /// waits for all updates, because nothing is aborted then.
     /// </summary>
     private readonly HashSet<IReceiver>? _forwardedMessages;
 
     /// <summary>
-    /// The number of calls of <see cref="AbortDeviceMessages"/>. A message with several hops notes it at its start, and
-    /// goes no further once it has grown.
+    /// The number of calls of <see cref="AbortDeviceMessages"/>. A message with several hops remembers this count when
+    /// it is sent. If the count has grown by the end of a hop, the message is not forwarded.
     /// </summary>
     private int _abortCount;
 

@@ -33,9 +33,10 @@ internal sealed class LatencyTable
     {
         var cells = new LatencyCells(text); // The text, split into rows and table cells.
 
-        // The scale converts values to round trips in ms. Numbers is the parser for the table's number format. Titles
-        // are the rows above the table, and they may name the unit. A title's text is the last cell of its row.
+        // The scale converts the table's values to round trips in ms. cells.Numbers parses the table's number format.
         var scale = new LatencyScale(cells.Numbers);
+
+        // Titles are the rows above the table. They may name the unit. A title's text is the last cell of its row.
         foreach (var title in cells.Titles)
         {
             scale.AddTitle(title[title.Length - 1], title.Line);

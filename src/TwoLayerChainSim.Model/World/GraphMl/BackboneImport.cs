@@ -64,7 +64,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             {
                 Label = attributes.ReadLabel(node),
 
-                // Such a node is no real site. It is the junction of a line that several sites share.
+                // A shared-line node is not a real site. It is the junction of a line that several sites share.
                 IsSharedLine = attributes.IsSharedLine(node),
             })],
             CreateLinks(edges, locations, latencies, options));
@@ -150,6 +150,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         const string Attributes = "the attributes Latitude and Longitude, or lat and lon";
         if (missing.Length > 0 && locations.All(place => place is null))
         {
+            // The advice is to choose delay-mean, with which links get the delay of the key backbone.delay-mean.
             const string Advice = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
             errors.Add(document.Line, $"no node has a position ({Attributes}); {Advice}");
             return;

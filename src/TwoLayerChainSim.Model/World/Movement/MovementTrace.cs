@@ -70,7 +70,8 @@ public sealed class MovementTrace
                 return TraceTable.Read(text, path, first);
             }
 
-            // BonnMotion files begin with a number. An empty file ends below with the error that it has no nodes.
+            // BonnMotion files begin with a number. An empty file also takes this branch and is rejected later, because
+            // it has no nodes.
             if (first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]))
             {
                 return BonnMotion.Read(text, path);

@@ -52,8 +52,8 @@ internal sealed class PositionTable
     /// <exception cref="FormatException">A row is invalid. The message names the file and the line.</exception>
     public static PositionTable? Read(string text, string fileName)
     {
-        // Try each separator until one splits a row into headings that name a latitude and a longitude. Rows above that
-        // one are titles and are skipped.
+        // Try each separator until one splits a row into headings that name a latitude and a longitude. Any rows above
+        // the headings are titles and are skipped.
         foreach (var separator in ",;\t| ")
         {
             foreach (var (index, row) in ReadRows(text, separator).Take(MaximumTitleRows).Index())

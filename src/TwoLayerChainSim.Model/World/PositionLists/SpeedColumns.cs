@@ -12,7 +12,7 @@ internal sealed class SpeedColumns(PositionTable table)
     private static readonly string[] Names =
         ["cpu", "cpuspeed", "cpufrequency", "cpufreq", "processor", "processorspeed", "speed", "velocity"];
 
-    // Units are written as their lower-case letters only, so "ms" is m/s.
+    // Before a unit is looked up, it is reduced to its letters in lower case. For example, "m/s" becomes "ms".
     private static readonly Dictionary<string, double> HertzPerUnit =
         new() { ["hz"] = 1, ["khz"] = 1e3, ["mhz"] = 1e6, ["ghz"] = 1e9 };
 

@@ -104,7 +104,9 @@ public sealed record Figure
     /// <summary>The phrases for sentences about the comparison; null if the figure compares no schemes.</summary>
     public FigureWords? Words { get; init; }
 
-    /// <summary>Line charts that are drawn in a grid. The figure's own curves then only form the legend.</summary>
+    /// <summary>
+    /// The line charts that are drawn in a grid. If there are any, <see cref="Curves"/> is used only for the legend.
+    /// </summary>
     internal ImmutableArray<Figure> Subplots { get; init; } = [];
 
     /// <summary>
@@ -138,7 +140,10 @@ public sealed record Figure
     internal bool IsAlone(IEnumerable<Figure> figures) =>
         figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;
 
-    /// <summary>The description, with a note if dots for single runs replace confidence intervals.</summary>
+    /// <summary>The description, with a note if any point is the mean of exactly two runs.</summary>
+    /// <remarks>
+    /// The confidence interval of two runs is very wide, so the figure draws both runs as dots instead.
+    /// </remarks>
     internal string Caption
     {
         get

@@ -18,7 +18,10 @@ internal static class LatexText
     /// <summary>The common characters above U+017F that pdflatex can set.</summary>
     private const string SupportedAboveLatin = "ȘșȚț‐‑‒–—―‘’“”†‡•…‰€™℃";
 
-    /// <summary>The math-mode source of Greek letters and mathematical signs.</summary>
+    /// <summary>The math-mode source of Greek letters and mathematical signs, by code point.</summary>
+    /// <remarks>
+    /// In this table and the next, each character to the left of "=" is replaced by the text to its right.
+    /// </remarks>
     private static readonly Dictionary<int, string> MathSource = ParseTable("""
         α=\alpha β=\beta γ=\gamma δ=\delta ε=\varepsilon ϵ=\epsilon ζ=\zeta η=\eta θ=\theta ϑ=\vartheta ι=\iota
         κ=\kappa λ=\lambda μ=\mu ν=\nu ξ=\xi ο=o π=\pi ρ=\rho σ=\sigma ς=\varsigma τ=\tau υ=\upsilon φ=\varphi ϕ=\phi

@@ -37,7 +37,8 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
 /// devices.
 /// </param>
 /// <param name="Aimed">
-/// The final accuracy under targeted attacks, for each misbehaviour, targeted group and number of attacked nodes.
+/// The final accuracy under targeted attacks, which take control of nodes of a chosen group. There is one row for each
+/// misbehaviour, targeted group and number of attacked nodes.
 /// </param>
 internal sealed record StressResults(
     IReadOnlyList<FailurePoint> Failures, IReadOnlyList<SummaryRow> Accuracies, IReadOnlyList<SummaryRow> Aimed)
@@ -57,8 +58,8 @@ internal sealed record StressResults(
             ByzantineNodes: ReadInteger(row, StressPlan.ByzantineMecNodes),
             MaliciousPercent: ReadInteger(row, StressPlan.MaliciousDevices))).ToArray();
 
-        // Points with a trial count are committee trials. All trials of a point form one run, so each "mean" is simply
-        // that run's count.
+        // Points with a trial count are committee trials. A summary row holds the mean of a metric over runs. All
+        // trials of a point form one run, so each mean is that run's value.
         var failures =
             from point in points
             where point.Key.Misbehaviour.Length > 0
