@@ -29,8 +29,8 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     private readonly SimDuration[] _timeouts = new SimDuration[record.Replicas];
 
     /// <summary>
-    /// The time at which the network has healed: all temporary faults have ended, and any permanent partition has
-    /// begun.
+    /// The time from which the network no longer changes, and so counts as healed. All temporary faults have ended by
+    /// then. A permanent partition never ends, so it only needs to have begun.
     /// </summary>
     public SimTime Healed { get; } = Microseconds.ToTime(GetHealTimeUs(record));
 
@@ -53,8 +53,8 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
         var longestHop = Microseconds.ToDuration(record.LongestDelayUs + (record.ProcessingUs * queueLength));
         var longestView = longestHop * HopsMax;
 
-        // Timeouts double from view to view. Views whose timeouts are too short to succeed therefore take less than
-        // twice the longest view in total, so starting from that value covers them.
+        // Timeouts double from view to view, so the views whose timeouts are too short to succeed take less than twice
+        // the longest view in total. Assuming a first timeout of at least that length allows for these views.
         var firstTimeout = SimDuration.Max(_timeouts.Max(), longestView * 2);
 
         // Allow for the current view, one view per faulty leader, one spare view, and the view that decides.

@@ -15,6 +15,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     private const int DelayDraw = 1;
     private const int FateDraw = 2;
     private const int ExtraDelayDraw = 3;
+
     private const int Permille = 1000;
 
     private readonly SwarmRecord _record;
@@ -35,6 +36,8 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         _log = log;
         _seed = StableHash.Combine(record.Seed, StableHash.Of("network"));
         _sentCounts = new int[record.Replicas * record.Replicas];
+
+        // In a record, a "decision" is the fault of one message, not a consensus decision.
         _listedFaults = record.Decisions.IsEmpty ? null : record.Decisions.ToDictionary(
             fault => (GetLinkIndex(fault.From, fault.To), fault.Number));
     }

@@ -29,7 +29,7 @@ public interface IReplicaContext
     /// Sends to one replica, or to the client. The client is an optional node outside the committee that requests a
     /// decision and waits for the replies.
     /// </summary>
-    /// <param name="receiver">Index of the receiver; the number of replicas stands for the client.</param>
+    /// <param name="receiver">Index of the receiver. With n replicas, the client has the index n.</param>
     void Send(int receiver, in ConsensusMessage message);
 
     /// <summary>Sends to all other replicas.</summary>
@@ -77,7 +77,7 @@ public interface IReplicaApplication
 /// </summary>
 /// <remarks>
 /// <c>Multicast</c> is not forwarded as one call. It keeps the interface's default, which calls <c>Send</c> for each
-/// receiver.
+/// receiver. A fault that overrides <c>Send</c> therefore also affects multicasts.
 /// </remarks>
 public abstract class ReplicaContextDecorator(IReplicaContext inner) : IReplicaContext
 {

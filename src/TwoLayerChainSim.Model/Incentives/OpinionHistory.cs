@@ -6,9 +6,10 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <remarks>
 /// An opinion consists of belief, disbelief and uncertainty. It is direct if it rests on the publisher's own
 /// interactions with the worker, and not on the recommendations of other publishers.
-/// An interaction is one update, accepted (positive) or rejected (negative). Each slot yields one opinion, whose weight
-/// shrinks by the freshness factor with every later slot. The paper does not cover slots without interactions: here
-/// they add no opinion, and a worker without any interaction has the vacuous (fully uncertain) opinion.
+/// An interaction is one update, accepted (positive) or rejected (negative). Each slot yields one opinion. With every
+/// later slot, its weight is multiplied by the setting <c>Freshness</c>, which is at most 1.
+/// The paper does not cover slots without interactions: here they add no opinion, and a worker without any interaction
+/// has the vacuous (fully uncertain) opinion.
 /// </remarks>
 public sealed class OpinionHistory(SubjectiveLogicOptions options)
 {
@@ -44,6 +45,7 @@ public sealed class OpinionHistory(SubjectiveLogicOptions options)
     /// <param name="successProbability">Probability q that a packet of this worker arrives, [0, 1].</param>
     public void Add(bool positive, double successProbability)
     {
+        // The slot's opinion uses the success probability of its latest interaction.
         _open = (_open.Positive + (positive ? 1 : 0), _open.Negative + (positive ? 0 : 1), successProbability);
         if (_open.Positive + _open.Negative >= options.SlotInteractions)
         {

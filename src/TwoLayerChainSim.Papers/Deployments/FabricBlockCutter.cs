@@ -41,7 +41,8 @@ internal sealed class FabricBlockCutter() : Reproduction(
         return new ReproductionResult(
             [DrawFigure(outcomes)],
             [.. outcomes.Select(CreateClaim)],
-            // Notes on the modelling choices, shown with the results.
+            // Notes on the modelling choices, shown with the results. Endorsement is the step in which Fabric's peers
+            // execute and sign a transaction before it is ordered into a block.
             $"Each row is one run of {ScenarioFile}: Raft over instant links, and evenly spaced transactions for "
                 + "about ten seconds. A transaction that arrives exactly at the timeout starts the next block.",
             $"Fitted to every second row: {constants[0].Text} per block (`{FittedKeys[0]}`) and {constants[1].Text} "
@@ -96,6 +97,7 @@ internal sealed class FabricBlockCutter() : Reproduction(
 
     private static double SimulateLatencyMs(ResolvedScenario scenario, Row row, ImmutableArray<FitConstant> constants)
     {
+        // The keys in the section gmuc apply to any chain of MEC nodes. Here that chain stands for Fabric.
         var overridden = scenario.With(
         [
             new ScenarioOverride("gmuc.batch-time", row.BatchTime),
@@ -105,6 +107,8 @@ internal sealed class FabricBlockCutter() : Reproduction(
         ]);
         var run = new RunFactory(overridden.Scenario!, data: null).Create(replication: 0);
         run.Execute(CancellationToken.None);
+
+        // run.Load holds the measurements of the chain under load. The latency is converted from seconds.
         return LoadMetrics.TransactionLatency.Of(run.Load!)!.Value * 1e3;
     }
 

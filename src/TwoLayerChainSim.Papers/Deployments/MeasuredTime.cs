@@ -11,10 +11,13 @@ internal sealed record MeasuredTime(
     string Name, string Description, double Milliseconds,
     params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
 {
-    /// <summary>The name of the reading with link delays only, in which nothing is fitted.</summary>
+    /// <summary>The name of the reading that simulates only link delays, and no processing times.</summary>
     public const string LinksOnly = "links alone";
 
-    /// <summary>The name of the reading with constants that were fitted to other measurements.</summary>
+    /// <summary>
+    /// The name of the reading that adds processing times. These were fitted to other measurements, so the result is a
+    /// prediction.
+    /// </summary>
     public const string Predicted = "links and processing";
 
     /// <summary>
@@ -27,9 +30,10 @@ internal sealed record MeasuredTime(
         string id, string source, IReadOnlyList<MeasuredTime> times, params IReadOnlyList<string> choices)
     {
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
-        // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading. The axis shows
-        // the names instead of numbers; its unit "1" means dimensionless. A colour is an index into the palette: the
-        // measured bars are black (4), and the readings count from 0.
+
+        // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading.
+        // The x axis shows the names of the times instead of numbers. Its unit "1" means dimensionless.
+        // A colour is an index into the palette. The measured bars are black (4), and the readings count from 0.
         var figure = CurveChart.WithBars(CurveChart.Create(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",

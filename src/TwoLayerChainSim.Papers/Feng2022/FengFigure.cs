@@ -45,8 +45,8 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
         Format(Math.Max(30, settings.Replications / 4));
 
     /// <summary>
-    /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. Runs that only measure delay are
-    /// limited to one episode.
+    /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. It first sets
+    /// <c>compare.delay-episodes</c> to 1, so each run that measures only delay simulates one episode.
     /// </summary>
     protected static ResolvedScenario ReadScenario(
         string file, ReproductionSettings settings, params IEnumerable<string> changes) =>

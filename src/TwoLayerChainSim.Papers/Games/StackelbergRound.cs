@@ -33,7 +33,8 @@ internal sealed class StackelbergRound() : Game(
             return null;
         }
 
-        // Each client has its item of the list "clients", whose Record holds the settings, and its training work.
+        // client.Item is the item of the game file's list "clients" that the client comes from. Its Record holds the
+        // item's settings. client.Training is the client's training work in GHz min.
         var works = clients
             .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60))
             .ToArray();
@@ -90,14 +91,16 @@ internal sealed class StackelbergRound() : Game(
         // LeaderOptimum is null if no payment within the client's bounds covers the energy to meet the deadline.
         bool IsTooShort(double minutes) =>
             LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null;
-        // The search doubles its upper end as needed. First is the smallest deadline that is not too short.
+        // The bisection starts between the current deadline and twice that, and doubles the upper end as needed. First
+        // is the smallest deadline that is not too short.
         return Bisection.Of(client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes, IsTooShort).First;
     }
 
     private ImmutableArray<string> Summarise(StackelbergOutcome outcome)
     {
         var participants = outcome.Clients.Count(client => client.TakesPart);
-        // Prices are per minute, so some client strategies can earn more than the budget by working slowly.
+        // A client strategy is the rule by which clients choose their frequencies. Prices are per minute, so a strategy
+        // that works slowly can earn more than the budget. The factor allows for rounding errors.
         var isOverBudget = outcome.Payment > Options.Budget * (1 + 1e-9);
         return
         [

@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 
 /// <summary>
 /// The reproduction of Fig. 3 of Hu et al. 2021: the optimal utilities of a device that sells a datum and of the edge
-/// server that buys it, by the device's privacy loss ηξ per unit of value.
+/// server that buys it. The x axis is the device's privacy loss per unit of value. This loss is the product ηξ of the
+/// paper's two cost parameters η and ξ.
 /// </summary>
 /// <remarks>
 /// The server pays the device s + v. The server offers the part s, which the paper calls the profit. The device then
@@ -27,7 +28,8 @@ internal sealed class Fig3() : Reproduction(
     {
         SubmissionGame CreateGame(double loss) => new(Setting with { LossPerValue = loss });
 
-        // The paper's formulas are defined only for losses above 1.
+        // The losses are evenly spaced on a logarithmic axis. The paper's formulas are defined only for losses above 1,
+        // so the high losses start just above it.
         var lowLosses = HuSetting.Geometric(first: 0.1, last: 1, count: 20).ToArray();
         var highLosses = HuSetting.Geometric(first: 1.005, LastLoss, count: 120).ToArray();
         var published = new Reading<Utilities>(

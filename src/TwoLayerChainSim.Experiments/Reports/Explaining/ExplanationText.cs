@@ -26,6 +26,9 @@ internal static class ExplanationText
         var total = episode.Delay.Total.TotalSeconds;
         yield return ("", FormattableString.Invariant(
             $"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
+
+        // The path is null if the recorded causes do not lead back to the start of the episode. One line of 0 seconds
+        // then says so.
         var steps = path is null ? [(0, "no path found")] : DescribePath(explanation, path);
         foreach (var (seconds, words) in steps)
         {
@@ -51,6 +54,7 @@ internal static class ExplanationText
     public static ImmutableArray<ResultTable> CreateTables(Explanation explanation) =>
     [
         CreatePathTable([explanation]),
+        // The title means that each saving is the delay of the original run minus that of the changed run.
         ResultTable.Of<Saving>(
             "savings",
             "Differences of two runs",

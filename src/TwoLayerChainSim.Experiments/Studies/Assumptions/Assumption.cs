@@ -68,7 +68,9 @@ internal sealed record Assumption(string Key, string Reason)
     public bool ActsIn(ResolvedScenario scenario) =>
         ScenarioKeys.Get(Key).When.HoldsIn(scenario) && Condition(scenario);
 
-    /// <summary>Returns the value of a numeric setting in SI units.</summary>
+    /// <summary>
+    /// Returns the value of a numeric setting in SI units. A Boolean gives 1 or 0, and a choice gives 0.
+    /// </summary>
     public double GetNumber(ResolvedScenario scenario) => Key == "learning.parameters"
         ? ScenarioWork.Parameters(scenario.Settings.World.Learning) // The key's value 0 means the model's own size.
         : scenario[Key].Value.Number;
@@ -113,7 +115,8 @@ internal sealed record Assumption(string Key, string Reason)
         return new Alternative(this, value, changes);
     }
 
-    private static ScenarioOverride Override(string key, string value) => new(key, value, "--assumptions");
+    /// <summary>Creates an override. Error messages name the command-line option in it as the value's origin.</summary>
+    private static ScenarioOverride Override(string key, string value) => new(key, value, Option: "--assumptions");
 
     private IEnumerable<string> ListFixedValues() => ScenarioKeys.Get(Key) switch
     {

@@ -17,6 +17,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
 {
     /// <summary>The maximum number of Gauss-Newton iterations.</summary>
     private const int MaxSteps = 20;
+
+    /// <summary>The maximum number of times that one iteration halves its moves to reduce the errors.</summary>
     private const int MaxHalvings = 6;
 
     /// <summary>
@@ -99,7 +101,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         var residuals = ComputeErrors(constants);
 
         // A slope, a column of the Jacobian, is the change of the errors when a constant rises by one finite-difference
-        // step. Step is negative near the top of the range, so its sign is removed.
+        // step. Near the top of the range, Step is negative. The effect is then that of a fall, so it is negated.
         var slopes = constants.Select(
             (constant, index) => (Index: index, Slope: ComputeEffect(constants, index) * Math.Sign(constant.Step)));
         var free = slopes.Where(column => CanMove(constants[column.Index], column.Slope)).ToArray();

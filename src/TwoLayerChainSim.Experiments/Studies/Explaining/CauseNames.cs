@@ -51,8 +51,9 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     }
 
     /// <summary>
-    /// Describes the what-if change that tests a suspected bottleneck. A single resource is sped up to the median of
-    /// its kind. A whole kind of resource is made to take no time, as in "with instant relaying".
+    /// Describes the change with which the episode is run again to test a suspected bottleneck. A single resource, such
+    /// as one device's processor, is sped up to the median speed of all such resources. A whole kind of resource is
+    /// made to take no time, as in "with instant relaying".
     /// </summary>
     public string DescribeChange(Suspect suspect)
     {

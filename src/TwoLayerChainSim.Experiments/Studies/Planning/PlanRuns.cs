@@ -18,9 +18,9 @@ internal sealed class PlanBudget(int runs)
 /// Supplies, on demand, the runs of the candidate configurations that the command <c>plan</c> compares.
 /// </summary>
 /// <remarks>
-/// Runs are computed ahead in parallel but consumed one by one in the order of their replications, so the number of
-/// threads does not affect the result. A run counts against the budget, and is stored in the result folder, only when
-/// it is consumed. A resumed plan reads it from there.
+/// A run is consumed when the plan asks for its result. Runs are computed ahead in parallel but consumed one by one in
+/// the order of their replications, so the number of threads does not affect the result. Only a consumed run counts
+/// against the budget and is stored in the result folder. A resumed plan reads it from there.
 /// </remarks>
 /// <param name="keys">For each candidate, the identifier (<c>RunKey</c>) of its first run.</param>
 /// <param name="make">Executes a run of the candidate with the given index; must be thread-safe.</param>
@@ -90,7 +90,9 @@ internal sealed class PlanRuns(
         }
 
         _budget.Used++;
-        _hasFailed[candidate] = run.CensoredBecause is not null; // A censored run has no results.
+
+        // A censored run failed or was skipped, so it has no results.
+        _hasFailed[candidate] = run.CensoredBecause is not null;
         if (_hasFailed[candidate])
         {
             return null;
@@ -111,7 +113,7 @@ internal sealed class PlanRuns(
             RunKey[] next =
                 [.. Enumerable.Range(key.Replication, Math.Min(threads, _budget.Left)).Select(key.WithReplication)];
 
-            // Runs are costly, so every batch of more than one run is computed in parallel (small: 1).
+            // The argument "small" is the largest batch that stays on the calling thread. It is 1, as runs are costly.
             var results = ParallelLoop.Array(
                 next.Length, i => Attempt(next[i], () => make(candidate, next[i])), small: 1, threads);
             foreach (var made in results.OfType<ReplicationResult>())

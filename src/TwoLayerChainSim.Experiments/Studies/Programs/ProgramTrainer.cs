@@ -35,7 +35,10 @@ internal sealed class ProgramTrainer(
     /// </summary>
     private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
 
-    /// <summary>Returns the error text for an accuracy outside [0, 1], with its likely causes.</summary>
+    /// <summary>
+    /// Returns the error text for an accuracy outside [0, 1]. It hints at two likely causes: the program returned a
+    /// percentage, or it returned the loss before the accuracy.
+    /// </summary>
     public static string DescribeInvalidAccuracy(double accuracy) =>
         $"it reports an accuracy of {accuracy}; expected a share from 0 to 1 (not a percentage), then the loss";
 
@@ -60,12 +63,13 @@ internal sealed class ProgramTrainer(
     }
 
     /// <inheritdoc/>
+    /// <remarks>The program already has the test set. An empty list of indices selects it.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages test) => Score(parameters, indices: []);
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The caller reuses its array for other models, so this method copies it. Arrays are compared by reference: if
-    /// the same array came again with new values, the process would not be sent the new model.
+    /// The caller reuses its array for other models, so this method copies it. A model is sent to a process only if it
+    /// is in another array than the last one. Without the copy, new values in the same array would not be sent.
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);

@@ -6,8 +6,8 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A trial training that tests a user's program before a study. It replaces <c>ProgramSelfCheck</c> if the program
-/// keeps state between requests, as an app of the federated learning framework Flower does.
+/// A trial training that tests a user's program before a study. It is used if the program keeps state between requests,
+/// as an app of the federated learning framework Flower does. Other programs are tested by <c>ProgramSelfCheck</c>.
 /// </summary>
 /// <remarks>On the request with the letter <c>Q</c>, the program trains on its own and answers in JSON.</remarks>
 internal static class SessionTrial
@@ -20,7 +20,7 @@ internal static class SessionTrial
     /// <exception cref="ProgramException">The trial fails, or the answer is malformed.</exception>
     public static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
     {
-        process.Send('Q', Activity, []);
+        process.Send('Q', Activity, bytes: []);
         var answer = process.ReceiveAnswer('Q', Activity);
         try
         {

@@ -76,6 +76,7 @@ internal sealed class RunBatch
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
         try
         {
+            // With NoBuffering, each thread takes one run at a time, so the runs start in their sorted order.
             Parallel.ForEach(
                 Partitioner.Create(pending, EnumerablePartitionerOptions.NoBuffering),
                 options,
@@ -222,7 +223,8 @@ internal sealed class RunBatch
             return string.Empty;
         }
 
-        // The clause says when a device first moves in the trace file: never, or only after this run has ended.
+        // The clause says when a device first moves in the trace file: never, or only after this run has ended. It
+        // names the key movement.trace-offset, with which the user can skip the start of the trace.
         var firstMoveClause = firstMove is null
             ? "in movement.trace-file nobody does"
             : FormattableString.Invariant(

@@ -4,7 +4,8 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The state of the search in one series, at the first run that did not hold or else at the last run.
+/// The result of the search in one series. It describes one run: the first in which the design is not known to hold, or
+/// the last run if the design holds in all of them.
 /// </summary>
 /// <remarks>
 /// A series is the runs of one design under one attack, with a growing share of attackers. Its baseline is the run

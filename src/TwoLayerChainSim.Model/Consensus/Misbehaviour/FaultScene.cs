@@ -63,7 +63,8 @@ public sealed class FaultScene(
     });
 
     /// <summary>
-    /// Adds the fault's behaviour to each victim, and ignores the victims' decisions from the start of the fault.
+    /// Adds the fault's behaviour to each victim. From the start of the fault, the victims no longer count as correct,
+    /// and the consensus run does not wait for their decisions.
     /// </summary>
     public void MakeByzantine()
     {
@@ -121,12 +122,12 @@ public sealed class FaultScene(
 
         // Each link has a fixed random number and is affected if that is below the fraction. Passing 0 instead of the
         // episode number makes these numbers, and thus the affected links, the same in every episode.
-        var linkDraws = CreateDraws("fault-links:", part: 0);
+        var linkDraws = CreateDraws("fault-links:", episode: 0);
         return (from, receiver) => linkDraws.OfLink(from, receiver) < Fault.Select.Fraction;
     }
 
-    private LinkDraws CreateDraws(string purpose, int part) =>
-        new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], part);
+    private LinkDraws CreateDraws(string purpose, int episode) =>
+        new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], episode);
 
     private sealed class Rule(FaultWindow window, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
         : IMessageRule
@@ -147,8 +148,9 @@ public sealed record CommitteeScene(
     string Ledger, ChainLayers Layer, int Episode, SimTime EpisodeStart, SimTime Now, SimTime LatestEnd)
 {
     /// <summary>
-    /// The function that gives an equivocating leader a second, equally valid proposal. The default gives a proposal
-    /// that no replica accepts.
+    /// The function that derives a second proposal from the first, for a leader that equivocates (sends conflicting
+    /// proposals). It should return a valid proposal. If it is not set, the second proposal is a corrupted one that no
+    /// replica accepts.
     /// </summary>
     public Func<Proposal, Proposal> Variant { get; init; } = WrongProposal.Corrupt;
 

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 /// <remarks>
 /// With more than half of the hash power, the attacker can replace the public chain for any number of confirmations
 /// (Nakamoto 2008, Sec. 11). The attacker abandons its private chain if the public chain is confirmed first.
-/// A chain counts as confirmed when its first block is. That block has height 1, so the chain's height must exceed the
-/// number of confirmations.
+/// Both chains start from the same block, and the first block of each has height 1. A chain counts as confirmed once
+/// that first block has enough blocks on top of it. The chain's height then exceeds the number of confirmations.
 /// </remarks>
 /// <param name="attacker">The index of the attacking miner.</param>
 /// <param name="confirmations">Number of blocks needed on top of a block to confirm it, at least 0.</param>

@@ -74,7 +74,10 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         }
     }
 
-    /// <summary>Returns true if a checkpoint follows the decision of a height. The last height has none.</summary>
+    /// <summary>
+    /// Returns true if a checkpoint follows the decision of a height. An interval of 0 turns checkpoints off. No
+    /// checkpoint follows the last of the <c>settings.Heights</c> decisions that the replica has to make.
+    /// </summary>
     private bool IsDue(int height) => settings.CheckpointInterval > 0
         && (height + 1) % settings.CheckpointInterval == 0 && height + 1 < settings.Heights;
 

@@ -71,7 +71,8 @@ public abstract partial class ViewReplica : IConsensusProtocol
     protected bool IsOpen { get; private set; }
 
     /// <summary>
-    /// The value of this height that was prepared in the highest view so far, as far as this replica knows.
+    /// The value of this height that was prepared in the highest view so far, as far as this replica knows. A value is
+    /// prepared once a quorum has voted for it in the prepare phase.
     /// </summary>
     protected PreparedValue? HighestPrepared { get; set; }
 
@@ -98,6 +99,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <inheritdoc/>
     public void TimerExpired(int timer)
     {
+        // IsDone is true once all heights are decided.
         if (!_decisions.IsDone)
         {
             OnViewTimer();
@@ -216,7 +218,8 @@ public abstract partial class ViewReplica : IConsensusProtocol
     {
         if (message.Kind == MessageKind.Fetch)
         {
-            _decisions.SendFrom(message.Height, message.From);
+            // A lagging replica asks for the decisions from its height on.
+            _decisions.SendFrom(message.Height, receiver: message.From);
             return;
         }
 
@@ -262,7 +265,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
         else if (message.Kind == MessageKind.ViewChange)
         {
             // The sender is stuck at a height that this replica has decided; send it the missing decisions.
-            _decisions.SendFrom(message.Height, message.From);
+            _decisions.SendFrom(message.Height, receiver: message.From);
         }
     }
 

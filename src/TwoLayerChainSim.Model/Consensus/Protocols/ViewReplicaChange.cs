@@ -31,15 +31,16 @@ public abstract partial class ViewReplica
         OpenViewIfLeader();
     }
 
+    /// <summary>Wraps a view change in a message. The digest is empty if the sender knows no prepared value.</summary>
     private static ConsensusMessage ToMessage(ViewChange change) => new(
-        MessageKind.ViewChange, change.Height, change.View, change.Prepared?.Proposal.Value ?? default,
-        change.Signature, change);
+        MessageKind.ViewChange, change.Height, change.View, Value: change.Prepared?.Proposal.Value ?? default,
+        Signature: change.Signature, Body: change);
 
     /// <summary>Abandons the view after a timeout, unless other replicas first need time to catch up.</summary>
     private void OnViewTimer()
     {
-        // CountBelow counts the replicas whose latest view change is for an earlier view. If there are more than f, at
-        // least one of them is correct.
+        // CountBelow counts the replicas that lag behind: their latest view change is for an earlier view. At most f
+        // (Settings.Faults) replicas are faulty, so among more than f lagging replicas one is correct.
         var isAheadOfCorrectReplica = !IsOpen && _viewChanges.CountBelow(View) > Settings.Faults;
         if (RepeatsViewChange && isAheadOfCorrectReplica && !_hasRepeatedViewChange)
         {

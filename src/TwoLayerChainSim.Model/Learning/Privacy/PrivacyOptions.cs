@@ -32,7 +32,8 @@ public enum PrivacyFormula
     [Choice("The least noise that meets the guarantee", "Balle 2018, arXiv 1805.06530")]
     Exact,
 
-    // The formula gives the standard deviation of the noise divided by the sensitivity.
+    // The formula gives the standard deviation of the noise as a multiple of the sensitivity. The sensitivity is the
+    // most that the protected data can change an update.
     [Choice(
         "sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon",
         "Ma 2022 (released code)")]
@@ -82,7 +83,8 @@ public sealed record PrivacyOptions
 
     /// <summary>
     /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device). Two clipped
-    /// updates differ by at most twice <see cref="Clip"/>, and one sample accounts for an equal part of that.
+    /// updates differ by at most twice <see cref="Clip"/>. For one sample, that bound is divided by the device's number
+    /// of samples.
     /// </summary>
     /// <param name="samples">Samples of the device.</param>
     public double Sensitivity(int samples) => 2 * Clip / (Protects == PrivacyUnit.Sample ? samples : 1);

@@ -95,8 +95,9 @@ public static class Watermark
 
     /// <summary>Returns half of the expected correlation of a marked update with its own device's sequence.</summary>
     /// <remarks>
-    /// That correlation is the update's length times the watermark's amplitude. The marked update has 1 + SNR times the
-    /// power of the watermark, so the amplitude is its root mean square divided by sqrt(1 + SNR).
+    /// That correlation is the number of parameters times the watermark's amplitude. The marked update has 1 + SNR
+    /// times the power of the watermark, where SNR is <paramref name="snrDb"/> as a linear ratio. The amplitude is
+    /// therefore the marked update's root mean square divided by sqrt(1 + SNR).
     /// </remarks>
     private static double ComputeCopyThreshold(ReadOnlySpan<float> marked, double snrDb) =>
         0.5 * marked.Length * Rms(marked) / Math.Sqrt(1 + Math.Pow(10, snrDb / 10));

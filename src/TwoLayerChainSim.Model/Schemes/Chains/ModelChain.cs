@@ -21,7 +21,7 @@ internal sealed class ModelChain : Chain, ISharedChain
 
     /// <summary>
     /// The source of other users' (background) transactions, which queue for blocks together with the parts. It is null
-    /// if there are none. It is also null if they come in batches, which the members exchange outside the blocks.
+    /// if no such transactions enter the blocks: either there are none, or they arrive in batches outside the blocks.
     /// </summary>
     private readonly TransactionStream? _transactions;
 
@@ -38,7 +38,9 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
     private BlockInFlight? _awaitedByNextLeader;
 
-    /// <summary>The number of the next proposal. By default the leader changes with each turn.</summary>
+    /// <summary>
+    /// The number of the next turn. A turn is one proposal of a block. By default each has a new leader.
+    /// </summary>
     private int _turn = 1;
 
     /// <summary>The episode whose faults apply to blocks that hold only other users' transactions.</summary>
@@ -54,6 +56,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
         // Pipelining is used only if tasks share MEC nodes (world.Shared), as a single task never has two blocks ready.
+        // Gmuc.Window limits the blocks in flight: 1 turns pipelining off, and null leaves the limit to the protocol.
         // A chained protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
@@ -218,8 +221,8 @@ internal sealed class ModelChain : Chain, ISharedChain
     }
 
     /// <summary>
-    /// Schedules an attempt at the next block. It runs after the other events of this instant, so that a node sends the
-    /// model it has just stored before it proposes again.
+    /// Schedules an attempt at the next block. With priority 1 it runs after the other events of this instant, so that
+    /// a node sends the model it has just stored before it proposes again.
     /// </summary>
     private void ScheduleNextBlock()
     {
@@ -276,6 +279,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             Options = options,
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
+
+            // This transport is faster to simulate. It is used if no member or link has a fault.
             FaultlessTransport = ChainTransports.CreateWithoutQueues(World, Nodes, turn, options),
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
@@ -363,7 +368,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     {
         if (_pipeline is not null)
         {
-            return _blocksInFlight.Full;
+            return _blocksInFlight.Full; // The number of blocks in flight at full load.
         }
 
         // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.

@@ -55,7 +55,10 @@ public sealed record CrowdsensingReport
 /// The requestor's mixed strategy for the next round. It has two probabilities of paying in full: one if the leader
 /// delivers the model, and one if the leader withholds it.
 /// </param>
-/// <param name="LongRun">The long-run payoffs under that strategy; null if they depend on the first move.</param>
+/// <param name="LongRun">
+/// The expected payoffs per round if the requestor keeps that strategy forever. It is null if they depend on how the
+/// game began, as when each player copies the other's moves.
+/// </param>
 public sealed record SettlementReport(
     Tokens Billed, Tokens Paid, PaymentRound Game, RequestorMix Mix, LongRunPayoffs? LongRun)
 {
@@ -64,7 +67,10 @@ public sealed record SettlementReport(
     public bool IsDelivered => Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Cd;
 }
 
-/// <summary>Typed access to the crowdsensing report, which episodes store as a plain object in <c>Own</c>.</summary>
+/// <summary>
+/// Typed access to the crowdsensing report. An episode stores the results that are specific to its scheme as a plain
+/// object in the property <c>Own</c>.
+/// </summary>
 internal static class CrowdsensingEpisodes
 {
     extension(EpisodeReport report)

@@ -9,10 +9,15 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// There may be a million devices, so a device has no <c>async</c> process of its own here. Its state is packed into
-/// the token, the 64-bit number that its next event carries. Cells are independent if no device moves, no tasks share
-/// MEC nodes and the causes of delays are not traced. If, in addition, the uplinks are idle and every update is
-/// awaited, each cell is simulated in advance on a separate event calendar (<see cref="CellUploads"/>). Only the
-/// arrivals are then replayed on the main calendar.
+/// the token, the 64-bit number that its next event carries.
+/// For speed, each cell may be simulated in advance on a separate event calendar (<see cref="CellUploads"/>). Only the
+/// arrivals are then replayed on the main calendar. This requires all of the following:
+/// <list type="bullet">
+/// <item>The cells are independent: no device moves, and no tasks share MEC nodes.</item>
+/// <item>The run does not trace the causes of delays.</item>
+/// <item>The uplinks carry no other traffic.</item>
+/// <item>The destinations wait for every update.</item>
+/// </list>
 /// </remarks>
 public sealed class UpdateCollection : IEventHandler
 {
@@ -251,6 +256,7 @@ public sealed class UpdateCollection : IEventHandler
         }
         else
         {
+            // A malfunctioning MEC node may corrupt the update that it forwards, or drop it (null).
             _updates[index] = _episode.Forwarding[cell].Forward(_updates[index]!);
             _episode.SendBetweenMecNodes(
                 cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
@@ -288,7 +294,7 @@ public static class UpdateCollections
     /// <summary>
     /// Lets the devices train and upload the updates that <see cref="Episode.ComputeUpdates"/> has computed.
     /// </summary>
-    /// <param name="isQuiet">False if other traffic may share the uplinks meanwhile.</param>
+    /// <param name="isQuiet">True if the uplinks carry no other traffic during the collection.</param>
     /// <param name="server">The MEC node to which every update is forwarded; null for none.</param>
     public static UpdateCollection Collect(this Episode episode, bool isQuiet = true, int? server = null) =>
         new(episode.World, episode, isQuiet, server);

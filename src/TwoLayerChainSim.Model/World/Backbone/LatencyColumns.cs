@@ -106,6 +106,8 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         // A square has its row names in the first column, or in a column of text that only repeats the headings.
         var hasRowNames = (columns[0].IsText && !columns[0].HasDates)
             || columns.Any(column => column.IsText && column.Values.IsSubsetOf(headings));
+
+        // A list has words as headings, or no header and exactly three columns: source, target and delay.
         var looksLikeList = hasWordsAsHeadings || (isHeaderless && columns.Length == 3);
         if (hasRowNames || !looksLikeList)
         {
@@ -138,7 +140,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return chosen;
         }
 
-        // For example: "expected one column of round trips, found numbers in the columns 'a', 'b'; give it ...".
+        // The message calls the delays round trips, because a latency file usually gives round-trip times (rtt).
         var names = candidates.Take(6)
             .Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
         var found =
@@ -155,7 +157,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     private static bool IsStatisticOrDelay(LatencyHeading heading) =>
         (heading.IsDelay && !heading.MayBeClock) || heading.IsMean || heading.IsMedian || heading.IsExtreme;
 
-    /// <summary>Returns a sort key that is lowest for the best heading. Earlier parts take precedence.</summary>
+    /// <summary>Returns a sort key that is lowest for the best heading. Its elements are compared in order.</summary>
     private static (int, int, int, int, int) Rank(LatencyHeading heading) => (
         heading.IsExtreme ? 1 : 0, // Minima, maxima and percentiles come last.
         heading.IsDelay ? 0 : 1,

@@ -64,8 +64,9 @@ internal sealed record TraceColumns(int Time, int Id, int X, int Y)
                 $"{fileAndLine}: each of the columns {string.Join(", ", best)} could say who moves; keep one of them")
             : Array.IndexOf(names, best.FirstOrDefault());
 
-        // From best to worst: vehicle_id (4), id (3), vehicle (2), any other name that ends in id (1). A rank of 0, as
-        // for lane_id, rules a column out. A plain id ranks second because beside vehicle_id it only numbers the rows.
+        // A higher rank is better: vehicle_id (4), id (3), vehicle (2), any other name that ends in id (1). A rank of
+        // 0, as for lane_id, rules a column out. A plain id is worse than vehicle_id, because in a table with both it
+        // only numbers the rows.
         static int Rank(string name)
         {
             if (!name.EndsWith("id", StringComparison.Ordinal))

@@ -40,7 +40,10 @@ internal sealed class TransferQueues
 {
     private const int None = -1;
 
-    /// <summary>The pool. Next links a slot to the next one of its queue or, if it is free, of the free list.</summary>
+    /// <summary>
+    /// The pool of slots. The field <c>Next</c> is the index of the following slot in the same queue. In a free slot,
+    /// it is the index of the next free slot.
+    /// </summary>
     private (Transfer Transfer, int Next)[] _slots = new (Transfer, int)[16];
     private readonly Dictionary<int, (int Head, int Tail)> _queues = [];
     private int _slotsEverUsed;
@@ -89,7 +92,7 @@ internal sealed class TransferQueues
         var unsentBits = 0L;
         foreach (ref var slot in _slots.AsSpan(0, _slotsEverUsed))
         {
-            var isInUse = slot.Transfer != default;
+            var isInUse = slot.Transfer != default; // Dequeue resets the transfer of a slot that it frees.
             if (isInUse && matches(slot.Transfer))
             {
                 unsentBits += slot.Transfer.SizeBits;

@@ -21,8 +21,9 @@ internal static class TimeFigures
         // Rows identifies the figure's data. Its Panel is a text that names the task and the other varied settings.
         var rows = byEpisode.Rows!;
 
-        // Take the episode delays from the runs that measured the accuracy, not from the separate runs on delay. Keep
-        // those of this figure's panel. The x key is null because the x axis shows episodes, not a setting.
+        // A comparison has separate runs for accuracy and for delay; the purpose column tells them apart. Take the
+        // episode delays from the accuracy runs of this figure's panel. The x key is null because the x axis shows
+        // episodes, not a setting.
         var delays = table.GetRows(Metrics.Delay)
             .Where(row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
@@ -59,7 +60,9 @@ internal static class TimeFigures
 
     /// <summary>Subtracts the delay of a design without a chain from the others, replication by replication.</summary>
     /// <param name="delay">A figure of episode delay by devices per MEC node.</param>
-    /// <param name="plainDesigns">The ids of the designs without a chain; the fastest is the baseline.</param>
+    /// <param name="plainDesigns">
+    /// The ids of the designs without a chain. The baseline is the one with the lowest delay at the end of its curve.
+    /// </param>
     /// <param name="panels">The number of such figures in the report, one per task.</param>
     /// <returns>The figure; null unless there are designs both with and without a chain.</returns>
     public static Figure? BuildAddedDelay(
@@ -113,9 +116,13 @@ internal static class TimeFigures
     }
 
     /// <summary>
-    /// Returns the <see cref="FigureAxis.LinearLimit"/> that keeps small added times readable beside large ones; null
-    /// if a linear axis is enough. A plain logarithmic axis would not do, because an added time can be negative.
+    /// Returns the <see cref="FigureAxis.LinearLimit"/>: the magnitude up to which the y axis is linear, and beyond
+    /// which it is logarithmic. Returns null if a linear axis is enough.
     /// </summary>
+    /// <remarks>
+    /// Such an axis keeps small added times readable beside large ones. A plain logarithmic axis would not do, because
+    /// an added time can be negative.
+    /// </remarks>
     private static double? ChooseLinearLimit(Curve[] curves)
     {
         const int logarithmicDecades = 2;
