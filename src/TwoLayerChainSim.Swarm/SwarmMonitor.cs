@@ -10,6 +10,7 @@ namespace TwoLayerChainSim.Swarm;
 /// deadline, and records probes: rare situations whose coverage the campaign counts.
 /// </summary>
 /// <param name="correct">The bit set of the replicas that are not Byzantine.</param>
+/// <param name="clock">The liveness deadline, by which the protocol must make its next decision.</param>
 /// <param name="extraObserver">An additional observer, e.g. an event log; null for none.</param>
 internal sealed class SwarmMonitor(
     SwarmRecord record, ulong correct, ConsensusCheckers checkers, LivenessClock clock, SwarmNetwork network,
@@ -136,7 +137,8 @@ internal sealed class SwarmMonitor(
 
     private void AddToHash(SimTime now, EventKind kind, int receiver, in ConsensusMessage message)
     {
-        // Pack the event into 64 bits. The odd multiplier spreads height and view over all of them.
+        // Pack the event into 64 bits. The odd multiplier spreads height and view over all of them. Value.Prefix is the
+        // first 64 bits of the value's digest.
         const ulong goldenRatioMultiplier = 0x9E3779B97F4A7C15UL;
         var header =
             ((ulong)kind << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
@@ -194,7 +196,7 @@ internal sealed class SwarmMonitor(
 
     private void ProbeEquivocation(in ConsensusMessage message)
     {
-        // For these kinds, different values in one view are normal.
+        // These kinds acknowledge or pass on other replicas' values, so different values in one view are normal.
         if (message.Kind is MessageKind.Decision or MessageKind.Echo or MessageKind.Relay)
         {
             return;

@@ -35,8 +35,8 @@ internal enum SwarmVerdict
     Crash,
 
     /// <summary>
-    /// The run is inconclusive: nothing was decided, with more faults than tolerated, although a quorum was still
-    /// possible.
+    /// The run tested nothing, because no replica decided. It had more faults than tolerated, so it was allowed to
+    /// stall, but a quorum was still possible.
     /// </summary>
     Unknown,
 }
@@ -132,7 +132,9 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
 
     /// <summary>Returns true if the fault keeps its replica from ever sending a message.</summary>
     /// <remarks>
-    /// If <c>AfterInputs</c> or <c>AfterOutputs</c> is above 0, a crash begins only after that many inputs or outputs.
+    /// If <c>AfterInputs</c> is above 0, a crash begins only after that many received messages and expired timers.
+    /// <c>AfterOutputs</c> counts sent messages in the same way. <c>SilentReplica.Entry</c> is the kind of fault in
+    /// which a replica listens but sends nothing.
     /// </remarks>
     private static bool IsSilentFromTheStart(ReplicaFaultRecord fault) =>
         fault is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }

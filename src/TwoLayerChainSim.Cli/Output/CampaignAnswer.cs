@@ -27,6 +27,8 @@ internal static class CampaignAnswer
         string[] failed =
             [.. report.Verdicts.Where(entry => Count(entry.Value, Failures) > 0).Select(entry => entry.Key)];
         var scenarios = Invariant($"{report.Scenarios:N0} {(report.Scenarios == 1 ? "scenario" : "scenarios")}");
+
+        // The number of failed scenarios, over all protocols, is report.Unexpected.
         var verdict = failed.Length == 0
             ? $"No protocol failed in {scenarios} with random faults."
             : Invariant(

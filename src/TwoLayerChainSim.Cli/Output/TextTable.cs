@@ -136,6 +136,8 @@ internal static class TextTable
         private static bool IsNumber(string cell)
         {
             var firstWord = cell.TrimStart('>', ' ').Split(' ')[0];
+
+            // The typographic minus sign (U+2212) must become a hyphen to be parsed.
             return cell.Length == 0
                 || double.TryParse(firstWord.Replace('−', '-'), CultureInfo.InvariantCulture, out _);
         }

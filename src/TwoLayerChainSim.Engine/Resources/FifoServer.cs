@@ -8,10 +8,11 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="name">The label of the service in explanations of delays; by default it has none.</param>
 public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name = default)
 {
-    /// <summary>
-    /// For each server, the end of its latest job as a step in the chain of causes, which links each event to the one
-    /// that determined its time. The simulator records this chain only in order to explain a delay.
-    /// </summary>
+    /// <summary>For each server, the end of its latest job as a step in the chain of causes.</summary>
+    /// <remarks>
+    /// The chain of causes links each event to the event that determined its time. The simulator records it only when
+    /// it must explain a delay.
+    /// </remarks>
     private readonly CausalStep?[] _lastJob = new CausalStep?[servers];
     private readonly SimTime[] _freeAt = new SimTime[servers];
 
@@ -53,7 +54,8 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
             // To test a suspected cause of a delay, a run may be repeated with this station's service times scaled.
             service = causes.Changed(name, service);
 
-            // Record why the job ends when it does. If it must wait, its start is caused by the preceding job.
+            // Record why the job ends when it does. If it must wait, its start is caused by the preceding job. Expect
+            // adds the job's future end to the chain of causes and returns that step.
             var mustWait = start > simulator.Now;
             var causeOfStart = mustWait ? _lastJob[server]! : causes.Current;
             _lastJob[server] = causes.Expect(since: causeOfStart, end: start + service, name);

@@ -73,6 +73,8 @@ internal static class ScenarioReader
 
         binder.BindOverrides(overrides);
         binder.BindName(file); // An unnamed study takes the file's name.
+
+        // The list binder.Written holds each key's value before parsing, or null if the key is not set.
         var result = ScenarioResolver.Resolve(binder.Written, diagnostics);
 
         // Warn if the model has been corrected since that revision in a way that affects this scenario.

@@ -47,7 +47,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         {
             _delays.Add(world.Simulator.Now - episode.StartedAt);
             _updates += episode.Counts.Aggregated; // The updates that went into the aggregate.
-            _submittedModels += episode.Counts.Parts; // A "part" is a task's model, submitted as a part of a block.
+            _submittedModels += episode.Counts.Parts; // Parts counts the models that were submitted for blocks.
             _crossingBits += episode.Traffic.CrossingBits;
         }
         else if (episode.Number == _warmUpEpisodes)
@@ -108,7 +108,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             // The sum of the chains' utilisations is the mean number of busy chains.
             ChainsAtWork = utilisationsByKind[(int)StationKind.Chain].Sum(),
 
-            // A chain is captured if it has more Byzantine members than it tolerates.
+            // A chain is captured if it has more Byzantine members than it tolerates. The probability of a capture is
+            // computed for 1 to MaxByzantineNodes Byzantine MEC nodes, drawn at random.
             CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
         };
     }

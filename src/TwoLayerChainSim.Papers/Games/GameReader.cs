@@ -26,9 +26,10 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             if (!diagnostics.HasErrors)
             {
                 diagnostics.Error(
-                    root?.Origin ?? new ValueOrigin(file), "",
-                    root is null ? "is empty" : $"found {root.Quoted} at the top level",
-                    $"keys such as 'kind: {GameCatalog.All[0].Kind}'");
+                    root?.Origin ?? new ValueOrigin(file),
+                    key: "",
+                    problem: root is null ? "is empty" : $"found {root.Quoted} at the top level",
+                    allowed: $"keys such as 'kind: {GameCatalog.All[0].Kind}'");
             }
 
             return null;
@@ -86,8 +87,9 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             binder.BindName(file);
         }
 
-        // Written holds the values as the file states them, in the order of the settings. Keys that are missing or
-        // invalid get their defaults. The set "failed" receives the invalid keys, which are not needed here.
+        // The list binder.Written holds the values as the file states them, in the order of the settings. ParseValues
+        // gives missing and invalid keys their defaults. It also adds the invalid keys to its argument "failed", which
+        // is discarded here.
         var values = ScenarioResolver.ParseValues(table.Keys, binder.Written, diagnostics, failed: []);
         foreach (var (setting, value) in settings.Zip(values))
         {

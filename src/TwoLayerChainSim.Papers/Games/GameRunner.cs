@@ -31,7 +31,7 @@ public sealed class GameRunner(TimeProvider clock)
             Folder = folder.Path,
             Findings = result.Findings,
             Tables = [result.Table],
-            // The condensed tables that the console shows.
+            // Here, a digest is a condensed table for the console, not a hash.
             Digest = [result.Digest],
         };
         return (outcome, []);

@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Papers.Kang2019;
 /// </summary>
 /// <remarks>
 /// Publishers give learning tasks to workers and form opinions of them. A recommender is a publisher that shares its
-/// opinions. "Flippers" are workers that flip labels. The result of a trial is a list of weeks.
+/// opinions. "Flippers" are workers that flip labels. "Low-quality" workers have only a few classes of data.
+/// A trial simulates these publishers and workers for several weeks, and has one result per week.
 /// The paper's multi-weight logic, which favours recent opinions and similar recommenders, is compared with the
 /// traditional, unweighted logic.
 /// </remarks>
@@ -51,6 +52,10 @@ internal sealed class ReputationFigure() : Reproduction(
         ReputationTrialOptions options, ReputationScheme scheme, ReproductionSettings settings) =>
         settings.Replicate(streams => new ReputationTrial(options, scheme, streams).Run(), MaxReplications);
 
+    /// <summary>
+    /// Plots the weekly reputations under each of the three reputation schemes. A reputation scheme is a way to compute
+    /// reputations from opinions.
+    /// </summary>
     private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Create(
         "kang2019-reputation",
         "Reputation of workers that misbehave for some weeks",
@@ -120,10 +125,11 @@ internal sealed class ReputationFigure() : Reproduction(
         {
             var differences = multiWeight.Select((trial, i) =>
                 sign * (reputation(unweighted[i][week - 1]) - reputation(trial[week - 1])));
-            // The finding's label says that both logics use the opinions that other publishers recommend.
+            // The reading names the interpretation of the paper that is checked. Here, both logics use the opinions
+            // that other publishers recommend.
             return new Claim(
                 source, says, $"mean reputation of {subject}, paired, with 95 % interval",
-                Judge.Positive("with recommendations", Estimate.OfMean([.. differences]), "difference"));
+                Judge.Positive(reading: "with recommendations", Estimate.OfMean([.. differences]), what: "difference"));
         }
     }
 
@@ -142,13 +148,13 @@ internal sealed class ReputationFigure() : Reproduction(
                 week => week.Honest.SelectionRate - week.LowQuality.SelectionRate),
         ];
 
-        // Checks that honest workers lead another group in the last week. The finding's label gives the reputation
-        // below which a worker is not selected.
+        // Checks that honest workers lead another group in the last week. The reading names the interpretation of the
+        // paper that is checked: a worker with a reputation below 0.5 is not selected.
         Claim ClaimGap(string says, string quantity, string group, Func<ReputationWeek, double> gap) => new(
             "Sec. VII", says, $"{quantity} in week {PermanentAttack.Weeks}, honest minus {group}, with 95 % interval",
             Judge.Positive(
-                "threshold 0.5",
+                reading: "threshold 0.5",
                 Estimate.OfMean([.. permanentTrials.Select(trial => gap(trial[PermanentAttack.Weeks - 1]))]),
-                "difference"));
+                what: "difference"));
     }
 }

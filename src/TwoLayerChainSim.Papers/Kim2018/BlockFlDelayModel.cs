@@ -93,7 +93,8 @@ internal sealed record BlockFlDelayModel
     public sealed class PublishedForms(BlockFlDelayModel model)
     {
         /// <summary>
-        /// The optimal rate according to the paper's Proposition 1; it is the true optimum only for two miners.
+        /// The optimal rate according to the paper's Proposition 1. It has one transfer time T_bp in place of the sum
+        /// Σ_bp, so it is the true optimum only for two miners.
         /// </summary>
         public double OptimalRateHz
         {

@@ -40,6 +40,8 @@ internal sealed class Eq3() : Reproduction(
         double[] rates = [0.04, 0.1, 0.2, 0.3, 0.4, 0.6, 0.8, 1];
         var rounds =
             rates.Select(rate => (rate, Time: SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
+
+        // A Reading is one interpretation of the paper. It holds the predicted time at each rate.
         var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
         var withPropagation =
             new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
@@ -96,6 +98,8 @@ internal sealed class Eq3() : Reproduction(
                     Judge.Agrees(
                         withPropagation.Name, rounds[checkedRateIndex].Time,
                         withPropagation.Points[checkedRateIndex].At)),
+
+                // Under each reading, the predicted time must first fall and then rise as the rate grows.
                 new[] { published, withPropagation }.Claim(
                     "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises,
                     seconds => seconds),

@@ -17,7 +17,8 @@ internal static class PartitionsForDrops
     private const int MaxReplicasForAllPartitions = 4;
 
     /// <summary>
-    /// Returns the candidate records, ordered so that the partition that replaces the most drops comes first.
+    /// Returns copies of the failing scenario (record), in each of which one partition replaces several drops. The copy
+    /// that replaces the most drops comes first.
     /// </summary>
     public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record, SendTimes times) =>
         from candidate in FindPartitions(record, times)
@@ -54,7 +55,7 @@ internal static class PartitionsForDrops
                 for (var last = first; last < sendTimesUs.Count; last++)
                 {
                     var start = sendTimesUs[first];
-                    var stop = sendTimesUs[last] + 1;
+                    var stop = sendTimesUs[last] + 1; // The end is exclusive, so it lies 1 µs after the last message.
                     var replacedDrops = dropsOnCutLinks
                         .Where(drop => drop.SentUs >= start && drop.SentUs < stop)
                         .Select(drop => drop.Message)

@@ -30,7 +30,7 @@ internal static class TwinsSpace
     private const int BitsPerView = PartitionBits + 2;
 
     /// <summary>
-    /// The 12 renamings, which permute the three correct nodes and may swap the twins. <c>Renamings[r][c]</c> is the
+    /// The 12 renamings, which permute the nodes 2 to 4 and may swap the twins. <c>Renamings[r][c]</c> is the
     /// configuration that c becomes under renaming r.
     /// </summary>
     private static readonly int[][] Renamings = [.. EnumerateRenamings()];
@@ -99,16 +99,16 @@ internal static class TwinsSpace
     /// <summary>Returns 0 for a node on the side of node 0, and 1 for a node on the other side.</summary>
     private static int GetSide(int configuration, int node) => node == 0 ? 0 : (configuration >> (node - 1)) & 1;
 
-    /// <summary>Combines the 6 orders of the correct nodes 2 to 4 with keeping or swapping the twins.</summary>
+    /// <summary>Combines the 6 orders of the nodes 2 to 4 with keeping or swapping the twins.</summary>
     private static IEnumerable<int[]> EnumerateRenamings()
     {
         int[][] twinOrders = [[0, 1], [1, 0]];
-        int[][] correctNodeOrders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
+        int[][] otherNodeOrders = [[2, 3, 4], [2, 4, 3], [3, 2, 4], [3, 4, 2], [4, 2, 3], [4, 3, 2]];
         foreach (var twinOrder in twinOrders)
         {
-            foreach (var correctNodeOrder in correctNodeOrders)
+            foreach (var otherNodeOrder in otherNodeOrders)
             {
-                int[] names = [.. twinOrder, .. correctNodeOrder];
+                int[] names = [.. twinOrder, .. otherNodeOrder];
                 yield return
                 [
                     .. Enumerable.Range(0, Configurations).Select(configuration => Rename(configuration, names)),

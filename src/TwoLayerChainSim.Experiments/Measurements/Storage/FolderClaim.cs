@@ -104,7 +104,8 @@ internal static class FolderClaim
 
         if (!location.Resume)
         {
-            var contentsAndAdvice = earlier.Finished is null
+            var isUnfinished = earlier.Finished is null; // Finished is the manifest of a complete folder.
+            var contentsAndAdvice = isUnfinished
                 ? "an unfinished run; --resume continues it, --force moves the folder aside"
                 : "results; --force moves the folder aside";
             throw new ResultFolderException($"the output folder {path} holds {contentsAndAdvice}", isBadInput: true);

@@ -82,6 +82,8 @@ internal sealed class MapReport
             + "Cells without a clear winner stay blank.",
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
+
+        // X gives the grid's columns and CurveAxis its rows. Y describes the number that is shown in each cell.
         X = new(_study.X.Key, _study.X.Key, GetUnit(_study.X.Key)) { Names = _x.Places },
         CurveAxis = new(_study.Y.Key, _study.Y.Key, GetUnit(_study.Y.Key)) { Names = _y.Places },
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
@@ -162,6 +164,7 @@ internal sealed class MapReport
     }
 
     /// <summary>Returns the goal metric of each replication, negated if necessary so that less is better.</summary>
+    /// <remarks>For a metric, <c>GetValue</c> returns a run's result, averaged over its tasks.</remarks>
     private Dictionary<int, double> GetScores(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => runs
         .Select(run => (run.Key.Replication, Value: Swept.GetValue(run, _goal.Metric)))
         .Where(run => run.Value is not null)
@@ -172,8 +175,8 @@ internal sealed class MapReport
     {
         double[] leads = [.. won.Select(victory => victory.Lead.Mean!.Value)];
         var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}"; // The unit "1" means dimensionless.
-        var minimum = EstimateText.Significant(leads.Min(), 2);
-        var maximum = EstimateText.Significant(leads.Max(), 2);
+        var minimum = EstimateText.Significant(leads.Min(), digits: 2);
+        var maximum = EstimateText.Significant(leads.Max(), digits: 2);
         var range = minimum == maximum ? minimum : $"{minimum} to {maximum}";
         var region =
             Region.Describe([.. won.Select(victory => victory.Cell)], WithUnit(_x, _study.X), WithUnit(_y, _study.Y));

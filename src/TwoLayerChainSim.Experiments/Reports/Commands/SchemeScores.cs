@@ -25,8 +25,8 @@ internal sealed record SchemeScore(
     /// the duration of the longest such run.
     /// </summary>
     public string Time => Times.Median is { } median
-        ? EstimateText.Significant(median, 3)
-        : $"> {EstimateText.Significant(Times.CensoredDurations.Max(), 3)}";
+        ? EstimateText.Significant(median, digits: 3)
+        : $"> {EstimateText.Significant(Times.CensoredDurations.Max(), digits: 3)}";
 
     /// <summary>The number of runs that reach the target, such as "3 of 5".</summary>
     public string Reached => string.Create(CultureInfo.InvariantCulture, $"{Times.Reached.Length} of {Times.Runs}");
@@ -106,7 +106,7 @@ internal static class SchemeScores
             ],
             scores) with
         {
-            KeyColumns = 3,
+            KeyColumns = 3, // The first three columns (scheme, panel and target) identify a row.
         };
         var hasPanels = scores.Select(score => score.Panel).Distinct().Count() > 1;
         Column<SchemeScore>[] columns =
@@ -116,7 +116,7 @@ internal static class SchemeScores
             // The panel's column has the header "of", so that a row reads as "FLchain" of "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
             new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
-            new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, 3) : null),
+            new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, digits: 3) : null),
             new("Target", score => score.Target),
             new("Time (s)", score => score.Time),
             new("Reached", score => score.Reached),
@@ -135,9 +135,12 @@ internal static class SchemeScores
                 [.. scores.Where(score => score.Panel == panel.Key).Select(score => score.Scheme).Distinct()
                     .OrderBy(legend.Rank)];
 
+            // All targets measure time in the same way, so the first target's metric stands for all of them.
+            var timeMetric = AccuracyTarget.Create(position: 1).Time;
+
             // FigureRows only names the figure here: it adds the panel to the file name and the title if there are
-            // several panels. Any target's time metric will do, and no varied key is on the x axis.
-            var naming = new FigureRows(AccuracyTarget.Create(1).Time, XKey: null, panel.Key);
+            // several panels. XKey is null because no varied key is on the x axis.
+            var naming = new FigureRows(timeMetric, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
                 Id = naming.FileName("time-to-accuracy", panels.Length),
@@ -151,7 +154,7 @@ internal static class SchemeScores
                 // The unit "1" marks a dimensionless axis.
                 X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
-                Y = FigureAxis.Of(AccuracyTarget.Create(1).Time, "Time to the accuracy"),
+                Y = FigureAxis.Of(timeMetric, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
 
                 // One series of bars per target accuracy. The schemes stand at x = 1, 2 and so on.

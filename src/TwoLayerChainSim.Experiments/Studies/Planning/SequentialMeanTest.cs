@@ -92,8 +92,9 @@ internal sealed class SequentialMeanTest(double least, double slack)
 
     /// <summary>Updates both wealths with one score.</summary>
     /// <param name="score">
-    /// At most 1, and normally at least 0. A run whose mean delay exceeds twice the limit has a negative score. Such a
-    /// score is not clipped and can reduce the "above" wealth to 0.
+    /// The score of one simulation run: at most 1, and normally at least 0. It is negative if the run's mean delay is
+    /// more than twice the delay that the user allows. Such a score is not clipped and can reduce the "above" wealth
+    /// to 0.
     /// </param>
     public void Add(double score)
     {
@@ -118,6 +119,7 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// <param name="isHopeful">Whether to shift the sample mean by one standard error in favour of a verdict.</param>
     public double Forecast(double level, bool isHopeful)
     {
+        // The lower bound keeps the variance positive if all scores are equal, despite rounding errors.
         var variance = Math.Max(1e-12, (_sumOfSquares / Scores) - (Mean * Mean));
         var distance = (LooksMet ? Mean - _high : _low - Mean) + (isHopeful ? Math.Sqrt(variance / Scores) : 0);
         if (distance <= 0)

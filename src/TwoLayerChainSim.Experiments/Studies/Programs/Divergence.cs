@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal static class Divergence
 {
     /// <summary>
-    /// The start of such a run's remark, which is a note that the journal keeps with the run's result.
+    /// The text with which the remark of a diverged run starts. A remark is a note that the journal keeps with a run's
+    /// result.
     /// </summary>
     private const string Mark = "The model diverged under attack";
 

@@ -46,10 +46,10 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _sharedProcessor = member.Processor;
         _others = [.. Enumerable.Range(0, settings.Replicas).Where(replica => replica != settings.Index)];
         _causes = simulator.Causes is { } causes ? new ReplicaCauses(causes, member.Node) : null;
-        var parts = new ReplicaParts(protocol, settings, this, member.Application, simulator);
+        var ingredients = new ReplicaParts(protocol, settings, this, member.Application, simulator);
 
-        // A fault wraps or replaces the protocol's correct state machine.
-        _protocol = member.Fault?.Build(parts) ?? parts.Build();
+        // Build creates the protocol's correct state machine from the ingredients. A fault wraps or replaces it.
+        _protocol = member.Fault?.Build(ingredients) ?? ingredients.Build();
     }
 
     /// <summary>
@@ -162,6 +162,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
             return;
         }
 
+        // Take returns the message and counts its delivery to this replica as complete.
         var message = flight.Take();
         _causes?.Received(message.Kind, _host.GetNode(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);

@@ -37,7 +37,8 @@ public readonly ref struct Transmission
     }
 
     /// <summary>
-    /// Replica index of the sender. With n replicas, the index n means the client, which is not a replica.
+    /// Replica index of the sender. With n replicas, the index n means the client: an optional extra node that sends
+    /// the request and collects the replies.
     /// </summary>
     public int From { get; }
 

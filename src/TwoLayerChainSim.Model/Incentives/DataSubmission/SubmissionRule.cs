@@ -24,7 +24,8 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
 
     /// <summary>Computes the rule that maximises the device's utility at every offer.</summary>
     /// <param name="options">
-    /// The parameters; the privacy leakage, which the device does not know, plays no part.
+    /// The game's parameters. The rule ignores <c>PrivacyLeakage</c>, the degree to which the server leaks data,
+    /// because only the server knows it.
     /// </param>
     public static SubmissionRule Best(DataSubmissionOptions options)
     {
@@ -40,7 +41,8 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
             return new SubmissionRule(options.MaxValue, slope, offset, JumpsAbove: double.NaN);
         }
 
-        // Asking v̄ instead of 0 changes the device's utility by netIncome (ε + (1-ε) s/s̄) + (s - sensing cost) ε.
+        // Asking v̄ instead of 0 changes the device's utility by netIncome (ε + (1-ε) s/s̄) + (s - SensingCost) ε.
+        // Here netIncome is the payment v̄ minus its privacy loss, and SensingCost is the cost of sensing a datum.
         // This advantage is linear in s, and the rule jumps where it becomes positive.
         var netIncome = -netLossPerValue * options.MaxValue;
         var advantageSlope = weight + ((1 - weight) * netIncome / options.MaxProfit);

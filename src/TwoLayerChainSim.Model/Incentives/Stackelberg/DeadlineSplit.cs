@@ -4,13 +4,16 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The utility-maximising split of a client's deadline between training and mining in the Stackelberg game.
 /// </summary>
 /// <remarks>
+/// The client is paid a price for each minute of training and another for each minute of mining. Its utility is this
+/// payment minus the cost of energy.
 /// Utility grows with both durations (more paid minutes, less energy), so the client uses the whole deadline. Utility
 /// is then strictly concave in the training time, and a bisection on its slope finds the optimum.
 /// </remarks>
 internal static class DeadlineSplit
 {
     /// <summary>
-    /// Relative tolerance for fitting the deadline; at optimal prices the shortest durations fill it exactly.
+    /// The relative amount by which the two minimum durations together may exceed the deadline. At the game's optimal
+    /// prices their sum equals the deadline, so a rounding error must not make them too long.
     /// </summary>
     private const double RelativeSlack = 1e-12;
 
@@ -27,17 +30,17 @@ internal static class DeadlineSplit
         // The negated comparison also treats NaN as not fitting.
         if (!(shortestTraining + shortestMining <= deadline * (1 + RelativeSlack)))
         {
-            return (ReplyKind.OutOfTime, 0, 0);
+            return (ReplyKind.OutOfTime, TrainingMinutes: 0, MiningMinutes: 0);
         }
 
         if (work.TrainingGhzMinutes == 0)
         {
-            return (ReplyKind.OnlyMining, 0, deadline);
+            return (ReplyKind.OnlyMining, TrainingMinutes: 0, MiningMinutes: deadline);
         }
 
         if (work.MiningGhzMinutes == 0)
         {
-            return (ReplyKind.OnlyTraining, deadline, 0);
+            return (ReplyKind.OnlyTraining, TrainingMinutes: deadline, MiningMinutes: 0);
         }
 
         var longestTraining = deadline - shortestMining;
@@ -56,7 +59,7 @@ internal static class DeadlineSplit
         return (ReplyKind.Interior, training, deadline - training);
 
         // Derivative of the utility with respect to the training time t.
-        // Doing work w in time t costs ChipConstant · w³ / t² in energy.
+        // The energy for work w in time t costs ρ · w³ / t², where ρ (ChipConstant) is a property of the processor.
         double Slope(double t) => paymentSlope(t)
             + (2 * work.ChipConstant * ClientWork.Cube(work.TrainingGhzMinutes / t))
             - (2 * work.ChipConstant * ClientWork.Cube(work.MiningGhzMinutes / (deadline - t)));

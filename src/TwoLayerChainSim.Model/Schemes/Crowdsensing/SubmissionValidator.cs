@@ -25,9 +25,7 @@ public enum SubmissionVerdict
 /// The leader's check of the updates that edge servers submit in one crowdsensing round (Hu et al. 2021, Algorithm 2).
 /// It keeps the valid submissions and counts the verdicts.
 /// </summary>
-/// <param name="registered">
-/// The task's edge servers, by the node numbers under which they sign. No other node may submit an update.
-/// </param>
+/// <param name="registered">The node numbers of the task's edge servers. No other node may submit an update.</param>
 public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
 {
     private static readonly int VerdictCount = Enum.GetValues<SubmissionVerdict>().Length;

@@ -35,11 +35,15 @@ public interface ILearningTask
     /// </summary>
     double JudgingOperations(QualityCheck check, int updates);
 
-    /// <summary>Returns the part of <see cref="JudgingOperations"/> that is spent on training the reference.</summary>
+    /// <summary>
+    /// Returns the part of <see cref="JudgingOperations"/> that is spent on training the reference. It is 0 unless an
+    /// implementation models this cost.
+    /// </summary>
     double ReferenceOperations(QualityCheck check) => 0;
 
     /// <summary>
-    /// Arithmetic operations for a MEC node to verify that a reference trained by another node lowers the loss.
+    /// Arithmetic operations for a MEC node to verify that a reference trained by another node lowers the loss. The
+    /// number is 0 unless an implementation models this cost.
     /// </summary>
     double ReferenceTrialOperations => 0;
 

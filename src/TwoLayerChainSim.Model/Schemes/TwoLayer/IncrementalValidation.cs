@@ -42,9 +42,10 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
         var referenceJob = (ReleasedAt: referenceAt, Cycles: episode.Participation.Cycles(referenceOperations));
         (SimTime ReleasedAt, double Cycles)[] jobs = [referenceJob, .. ListUpdateJobs()];
         var totalCycles = jobs.Sum(job => job.Cycles);
-        var slowest = (Device: -1, DoneAt: _simulator.Now);
+        var slowest = (Device: -1, DoneAt: _simulator.Now); // The device stays -1 if all have finished by now.
         foreach (var device in round.FullDevices)
         {
+            // ConsensusHz is the frequency at which the device validates. It may differ from its full speed.
             var frequencyHz = episode.Participation.ConsensusHz(device);
             var doneAt = _trainedAtByDevice.GetValueOrDefault(device, episode.StartedAt);
             foreach (var job in jobs)

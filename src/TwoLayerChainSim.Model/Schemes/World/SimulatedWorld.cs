@@ -62,7 +62,7 @@ public sealed class SimulatedWorld
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
 
-        // If Load.Tasks is 0, each shard has its own task and its own MEC nodes, so nothing is shared.
+        // Load.Tasks is the number of tasks that share MEC nodes. With 0, each task has MEC nodes of its own.
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
         _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new KeyRing(streams.Key("signing-keys"));
@@ -117,8 +117,8 @@ public sealed class SimulatedWorld
     public SharedNodes? Shared { get; }
 
     /// <summary>
-    /// The share of time that the busiest node spends on checking background transactions (other users' traffic on the
-    /// chains). Above 1 the node falls behind.
+    /// The long-run share of time that the busiest node spends on checking background transactions
+    /// (other users' traffic on the chains). Above 1 the node falls behind.
     /// </summary>
     public double LastingCheckerShare => Checkers.BackgroundUtilisation;
 
@@ -129,7 +129,7 @@ public sealed class SimulatedWorld
     internal bool HasSingleTransactions =>
         Shared is not null && Options.Transactions is { Rate: > 0, Arrivals: not TransactionArrivals.Batches };
 
-    /// <summary>The workers that check block entries at each node.</summary>
+    /// <summary>The queues in which each node checks block entries and transactions.</summary>
     internal EntryCheckers Checkers { get; }
 
     /// <summary>True once all tasks have finished their episodes; background traffic then stops.</summary>
@@ -189,7 +189,7 @@ public sealed class SimulatedWorld
     /// <summary>Returns the cell of an update's device or, for a cell's mean update, that cell.</summary>
     internal int CellOf(LocalUpdate update)
     {
-        // A mean carries an encoded cell number in place of a device number. The encoding is its own inverse.
+        // A mean has (-1 - cell) as its device number. GetCellMeanId converts in both directions.
         var isCellMean = !update.MeanOf.IsDefault;
         return isCellMean ? LocalUpdate.GetCellMeanId(update.Device) : CellOf(update.Device);
     }
@@ -368,7 +368,8 @@ public sealed class SimulatedWorld
             < Options.Movement.Churn;
 
     /// <summary>
-    /// Returns the area in which each device moves: around its task's base stations in reach of its home cell.
+    /// Returns the area in which each device moves. The area surrounds the base stations that belong to the device's
+    /// task and are in reach of its home cell.
     /// </summary>
     private ImmutableArray<Area> CreateMovementAreas(WorldOptions options)
     {

@@ -89,8 +89,10 @@ public sealed class Topology
         PlacementOptions placement, IReadOnlyList<int> devicesPerCell, BackboneGraph backbone, RandomStreams streams,
         MecSites? sites = null)
     {
-        var selection = sites ?? new MecSites();
-        var backboneNodeOfCell = selection.In(backbone, mecNodes: devicesPerCell.Count, streams);
+        var siteRule = sites ?? new MecSites();
+
+        // The method "In" applies the rule to the backbone and returns the backbone node of each MEC node.
+        var backboneNodeOfCell = siteRule.In(backbone, mecNodes: devicesPerCell.Count, streams);
         var cells = backboneNodeOfCell.Select(
             (node, cell) => new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node));
         return Create(placement, [.. cells], devicesPerCell, backbone, streams);
