@@ -79,9 +79,13 @@ public sealed class SimSharpCalendar : IEventCalendar
     }
 
     /// <summary>A Sim# simulation that serves events of equal time and priority in the order of insertion.</summary>
+    /// <remarks>The seed is arbitrary, because the calendar draws no random numbers.</remarks>
     private sealed class OrderedSimulation() : Simulation(DateTime.MinValue, randomSeed: 0)
     {
-        /// <summary>The carriers that are not in the queue. Reusing them saves most allocations.</summary>
+        /// <summary>
+        /// The unused carriers. A carrier is a Sim# event that wraps one of the simulator's events. Reusing carriers
+        /// saves most allocations.
+        /// </summary>
         private readonly Stack<Carrier> _idleCarriers = new();
 
         public bool HasEvents => ScheduleQ.Count > 0;

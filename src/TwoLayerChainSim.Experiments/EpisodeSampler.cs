@@ -23,6 +23,7 @@ internal static class EpisodeSampler
         var recordings = new List<Recording>();
         foreach (var run in point.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(MaxSchemes))
         {
+            // The changed scenario is null if it is invalid in timing-only mode. The scheme is then skipped.
             if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
             {
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
@@ -43,9 +44,11 @@ internal static class EpisodeSampler
     {
         var scenarioDevices = EpisodePlayer.CountDevices(scenario);
 
-        // Prefer the point with the most runs that train, then with the most schemes, then with the device count
-        // closest to the scenario's. In a tie, avoid a point with delays = stated. Such a point is incomplete: it
-        // counts only the delays that Feng et al. state in their paper.
+        // The criteria, in order:
+        // 1. the most runs that train a model, as opposed to timing-only runs;
+        // 2. the most schemes;
+        // 3. the device count closest to the scenario's;
+        // 4. complete delays. With the swept value "stated", a run counts only the delays that Feng et al. state.
         return runs
             .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())

@@ -7,6 +7,10 @@ namespace TwoLayerChainSim.Papers;
 /// Formats the verdicts on the papers' claims as tables and sentences. Each claim has one verdict per reading
 /// (interpretation) of its paper.
 /// </summary>
+/// <remarks>
+/// Here a <c>ReproductionRun</c> (run) is the reproduction of one figure, and a <c>Finding</c> is the result for one
+/// claim under one reading. The <em>record</em> is the list of verdicts in docs/reproduce.md.
+/// </remarks>
 internal static class VerdictTables
 {
     /// <summary>Returns a verdict's display name, e.g. <c>trend only</c>.</summary>

@@ -12,11 +12,12 @@ internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 /// <summary>
 /// A value whose meaning has narrowed. In old files it is replaced by a value that keeps the former meaning.
 /// </summary>
+/// <param name="Key">The scenario key that has the value.</param>
 /// <param name="Old">The value as an earlier version wrote it.</param>
 /// <param name="Value">The value that has the same meaning today.</param>
 /// <param name="Before">
-/// The name of a key that was added at the same time as the meaning changed. A config.yaml that lacks this key was
-/// written before the change, so its value has the former meaning.
+/// The name of another key, which dates a file: it was added when the meaning changed. A config.yaml without that other
+/// key was written before the change.
 /// </param>
 internal sealed record RefinedValue(string Key, string Old, string Value, string Before);
 
@@ -92,6 +93,7 @@ internal static class RenamedWords
             var found = isKnown(newWord) ? new RenamedWord(word, newWord, adds) : Find(newWord, isKnown, i + 1);
             if (found is not null)
             {
+                // Report the whole chain as one renaming. The field that a later step adds takes precedence.
                 return found with { Old = word, Adds = found.Adds.Length > 0 ? found.Adds : adds };
             }
         }

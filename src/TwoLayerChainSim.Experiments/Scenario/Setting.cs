@@ -31,8 +31,11 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
         {
             KeyKind.Choice when Property.PropertyType.IsEnum => ParseEnum(Property.PropertyType, value.Text),
             KeyKind.Choice or KeyKind.Name or KeyKind.Text => value.Text,
+
+            // The word "none" stands for no path.
             KeyKind.File or KeyKind.Folder => value.Text == "none" ? null : value.Text,
-            KeyKind.Boolean => value.Number != 0,
+            KeyKind.Boolean => value.Number != 0, // A Boolean is stored as a number, and 0 is false.
+
             // Unset is the word that the key accepts in place of a number, such as "all".
             KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
             KeyKind.FaultList => value.Faults,
@@ -159,16 +162,16 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
     /// <summary>Formats the initial value of a property in the syntax of a scenario file.</summary>
     private static string FormatDefault(object? value, Dimension? dimension, SettingAttribute setting) => value switch
     {
-        // A null number is written as the setting's Unset word, such as "all". A null file or folder is written as
-        // "none". Form tells them apart, because a number keeps the default, TextForm.Name.
+        // Null is written as "none" for a file or folder. For a number, it is written as the setting's Unset word, such
+        // as "all". The setting of a number does not set Form, so Form has its default value, TextForm.Name.
         null => setting.Form == TextForm.Name ? setting.Unset : "none",
         bool flag => flag ? "true" : "false",
         Enum member => KeyChoice.Word(member.ToString()),
         string text => text,
-        ProgramCommand command => FormatDefault(command.Words, null, setting),
+        ProgramCommand command => FormatDefault(command.Words, dimension: null, setting),
         ImmutableArray<Variant> => "{}",
         IEnumerable list =>
-            $"[{string.Join(", ", list.Cast<object>().Select(item => FormatDefault(item, null, setting)))}]",
+            $"[{string.Join(", ", list.Cast<object>().Select(item => FormatDefault(item, dimension: null, setting)))}]",
         SimDuration time => dimension!.Write(time.TotalSeconds, setting),
         SimTime time => dimension!.Write(time.TotalSeconds, setting),
         _ when dimension is null => Convert.ToString(value, CultureInfo.InvariantCulture)!,

@@ -2,11 +2,16 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The reputations that the global chain records (Kang et al. 2019, Eqs. (5)-(9)).</summary>
 /// <remarks>
-/// Each MEC node (edge server; the paper's publisher) has a direct opinion of every device (worker) whose updates it
-/// has validated. The final reputation fuses that opinion with the opinions of the other MEC nodes, the
-/// recommendations. A recommendation counts more, the more similarly the two nodes rate devices.
-/// An opinion consists of belief, disbelief and uncertainty (subjective logic). A rating is the reputation that follows
-/// from a direct opinion alone.
+/// <para>
+/// An <em>interaction</em> is the validation of one update of a device (the paper's worker) by a MEC node (the paper's
+/// publisher). From its interactions, a MEC node forms a <em>direct opinion</em> of the device. An opinion consists of
+/// belief, disbelief and uncertainty (subjective logic). A <em>rating</em> is the reputation that follows from a direct
+/// opinion alone.
+/// </para>
+/// <para>
+/// The opinions of the other MEC nodes are <em>recommendations</em>. The final reputation combines the direct opinion
+/// with them. A recommendation counts more, the more similarly the two nodes rate devices.
+/// </para>
 /// </remarks>
 public sealed class ReputationBook
 {
@@ -20,8 +25,8 @@ public sealed class ReputationBook
     private readonly double[] _successProbability;
 
     /// <summary>
-    /// Per device, the highest reputation that <see cref="SubjectiveLogicOptions.MaxGain"/> allows after its latest
-    /// interaction. It is empty if gains are not limited.
+    /// Per device, the highest reputation that it may currently have. Each accepted update can raise a reputation by at
+    /// most <see cref="SubjectiveLogicOptions.MaxGain"/>. The dictionary is empty if gains are not limited.
     /// </summary>
     private readonly Dictionary<int, double> _ceilings = [];
 
@@ -105,6 +110,7 @@ public sealed class ReputationBook
     /// </summary>
     public double Reputation(int mec, int device)
     {
+        // Without a history, the opinion is vacuous: it consists of uncertainty alone.
         var direct = Find(mec, device)?.Current ?? Opinion.Vacuous;
         var recommended =
             _options.Recommendations == Recommendations.Ignored ? null : AverageRecommendations(mec, device);

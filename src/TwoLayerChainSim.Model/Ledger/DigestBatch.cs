@@ -9,9 +9,12 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// per SIMD lane.
 /// </summary>
 /// <remarks>
-/// .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead, and the Merkle tree of a million ledger
-/// entries needs two million hashes. With .NET's SHA-256, a run of topologies/million.yaml with FLchain takes 1.9 times
-/// as much processor time as with this class. In this class, a block is a 64-byte piece of a padded message.
+/// <para>
+/// This class exists for speed. .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead. A Merkle tree
+/// of a million ledger entries needs two million hashes. Without this class, a run of topologies/million.yaml with
+/// FLchain takes 1.9 times as much processor time.
+/// </para>
+/// <para>Here a block is a 64-byte piece of a padded message, not a block of a ledger.</para>
 /// </remarks>
 internal static class DigestBatch
 {
@@ -59,7 +62,7 @@ internal static class DigestBatch
     /// <summary>Hashes up to sixteen consecutive messages, starting at the index <paramref name="first"/>.</summary>
     private static void Hash(Span<Digest> digests, int first, int bytes, SpanAction<byte, int> write)
     {
-        // Padding (section 5.1.1): a one bit, zeros, and the length in bits, filling whole blocks.
+        // Padding (section 5.1.1) appends the byte 0x80, zeros, and the length in bits, to fill whole blocks.
         var paddedBytes = (bytes + 1 + LengthBytes + BlockBytes - 1) / BlockBytes * BlockBytes;
         Span<byte> messages = stackalloc byte[Lanes * paddedBytes];
         messages.Clear();
@@ -77,9 +80,9 @@ internal static class DigestBatch
             state[i] = Vector512.Create(InitialHash[i]);
         }
 
-        for (var block = 0; block < paddedBytes; block += BlockBytes)
+        for (var offset = 0; offset < paddedBytes; offset += BlockBytes)
         {
-            Compress(state, messages[block..], paddedBytes);
+            Compress(state, messages[offset..], paddedBytes);
         }
 
         for (var lane = 0; lane < digests.Length; lane++)

@@ -55,7 +55,7 @@ public sealed class KeyRing(ulong seed)
     private void WriteSecretInput(int node, Span<byte> bytes)
     {
         BinaryPrimitives.WriteUInt64BigEndian(bytes, seed);
-        BinaryPrimitives.WriteInt32BigEndian(bytes[8..], node);
+        BinaryPrimitives.WriteInt32BigEndian(bytes[8..], node); // The seed fills the first 8 bytes.
     }
 }
 
@@ -67,7 +67,9 @@ public readonly record struct Signature(Digest Value)
 }
 
 /// <summary>The nodes that may certify blocks, and the number of signatures required.</summary>
-/// <param name="Members">The node numbers, each once. They are ledger-wide ids, not replica indices.</param>
+/// <param name="Members">
+/// The numbers under which the members sign, each once. They are not positions within the committee.
+/// </param>
 /// <param name="Quorum">Number of signatures required, at least 1.</param>
 public sealed record Committee(ImmutableArray<int> Members, int Quorum);
 

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Papers.Kang2019;
 /// frequency and reward) for each type of worker, where higher types have better data.
 /// </summary>
 /// <remarks>
-/// Claims are checked for the paper's menu and for an ordered menu, in which a higher type never has a lower frequency.
+/// Claims are checked for two kinds of menu. The <em>published</em> menu follows the paper's method, which only assumes
+/// that a higher type never gets a lower frequency. The <em>ordered</em> menu enforces this.
 /// A worker with the data accuracy ε needs log(1/ε) local iterations. The paper does not give the base of this
 /// logarithm, so each menu is made for three bases.
 /// </remarks>
@@ -80,7 +81,7 @@ internal sealed class ContractFigure() : Reproduction(
         // Types are numbered from 1 here. A contract with a single type shows that one.
         new[] { 2, 4, 6, 8 }.Where(type => type <= contract.Items.Count).DefaultIfEmpty(1)
             .Select((type, i) => CurveChart.Curve(
-                $"type {type}", i, CurveLine.Solid,
+                $"type {type}", color: i, CurveLine.Solid,
                 contract.Items.Select(
                     (item, itemIndex) => (itemIndex + 1.0, contract.Options.WorkerUtility(type - 1, item))))));
 
@@ -100,9 +101,11 @@ internal sealed class ContractFigure() : Reproduction(
         Logarithms.SelectMany((logarithm, i) => (Curve[])
         [
             CurveChart.Curve(
-                $"{logarithm.Name}, published", i, CurveLine.Solid, ByType(published[i], (item, _) => item.Frequency)),
+                $"{logarithm.Name}, published", color: i, CurveLine.Solid,
+                ByType(published[i], (item, _) => item.Frequency)),
             CurveChart.Curve(
-                $"{logarithm.Name}, in order", i, CurveLine.Dashed, ByType(ordered[i], (item, _) => item.Frequency)),
+                $"{logarithm.Name}, in order", color: i, CurveLine.Dashed,
+                ByType(ordered[i], (item, _) => item.Frequency)),
         ]));
 
     private static IEnumerable<(double Type, double Y)> ByType(Menu menu, Func<ContractItem, int, double> quantity) =>
@@ -116,6 +119,7 @@ internal sealed class ContractFigure() : Reproduction(
             violations.Count == 0 ? "none" : $"{violations.Count}, first {violations[0]}");
     }
 
+    /// <summary>Checks the claim that a quantity rises with the type, by the shape of its curve.</summary>
     private static Finding CheckRises(Menu menu, Func<ContractItem, int, double> quantity) =>
         new Shape(ByType(menu, quantity)).Judge(menu.Name, Course.Rises);
 
@@ -137,7 +141,8 @@ internal sealed class ContractFigure() : Reproduction(
         new(
             "Fig. 7", says, "the number, within a thousandth of the printed one",
             [
-                // A miss counts as undecided, because the paper omits inputs.
+                // Judge.Level checks that a value lies between low and high. "unstated" names inputs that the paper
+                // omits. Because of them, a value outside the range does not count as a contradiction.
                 .. menus.Select(menu => Judge.Level(
                     menu.Name, quantity(menu.Contract), low: printed * 0.999, high: printed * 1.001,
                     unstated: "accuracies and logarithm are not stated")),

@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Papers.Survey2021;
 /// <param name="BlockSize">Number of updates per block.</param>
 internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miners, int BlockSize)
 {
+    /// <summary>The number of initial updates that are not measured, because the queue starts empty.</summary>
     private const int WarmUpUpdates = 600;
     private const int MeasuredUpdates = 500;
 
@@ -21,11 +22,10 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
     {
         var simulator = new Simulator();
         var queue = new BatchQueue<(int Number, SimTime Arrived)>(simulator, new BatchLimits(BlockSize));
-        // The arguments are each miner's block rate, the block delay between two miners, and each miner's stream.
         var miners = new PowMiners(
-            [.. Enumerable.Repeat(BlocksHz / Miners, Miners)],
-            (_, _) => SimDuration.Zero, // Blocks propagate instantly.
-            [.. Enumerable.Range(0, Miners).Select(miner => streams.Stream("queue-mining", miner))]);
+            RatesHz: [.. Enumerable.Repeat(BlocksHz / Miners, Miners)],
+            Propagation: (_, _) => SimDuration.Zero, // A block reaches the other miners instantly.
+            Streams: [.. Enumerable.Range(0, Miners).Select(miner => streams.Stream("queue-mining", miner))]);
         var race = new PowRace(simulator, miners);
         var arrivals = streams.Stream("update-arrivals");
         var measuredCount = 0;

@@ -14,7 +14,7 @@ internal readonly record struct SweptValue(string Key, string Value)
     {
         var key = ScenarioKeys.GetCurrentName(old.Key);
 
-        // Some swept columns are not scenario keys. These have no renamed choices either.
+        // A swept column need not be a scenario key. Such a column is returned unchanged.
         var isUnknownKey = key == old.Key && !ScenarioKeys.IsKey(key);
         return isUnknownKey ? old : new SweptValue(key, ScenarioKeys.GetCurrentValue(key, old.Value));
     }
@@ -48,8 +48,8 @@ internal sealed record RunKey
         Replication = replication;
         Seed = seed;
 
-        // The id starts as a 64-bit hash of the arguments, in 16 hexadecimal digits. Setting Configuration adds a
-        // prefix.
+        // The id starts as a 64-bit hash of the arguments, in 16 hexadecimal digits. The init accessor of Configuration
+        // later puts a prefix before it.
         var hash = StableHash.Combine(StableHash.Of(scenario), StableHash.Of(scheme));
         foreach (var (key, value) in swept)
         {

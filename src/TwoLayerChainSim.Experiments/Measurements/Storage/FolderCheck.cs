@@ -14,7 +14,8 @@ internal static class FolderCheck
     {
         var store = new DiskStore();
 
-        // EarlierRun is the state in which a command left the folder. Finished is null unless that command finished.
+        // EarlierRun describes the command that wrote the folder. Its property Finished holds the manifest, or null if
+        // that command did not finish.
         if (EarlierRun.Read(folder, store)?.Finished is not { } manifest)
         {
             throw new ResultFolderException(
@@ -58,6 +59,8 @@ internal static class FolderCheck
             .Select(entry => entry.Value)
             .OfType<ListNode>();
         var items = lists.SelectMany(list => list.Items).OfType<TextNode>().Select(item => item.Value);
+
+        // An item without a space is malformed: it does not have both a hash and a name.
         return items.Where(item => item.Contains(' '));
     }
 

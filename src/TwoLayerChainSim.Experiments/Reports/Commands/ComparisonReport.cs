@@ -23,6 +23,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
     /// <param name="allRuns">The rows of all runs, what-if runs included.</param>
     public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
     {
+        // The purpose column names the sub-study to which a run belongs, such as accuracy, delay or a what-if.
         var mainRows = allRuns.Rows.Where(row => !IsWhatIf(row.Run.GetSweptValue(Study.PurposeColumn)));
         var table = new MetricTable(allRuns.SweptKeys, mainRows);
         SummaryRow[] mainSummary = [.. summary.Where(row => !IsWhatIf(row.GetSweptValue(Study.PurposeColumn)))];
@@ -31,21 +32,27 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
         var optional = new OptionalSections();
         var charts = _charts.Draw(table, mainSummary, fullSummary: summary, optional);
 
-        // Each item of curves is a figure with one curve per scheme. Pareto holds the trade-offs between incentives.
-        var curves = charts.Curves;
-        var pareto = charts.Pareto;
+        // The schemes are ranked by the line charts of accuracy and delay, which have one curve per scheme.
+        var lineCharts = charts.Curves;
 
-        // Write the answer.
-        var headline = optional.TryBuild("the ranking of the schemes", () => Headline.Rank(table, curves), []);
+        // The Pareto charts show the trade-offs between incentive mechanisms, such as delay against accuracy.
+        var paretoCharts = charts.Pareto;
+
+        // The headline has one sentence per chart that ranks the schemes.
+        var headline = optional.TryBuild("the ranking of the schemes", () => Headline.Rank(table, lineCharts), []);
+
+        // These sentences give each chart's values and the differences between pairs of schemes.
         var pairs = optional.TryBuild(
-            "the comparison of the schemes in pairs", () => ReportAnswer.Describe(table, curves, _legend), []);
-        var incentives =
-            optional.TryBuild("the answer about incentives", () => ParetoAnswer.Describe(table, pareto, _legend), []);
+            "the comparison of the schemes in pairs", () => ReportAnswer.Describe(table, lineCharts, _legend), []);
+        var incentives = optional.TryBuild(
+            "the answer about incentives", () => ParetoAnswer.Describe(table, paretoCharts, _legend), []);
+
+        // A score holds a scheme's accuracy, its episode delay and its time to reach a target accuracy.
         var scores = optional.TryBuild(
-            "the time to an accuracy", () => curves.Count == 0 ? [] : SchemeScores.Compute(table, _legend), []);
+            "the time to an accuracy", () => lineCharts.Count == 0 ? [] : SchemeScores.Compute(table, _legend), []);
         var whatIf = optional.TryBuild(
             "what the ranking depends on",
-            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).BuildContent(curves),
+            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).BuildContent(lineCharts),
             ReportContent.Empty);
         var cost =
             optional.TryBuild("the cost of malfunctions", () => MalfunctionCost.Describe(table, _legend), string.Empty);
@@ -54,7 +61,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
             .. StudyFinding.From("ranking", Importance.Verdict, headline.Count > 0 ? headline : pairs),
             .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Describe(scores)),
         ];
-        if (curves.Count == 1 && curves[0].Curves.Count == 1)
+        if (lineCharts.Count == 1 && lineCharts[0].Curves.Count == 1)
         {
             // A single scheme is described in one paragraph.
             var paragraph = string.Join(' ', ranking.Select(finding => finding.Text));
@@ -79,7 +86,7 @@ internal sealed class ComparisonReport(CompareSettings settings, string? edge, I
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) => _charts.DrawDelays(summary);
 
-    /// <param name="purpose">The label of the sub-study, such as accuracy or delay, to which a run belongs.</param>
+    /// <summary>Returns whether a value of the purpose column marks a what-if run.</summary>
     private static bool IsWhatIf(string purpose) =>
         purpose.StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
 }

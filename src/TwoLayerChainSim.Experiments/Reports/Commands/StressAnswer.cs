@@ -18,8 +18,9 @@ internal static class StressAnswer
 
     private static IEnumerable<string> DescribeFailures(StressResults results)
     {
-        // A point without a committee size describes a whole episode with several committees, so it is skipped. The
-        // misbehaviours are in the order of the figures.
+        // A FailurePoint holds the trials for one kind of committee, one misbehaviour and one b. A point without a
+        // committee size covers all committees of an episode and is skipped. GetRank sorts the misbehaviours as the
+        // figures do.
         foreach (var misbehaviour in results.Failures.Where(point => point.Size is not null)
             .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.GetRank(points.Key)))
         {
@@ -47,9 +48,12 @@ internal static class StressAnswer
         : $"and the whole GMUC in {point.Failures} of {point.Trials} trials";
 
     /// <summary>
-    /// Formats the simulated failure probability with its interval, and the hypergeometric probability (the closed
-    /// form) for comparison. For some misbehaviours the latter is only an upper bound.
+    /// Formats the simulated failure probability with its confidence interval, and a closed form for comparison.
     /// </summary>
+    /// <remarks>
+    /// The closed form is the hypergeometric probability that a random committee has enough Byzantine members to fail.
+    /// For equivocation it is only an upper bound, because the leader must be Byzantine too.
+    /// </remarks>
     private static string FormatProbability(FailurePoint point)
     {
         var (_, mean, _, low, high) = point.Probability; // The count and the standard deviation are not shown.
@@ -84,7 +88,8 @@ internal static class StressAnswer
             }
         }
 
-        // Attacks on a chosen group of nodes: for each group, "accuracy (number of misbehaving nodes)" at each point.
+        // Targeted attacks, in which some nodes of a chosen group misbehave. Each group has a curve, whose points are
+        // written as "accuracy (number of misbehaving nodes)". "By their number" refers to that number.
         foreach (var figure in StressFigures.BuildTargetedCurves(results))
         {
             var curves = figure.Curves.Select(curve => $"{curve.Style.Label} "
@@ -93,15 +98,15 @@ internal static class StressAnswer
             yield return $"{figure.Title}, by their number: {string.Join("; ", curves)}.";
         }
 
-        // The best and the worst cell of the heat map, as "accuracy (malicious devices, malfunctioning MEC nodes)".
+        // The best and the worst entry of the heat map, as "accuracy (malicious devices, malfunctioning MEC nodes)".
         // Each curve is a row of the map, and its Place is the row's percentage of malicious devices.
         foreach (var map in StressFigures.BuildAccuracyMap(results))
         {
-            var cells = map.Curves
-                .SelectMany(row => row.Points, (row, cell) => (Nodes: cell.X, Percent: row.Place, Accuracy: cell.Y))
+            var entries = map.Curves
+                .SelectMany(row => row.Points, (row, entry) => (Nodes: entry.X, Percent: row.Place, Accuracy: entry.Y))
                 .ToArray();
-            var best = cells.MaxBy(cell => cell.Accuracy);
-            var worst = cells.MinBy(cell => cell.Accuracy);
+            var best = entries.MaxBy(entry => entry.Accuracy);
+            var worst = entries.MinBy(entry => entry.Accuracy);
             var from = FormattableString.Invariant($"{best.Accuracy:0.00} ({best.Percent} %, {best.Nodes} nodes)");
             var to = FormattableString.Invariant($"{worst.Accuracy:0.00} ({worst.Percent} %, {worst.Nodes} nodes)");
             yield return $"{map.Title}: from {from} to {to}.";

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The tables that a command prints, in two versions.</summary>
 /// <param name="Exact">Tables for programs (CSV and JSON), with unrounded values.</param>
-/// <param name="Digest">Tables for people, with labels and rounded values. Here a digest is a summary, no hash.</param>
+/// <param name="Digest">Tables for people, with labels and rounded values. "Digest" here means a summary.</param>
 internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, ImmutableArray<ResultTable> Digest)
 {
     /// <summary>
@@ -39,19 +39,21 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     /// <param name="hasIncentive">Whether to add the metrics of an incentive mechanism.</param>
     public static OutcomeTables BuildEpisodeTables(string schemeName, RunMeans means, bool hasIncentive)
     {
+        // The Shown lists hold the metrics that get a column in the table of episodes.
         ImmutableArray<Metric<EpisodeReport>> metrics =
             hasIncentive ? [.. Metrics.Shown, .. Metrics.ShownOfIncentives] : Metrics.Shown;
-        var hasTasks = means.Tasks.Count > 1;
+        var hasSeveralTasks = means.Tasks.Count > 1;
         var tables = new OutcomeTables(
-            Exact: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTask: true)],
-            Digest: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTasks)]);
+            Exact: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTaskColumn: true)],
+            Digest: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTaskColumn: hasSeveralTasks)]);
         var scheme = SchemeCatalog.Find(schemeName);
         if (scheme.Metrics is not { } schemeMetrics)
         {
             return tables;
         }
 
-        var schemeTable = BuildEpisodeTable(scheme.Name, schemeMetrics.Title, means, schemeMetrics.Shown, hasTasks);
+        var schemeTable = BuildEpisodeTable(
+            scheme.Name, schemeMetrics.Title, means, schemeMetrics.Shown, hasTaskColumn: hasSeveralTasks);
         return tables.Append(schemeTable, schemeTable);
     }
 
@@ -109,17 +111,21 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
 
     /// <summary>Builds the table of one figure, in a layout that suits the figure's form.</summary>
     /// <remarks>
-    /// <c>EstimateWords</c> says what the numbers are, such as a mean with its interval. <c>hasCounts</c> would add a
-    /// column with the number of replications.
+    /// <c>EstimateWords</c> says what the numbers are, such as a mean with its interval. An axis's <c>Cell</c> gives a
+    /// position as a number or a category name, and its <c>TextOf</c> gives the tick label, such as "20 Mbit/s".
     /// </remarks>
     private static ResultTable BuildDigest(Figure figure) => figure.Form switch
     {
+        // Scatter plots (Panels) and stacked bars (Stacks). Their tables omit the column that counts replications.
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Stacks => CurveTable.Build(
             figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}", hasCounts: false),
+
+        // A grid that shows the best scheme or variant at each position.
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
 
-        // A heat map: each curve is a row, and its Place is the row's value on the vertical axis.
+        // A heat map: each curve is a row, and its Place is the row's value on the vertical axis. An axis without Names
+        // is numeric, so a column's heading is the axis title and the number.
         FigureForm.Cells => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}",
@@ -145,7 +151,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     };
 
     private static ResultTable BuildEpisodeTable(
-        string name, string title, RunMeans means, ImmutableArray<Metric<EpisodeReport>> metrics, bool hasTask)
+        string name, string title, RunMeans means, ImmutableArray<Metric<EpisodeReport>> metrics, bool hasTaskColumn)
     {
         Column<(string Task, int Episode)>[] columns =
         [
@@ -160,9 +166,9 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         var remark = means.Finished > 1
             ? FormattableString.Invariant($", means of {means.Finished} replications")
             : string.Empty;
-        return ResultTable.Of(name, title + remark, [.. hasTask ? columns : columns[1..]], means.Episodes) with
+        return ResultTable.Of(name, title + remark, [.. hasTaskColumn ? columns : columns[1..]], means.Episodes) with
         {
-            KeyColumns = hasTask ? 2 : 1,
+            KeyColumns = hasTaskColumn ? 2 : 1, // The number of leading columns that identify a row.
         };
     }
 }

@@ -3,7 +3,8 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// The rules between the list <c>faults</c> and the rest of a scenario: the nodes and episodes must exist.
+/// The validation of the list <c>faults</c> against the rest of a scenario: the nodes and episodes that a fault names
+/// must exist.
 /// </summary>
 /// <param name="failed">The keys whose values are invalid. Checks that depend on them are skipped.</param>
 internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
@@ -52,9 +53,10 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     }
 
     /// <summary>
-    /// Returns the size of a target's population and its name for messages. For validators, the size is that of the
-    /// largest committee of any scheme.
+    /// Returns the number of nodes that a fault could hit, and their name for messages. Validators are the members of a
+    /// committee, so their number is the size of the largest committee of any scheme.
     /// </summary>
+    /// <param name="target">The group from which the fault's victims are chosen.</param>
     private (int Count, string Population) CountCandidates(FaultTarget target)
     {
         var world = Settings.World;

@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <summary>
 /// The validation rules for a scenario in which a user's program trains in place of the built-in model.
 /// </summary>
+/// <param name="failed">The keys whose values are invalid. Checks that depend on them are skipped.</param>
 internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
@@ -37,6 +38,7 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             select new ScenarioDiagnostic(
                 Severity.Warning, origin, key, $"has no effect here: {Program} controls its own training");
 
+        // A value that does not come from a file has the line number 0.
         static bool IsInFile(ValueOrigin origin) => origin.Line > 0;
     }
 
@@ -44,9 +46,9 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
     {
         var learning = Settings.World.Learning;
 
-        // If the data is to come from a program, the scenario must name a program. Otherwise Demand reports an error
-        // for the key. "problem" is the reason, "allowed" describes a valid value, and "others" is the rule's second
-        // key.
+        // If the data is to come from a program, the scenario must name a program. Demand reports an error for the key
+        // unless the condition holds. "problem" gives the reason, "allowed" describes a valid value, and "others" names
+        // the other key in the condition.
         Demand(
             holds: learning.Data != ImageOrigin.Program || !learning.Program.IsNone, key: Program,
             problem: "learning.data is program", allowed: "the program that has the data", others: "learning.data");

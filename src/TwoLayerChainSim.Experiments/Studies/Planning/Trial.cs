@@ -10,14 +10,14 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// its <em>wealth</em>, starts at 1. The upper wealth grows with evidence that the mean is high enough, and the lower
 /// wealth with evidence that it is not. A wrong bet reaches a wealth of 1/p with a probability of at most p.
 /// </remarks>
-/// <param name="bets">One sequential test of the mean score for each target.</param>
+/// <param name="bets">One test for each target. Each test holds both bets on that target.</param>
 /// <param name="level">The maximum probability of a false verdict.</param>
 internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double level)
 {
     public ImmutableArray<SequentialMeanTest> Bets => bets;
 
-    /// <summary>The number of runs added so far. Each test has one score per run.</summary>
-    public int Runs => bets[0].Scores;
+    /// <summary>The number of runs added so far.</summary>
+    public int Runs => bets[0].Scores; // Scores counts a test's scores, and each run adds one.
 
     /// <summary>Whether the candidate meets all targets; null while this is undecided.</summary>
     public bool? Meets { get; private set; }
@@ -31,8 +31,8 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// <summary>Adds one run and updates the verdict. A verdict, once reached, is final.</summary>
     /// <param name="scores">The run's score for each target.</param>
     /// <param name="mayPass">
-    /// False if the candidate misses a target on average over all its runs, including those made before this trial. It
-    /// then cannot pass yet.
+    /// False postpones a pass. The caller sets it to false while the candidate misses a target on average. That average
+    /// also includes the runs with which the search screened the candidate before this trial.
     /// </param>
     public void Add(ImmutableArray<double> scores, bool mayPass = true)
     {
@@ -59,7 +59,7 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
 
     /// <summary>Estimates the number of further runs until a verdict; infinite if it is too close to call.</summary>
     /// <param name="isHopeful">
-    /// True for an optimistic estimate, which takes each mean to be one standard error clearer than it is so far.
+    /// True for an optimistic estimate, which shifts each mean by one standard error in favour of a verdict.
     /// </param>
     public double RunsToGo(bool isHopeful = true)
     {

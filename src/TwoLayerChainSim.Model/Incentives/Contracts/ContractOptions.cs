@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// learning"), Table II.
 /// </summary>
 /// <remarks>
-/// A type is a class of workers with the same data quality, expressed as a local accuracy ε. Such a worker needs
-/// log(1/ε) local iterations per global iteration (one round of federated learning). A task publisher offers each type
+/// A type is a class of workers with the same data quality. The paper measures this quality by a number ε in (0, 1),
+/// the "local accuracy". A higher ε means better data, which need less training: log(1/ε) local iterations per global
+/// iteration (one round of federated learning). The lowest type has the worst data. A task publisher offers each type
 /// an item: a CPU frequency f and a reward R. The paper gives numbers without units, so any consistent units will do.
 /// The source "[P]" marks a choice made by this project.
 /// </remarks>
@@ -19,7 +20,7 @@ public sealed record ContractOptions
     /// <summary>
     /// The types in order of increasing accuracy. Default: ten of equal share, ε evenly spaced over [0.2, 0.92].
     /// </summary>
-    public IReadOnlyList<ContractType> Types { get; init; } = EvenTypes(10);
+    public IReadOnlyList<ContractType> Types { get; init; } = EvenTypes(count: 10);
 
     // This setting chooses the base of the logarithm in log(1/ε).
     [Setting("Logarithm of the number log(1/epsilon) of local iterations", "[P] the paper does not say")]
@@ -113,10 +114,11 @@ public sealed record ContractOptions
     /// <summary>Returns the energy of one local iteration at the given frequency.</summary>
     public double IterationEnergy(double frequency) => EnergyCoefficient * IterationCycles * frequency * frequency;
 
-    /// <summary>
-    /// Returns the minimum feasible frequency. At this frequency one local iteration fits the time limit, and so does a
-    /// global iteration of the lowest type. Higher types need fewer iterations and never get a lower frequency.
-    /// </summary>
+    /// <summary>Returns the lowest frequency that a contract can ask for.</summary>
+    /// <remarks>
+    /// Two durations must fit the time limit: one local iteration, and a global iteration of the lowest type. Higher
+    /// types need fewer iterations, so they meet the limit at this frequency too.
+    /// </remarks>
     public double LeastFrequency() => Math.Max(
         IterationCycles / LongestTime, Iterations(0) * IterationCycles / (LongestTime - CommunicationTime));
 

@@ -31,7 +31,7 @@ public sealed record ShapleyValues(
     /// <summary>
     /// Computes the values with the first applicable method: closed form, enumeration, subset sums, sampling.
     /// </summary>
-    /// <param name="orders">Number of random orders if it comes to sampling, at least 2.</param>
+    /// <param name="orders">The number of random orders of the clients that sampling draws, at least 2.</param>
     public static ShapleyValues Of(ContributionGame game, int orders, RandomStream stream)
     {
         if (ShapleyClosedForm.Of(game) is { } formula)
@@ -39,10 +39,10 @@ public sealed record ShapleyValues(
             return FromExactValues(game, formula, ShapleyMethod.ClosedForm);
         }
 
-        if (game.Works.Count <= ShapleyEnumeration.MostPlayers)
+        var clientCount = game.Works.Count;
+        if (clientCount <= ShapleyEnumeration.MostPlayers)
         {
-            return FromExactValues(
-                game, ShapleyEnumeration.Of(game.Works.Count, game.Value), ShapleyMethod.Enumeration);
+            return FromExactValues(game, ShapleyEnumeration.Of(clientCount, game.Value), ShapleyMethod.Enumeration);
         }
 
         if (ShapleyBySubsetSums.Suits(game))

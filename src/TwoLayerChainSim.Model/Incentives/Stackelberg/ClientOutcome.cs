@@ -1,9 +1,12 @@
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
-/// The decision about a client in a round of the Stackelberg pricing game, in which a model owner quotes prices for CPU
-/// time. The model owner is the game's <em>leader</em>. It tries the decisions in the order in which they are listed.
+/// The way in which a client (device) takes part in a round (episode) of the Stackelberg pricing game.
 /// </summary>
+/// <remarks>
+/// The model owner (task publisher) is the game's <em>leader</em> and quotes prices for CPU time. It first tries to
+/// hire a client as quoted, then at new prices, and then for less work.
+/// </remarks>
 public enum ClientDecision
 {
     /// <summary>The client works at the prices first quoted.</summary>
@@ -47,8 +50,8 @@ public sealed record ClientOutcome(
 public sealed record StackelbergOutcome(IReadOnlyList<ClientOutcome> Clients, double ModelOwnerUtility)
 {
     /// <summary>
-    /// Sum of all payments. It can exceed the budget unless the prices are the optimal ones
-    /// (<see cref="LeaderRule.Exact"/>) or the payments are capped (<see cref="ClientRule.Capped"/>).
+    /// Sum of all payments. It stays within the budget with optimal prices (<see cref="LeaderRule.Exact"/>) or capped
+    /// payments (<see cref="ClientRule.Capped"/>). With other rules it can exceed the budget.
     /// </summary>
     public double Payment => Clients.Where(client => client.TakesPart).Sum(client => client.Reply.Payment);
 

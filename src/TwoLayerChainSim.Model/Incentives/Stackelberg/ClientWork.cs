@@ -21,7 +21,9 @@ public readonly record struct ClientWork
     /// <summary>Chip constant ρ in money / (GHz^3 min), positive: energy costs ρ q^2 per GHz min of work.</summary>
     public required double ChipConstant { get; init; }
 
-    /// <summary>Highest CPU frequency in GHz, positive. Default: none, as in Problem 1 of the paper.</summary>
+    /// <summary>
+    /// Highest CPU frequency in GHz, positive. By default there is no limit, as in Problem 1 of the paper.
+    /// </summary>
     public double FrequencyMaxGhz { get; init; } = double.PositiveInfinity;
 
     /// <summary>Creates a client without a frequency limit.</summary>
@@ -38,6 +40,7 @@ public readonly record struct ClientWork
         {
             if (TrainingGhzMinutes + MiningGhzMinutes == 0)
             {
+                // The two "works" are the training work and the mining work.
                 return "works are 0 and 0 GHz min, must be at least 0 and not both 0";
             }
 

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// </summary>
 /// <remarks>
 /// Money is in tokens, and work in GHz min (one minute of computing at 1 GHz). The paper's amounts are for 10 GHz min
-/// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. A source gives the paper's
-/// value in parentheses; "[P]" marks a choice made by this project.
+/// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. The second argument of each
+/// setting is its source. A number in parentheses there is the paper's value, and "[P]" marks a choice of this project.
 /// </remarks>
 public sealed record StackelbergIncentiveOptions
 {
@@ -39,6 +39,7 @@ public sealed record StackelbergIncentiveOptions
         Wang, 0, 1e9)]
     public double MiningBudget { get; init; } = 100;
 
+    // The publisher's cost of a device is this weight times the sum of the device's computing minutes and its payment.
     [Setting(
         "Weight of minutes and tokens against the model's value; no effect until a device costs more than it adds and "
             + "is turned away",
@@ -65,8 +66,8 @@ public sealed record StackelbergIncentiveOptions
         Wang, "0 s", "24 h")]
     public double DeadlineSeconds { get; init; }
 
-    // The default lies within the default range of device speeds, 1 to 3 GHz. With measured speeds, it is the speed of
-    // the slowest device.
+    // The busiest device is the one with the most work. The default lies within the default range of device speeds, 1
+    // to 3 GHz. If the scenario uses measured device speeds, the default becomes the speed of the slowest device.
     [Setting("Frequency at which the busiest device just meets the deadline, if stackelberg.deadline is 0 s",
         "[P] within 1 to 3 GHz; with measured speeds, that of the slowest device", "1 kHz", "1000 GHz")]
     public double PaceHz { get; init; } = 1.5e9;
@@ -76,7 +77,8 @@ public sealed record StackelbergIncentiveOptions
     [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    // A set of devices is worth more, the closer its work is to a target. This selects how that distance is measured.
+    // A set of devices is worth more, the closer its training work is to a target (see ContributionTarget). This
+    // setting selects how that distance is measured. The budget "binds" when it is small enough to limit payments.
     [Setting(
         "How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the "
             + "budget binds",
@@ -84,6 +86,7 @@ public sealed record StackelbergIncentiveOptions
         Name = "shapley-reading")]
     public ContributionReading Reading { get; init; } = ContributionReading.Mean;
 
+    // The target contribution is the amount of training work at which a set of devices is worth most.
     [Setting(
         "Target contribution as a multiple of the largest training workload; no effect unless workloads differ and the "
             + "budget binds",

@@ -13,7 +13,10 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// </remarks>
 public sealed class FoolsGold : IAggregationRule
 {
-    /// <summary>The upper limit of the logit's argument, which keeps the logit finite.</summary>
+    /// <summary>
+    /// The cap on a device's dissimilarity x, which measures how much its history differs from the others. The weight
+    /// is derived from logit(x) = ln(x / (1 - x)), which would be infinite at x = 1.
+    /// </summary>
     private const double MaximumDissimilarity = 0.99;
 
     private readonly Dictionary<int, float[]> _histories = [];

@@ -13,7 +13,7 @@ internal sealed class DigitWriter(int size)
     private const float PenVariation = 0.25f; // largest relative change of the pen's radius at each end of a stroke
     private const float LightestInk = 0.85f; // lowest pen pressure, as a fraction of full ink
     private const float Grain = 0.18f; // largest relative loss of ink in a pixel
-    private const float StrayProbability = 0.25f; // that an image has a stray line besides the digit
+    private const float StrayProbability = 0.25f; // probability that an image has a stray line besides the digit
     private const int StrayMargin = 3; // least distance in pixels from the image's edge to a stray line's start
     private const float LongestStray = 5; // pixels along each axis
     private const float StrayThickness = 0.7f; // relative to the pen
@@ -30,6 +30,8 @@ internal sealed class DigitWriter(int size)
         _pen.Ink.Clear();
         _warp.Draw(stream, canvas: size); // Picks this image's random distortion; it paints nothing.
         var radius = stream.NextBetween(ThinnestPen, ThickestPen);
+
+        // A style is one way to write the digit. It consists of strokes, and each stroke is a list of points.
         var styles = DigitStrokes.Styles[digit];
         foreach (var stroke in styles[stream.NextInt(styles.Length)])
         {
@@ -73,6 +75,6 @@ internal sealed class DigitWriter(int size)
         var start = new Vector2(
             stream.NextBetween(StrayMargin, size - StrayMargin), stream.NextBetween(StrayMargin, size - StrayMargin));
         var end = start + new Vector2(stream.NextSigned(LongestStray), stream.NextSigned(LongestStray));
-        _pen.DrawCurve([start, end], radius * StrayThickness, radius * StrayThickness);
+        _pen.DrawCurve([start, end], startRadius: radius * StrayThickness, endRadius: radius * StrayThickness);
     }
 }

@@ -25,6 +25,7 @@ public static class GeneratedDigits
     /// <param name="testCount">Number of test images, at least 1.</param>
     public static DigitData Create(int trainCount, int testCount, ulong seed)
     {
+        // The images depend on the seed alone, so the replication number is fixed.
         var streams = new RandomStreams(seed, replication: 0);
         return new DigitData(CreateSet(trainCount, streams, setIndex: 0), CreateSet(testCount, streams, setIndex: 1));
     }
@@ -38,6 +39,7 @@ public static class GeneratedDigits
             labels[i] = (byte)(i % Classes);
         }
 
+        // "entity" and "part" are just two numbers that distinguish streams with the same name.
         streams.Stream("generated digit labels", part: setIndex).Shuffle<byte>(labels);
         var pixels = new byte[count * Side * Side];
         ParallelLoop.For((count + ImagesPerBatch - 1) / ImagesPerBatch, batch =>

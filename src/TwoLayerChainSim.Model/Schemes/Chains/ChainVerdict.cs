@@ -20,12 +20,14 @@ public enum VerdictKind
 }
 
 /// <summary>The result of checking a ledger's safety and liveness at the end of a run.</summary>
+/// <remarks>A decision is an attempt of the ledger's committee or miners to agree on one block.</remarks>
 /// <param name="Chain">The name of the ledger.</param>
 /// <param name="Blocks">The number of blocks on it.</param>
 public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
 {
     /// <summary>
-    /// The time of the last appended block, if all later decisions failed; null if the ledger was live or diverged.
+    /// The time of the last appended block if the ledger ended in a stall (see <c>Stalls</c>); null if the ledger was
+    /// live or diverged.
     /// </summary>
     public SimTime? NoProgressSince { get; init; }
 
@@ -62,8 +64,10 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         _ => Words,
     };
 
-    /// <summary>Verifies a finished ledger and combines the result with the audit kept during the run.</summary>
-    /// <param name="chain">The ledger with its committees and its audit.</param>
+    /// <summary>Verifies a finished ledger and combines the result with the ledger's audit.</summary>
+    /// <param name="chain">
+    /// The ledger with its committees and its audit. The audit lists the safety violations and stalls seen in the run.
+    /// </param>
     public static ChainVerdict Of(CertifiedChain chain, KeyRing keys)
     {
         var verifier = new LedgerVerifier(chain.Chain.Name, keys, header => chain.Committees[(int)header.Height]);

@@ -6,11 +6,17 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// The market in which edge servers (MEC nodes) buy sensing data from their devices (Hu et al. 2021, Sec. IV-B).
 /// </summary>
 /// <remarks>
-/// A datum is a small group of a device's samples. Its price is the sum of two amounts: the "profit" s, which the edge
-/// server offers, and the "value" v, which the device asks for. For each datum, the device first sends its pricing
-/// rule, which states the v that it will ask for at each s. The edge server then offers an s or stays silent. The
-/// device declines an offer on which it would lose. Otherwise it submits the datum with a probability that depends on
-/// the offer, and is paid at once. Unsold data are offered again in the next episode.
+/// <para>
+/// A datum is a small group of a device's samples. The edge server pays the device two amounts for it. The "value" v is
+/// the amount that the device asks in return for its loss of privacy. The "profit" s is the amount that the server
+/// offers on top.
+/// </para>
+/// <para>
+/// For each datum, the device first sends its pricing rule, which states the v that it will ask for at each s. The edge
+/// server then offers an s or stays silent. The device declines an offer on which it would lose. Otherwise it submits
+/// the datum with a probability that depends on the offer, and is paid at once. Unsold data are offered again in the
+/// next episode.
+/// </para>
 /// </remarks>
 internal sealed class DataMarket
 {
@@ -51,18 +57,19 @@ internal sealed class DataMarket
     public void ResetIncome() => _income.Clear();
 
     /// <summary>
-    /// Lets the sampled devices of a cell concurrently negotiate the sale of their remaining data. A device that drops
-    /// out sells nothing in this episode.
+    /// Lets the devices of a cell that were selected for this episode negotiate the sale of their remaining data,
+    /// concurrently. A device that drops out sells nothing in this episode.
     /// </summary>
     public Task Collect(Episode episode, int cell)
     {
-        var sampled = episode.Sample.Filter(_world.DevicesIn(cell, episode.Task));
-        foreach (var device in sampled)
+        // The episode's Sample is its selection of devices.
+        var selected = episode.Sample.Filter(_world.DevicesIn(cell, episode.Task));
+        foreach (var device in selected)
         {
             episode.Participation.DrawDropOut(device);
         }
 
-        var sellers = sampled.Where(device => !episode.Participation.GivesUp(device));
+        var sellers = selected.Where(device => !episode.Participation.GivesUp(device));
         return _world.ForEach(sellers, device => Offer(episode, device, cell));
     }
 
@@ -150,10 +157,11 @@ internal sealed class DataMarket
         return isAgreed;
     }
 
-    /// <summary>
-    /// Draws the privacy leakage of a device's data, uniform in [0, 1), and computes the terms on which device and edge
-    /// server agree with that leakage. The leakage is the degree to which the server leaks the data for extra income.
-    /// </summary>
+    /// <summary>Computes the terms of the negotiation between a device and its edge server.</summary>
+    /// <remarks>
+    /// The server earns extra by leaking the data that it buys. The degree of this leakage is drawn once for each
+    /// device, uniformly from [0, 1).
+    /// </remarks>
     private SubmissionTerms ComputeTerms(int device)
     {
         var leakage = _world.Streams.Stream("privacy-leakage", _world.Topology.Devices[device].StableId).NextDouble();

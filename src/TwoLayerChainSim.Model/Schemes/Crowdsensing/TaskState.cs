@@ -4,6 +4,10 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// The state of a crowdsensing task (Hu et al. 2021, Algorithm 2). Each round passes from <see cref="LocalTraining"/>
 /// to <see cref="Committed"/> or <see cref="Undecided"/>.
 /// </summary>
+/// <remarks>
+/// A round is an episode. The edge servers are the MEC nodes. They train the model. The committee and its leader
+/// are edge servers too.
+/// </remarks>
 public enum TaskState
 {
     /// <summary>The task is on the chain with its initial model, and no round has begun.</summary>

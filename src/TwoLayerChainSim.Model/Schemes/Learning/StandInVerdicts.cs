@@ -36,11 +36,12 @@ public sealed class StandInVerdicts(
     /// <param name="model">The global model from which the update starts.</param>
     public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
     {
-        // Timing-only runs simulate attacks only if the scenario asks for it. The mean of a cell's updates, which has a
-        // negative device number, always passes.
-        var areAttacksSimulated = attacks.StrikesUntrained;
+        // Setting both detection rates to 0 turns off the attacks of timing-only runs.
+        var hasDetectionRate = attacks.StrikesUntrained;
+
+        // The mean of a cell's updates has a negative device number. It always passes.
         var isCellMean = update.Device < 0;
-        if (check == QualityCheck.None || !areAttacksSimulated || isCellMean)
+        if (check == QualityCheck.None || !hasDetectionRate || isCellMean)
         {
             return true;
         }
@@ -54,8 +55,10 @@ public sealed class StandInVerdicts(
         var falseRejectionRate = attacks.Suspected;
         var rejectionRate = isTampered ? detectionRate : falseRejectionRate;
 
-        // While the model is untrained, a device repeats nearly the same update, so it gets the same draw each time.
-        var stream = streams.Stream("stand-in-verdict", stableId(update.Device), model.HasLearned ? episode : 0);
+        // While the model is untrained, a device repeats nearly the same update, so it should get the same verdict.
+        // All those episodes therefore share the stream of episode 0.
+        var streamEpisode = model.HasLearned ? episode : 0;
+        var stream = streams.Stream("stand-in-verdict", stableId(update.Device), streamEpisode);
         return stream.NextDouble() >= rejectionRate;
     }
 }

@@ -66,7 +66,7 @@ public sealed class MalfunctioningForwarding(
     public LocalUpdate? Forward(LocalUpdate update)
     {
         // Timing-only updates have no parameters (Delta). The attack still runs, on an empty array, because it may drop
-        // the update.
+        // the update. For the same reason, previousDelta is null only if the device has no previous update at all.
         var previousDelta = previous.TryGetValue(update.Device, out var last) ? last.Delta ?? [] : null;
         var stream = streams.Stream("malfunction-of-update", update.Device, episode);
         if (Corrupt(update.Delta ?? [], previousDelta, stream, update.LearnedRms) is not { } delta)
@@ -74,8 +74,8 @@ public sealed class MalfunctioningForwarding(
             return null;
         }
 
-        // A timing-only update is a placeholder whose digest depends on a variant number. The honest one has variant 0,
-        // so mec + 1 gives a corrupt digest that is specific to this node.
+        // A timing-only update is a placeholder. Its argument "variant" is just a number that goes into the digest. An
+        // honest update has 0 there, so mec + 1 gives a corrupt digest that is specific to this node.
         var corrupted = update.Delta is null
             ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
             : LocalUpdate.Of(update.Device, update.Samples, delta);

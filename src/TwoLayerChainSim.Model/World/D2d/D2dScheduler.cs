@@ -5,9 +5,15 @@ namespace TwoLayerChainSim.Model.World;
 /// local chain (Feng et al. 2022, "D2D resource scheduling").
 /// </summary>
 /// <remarks>
-/// A channel's <em>time</em> is the seconds it needs to carry one bit from each of its transmitters. Transmitters that
-/// conflict take turns, so their times add up. Sets of transmitters that are far apart send simultaneously, so only the
-/// slowest set counts. A member transmits only if it has <em>hearers</em>, that is, other members in its range.
+/// <para>
+/// A member transmits only if it has <em>hearers</em>, that is, other members in its range. Two transmitters on a
+/// channel <em>conflict</em> if they are in range of each other or of a common member. Transmitters that conflict,
+/// directly or through others, form a <em>turn set</em> and send one at a time.
+/// </para>
+/// <para>
+/// The <em>time</em> of a turn set is the number of seconds in which each of its transmitters sends one bit. Different
+/// turn sets send simultaneously, so a channel's time is that of its slowest turn set.
+/// </para>
 /// </remarks>
 public sealed class D2dScheduler(D2dOptions options)
 {
@@ -100,6 +106,7 @@ public sealed class D2dScheduler(D2dOptions options)
             }
         }
 
+        /// <summary>Returns each member's channel. A member that does not transmit gets channel 0.</summary>
         public int[] GetChannelOfEachMember()
         {
             var result = new int[members];
@@ -115,8 +122,8 @@ public sealed class D2dScheduler(D2dOptions options)
         }
 
         /// <summary>
-        /// Returns the swap after which the slower of the two channels is fastest; null if no swap improves on the
-        /// slowest channel's time.
+        /// Returns the best swap; null if no swap beats the slowest channel's current time. A swap changes two channels
+        /// and is rated by the larger of their new times.
         /// </summary>
         private Swap? FindBestSwap(int slowest)
         {
