@@ -32,7 +32,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             var withPrograms = programs.Introduce(scenario);
             var simulator = new CalibrationRuns(withPrograms, file, settings, programs, progress, cancellation);
 
-            // Check that the simulation reports the metric of every row. This also yields the runs and data sets.
+            // Check that the simulation reports the metric of every row. Check returns the planned runs of the scenario
+            // before any fitting, and the data sets that they use.
             var (runs, data) = simulator.Check();
             var plan = CreatePlan(StudyFacts.RecordInputs(withPrograms, runs, data));
             return new PreparedCalibration(plan, withPrograms, simulator, file, tolerance)
@@ -59,8 +60,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         // them.
         var configYaml = OwnParts.ConfigComment + inputsComment + scenario.ToYaml();
 
-        // The run ids begin with a hash of config.yaml. It is cut to the length of Configuration, the hash that begins
-        // the run ids of an ordinary study.
+        // Every run id begins with a hash of config.yaml. In an ordinary study, that hash is scenario.Configuration.
+        // The hash of a calibration is cut to the same length.
         var runIdPrefix = FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))[..scenario.Configuration.Length];
 
         // The plan is open: it lists no runs in advance, because the fit decides which runs are needed.
@@ -82,6 +83,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
 
         public ResultPlan Plan => plan;
 
+        /// <summary>The planned runs before any fitting. They cover every point (combination of settings).</summary>
         public required IReadOnlyList<PlannedRun> Points { get; init; }
 
         public required ExperimentFacts Facts { get; init; }
@@ -114,6 +116,8 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             var facts = Facts with { Verdicts = [answer.Verdict], Ledgers = ledgers.Rows };
             // Each set of constants that the fit tried has a trial number, which labels its rows in metrics.csv.
             var finalTrial = simulator.GetTrialNumber(_constants);
+
+            // The report is built without the two arguments, which are the tables of metrics.csv and summary.csv.
             return new StudyAnalysis(facts, (_, _) => answer.Content(scenario, _fitRemarks, finalTrial));
         }
 

@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The base class of the commands that read a scenario, run an experiment on it and print the outcome.
+/// The base class of the commands that read a scenario, run an experiment on it and print the outcome. An experiment is
+/// a study whose runs are all known in advance.
 /// </summary>
 internal abstract class ExperimentCommand(Interruption interruption, IExperimentRunner runner) : ICliCommand
 {
@@ -76,7 +77,8 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
 
         OutcomeWriter.Print(outcome, parsed);
 
-        // A study that runs without failure may still have another outcome than its scenario expects.
+        // A signal such as Ctrl-C sets its own exit code. Otherwise, NotAsExpected means that no run failed, but a
+        // check, such as consensus safety, ended differently than the scenario expects.
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
     }
 }

@@ -24,7 +24,8 @@ internal sealed class ValidateCommand : ICliCommand
     {
         var read = ScenarioSource.Read(file, parsed);
 
-        // The dry run prepares the scenario's studies without running them, and adds the errors that this reveals.
+        // The dry run prepares, without running, the study of the command "run" and of each other command for which the
+        // scenario sets a key. Its result holds the errors and warnings of both reading and preparing.
         var result = DryRun.Check(read);
         var table = CreateDiagnosticsTable(result);
         var document = new JsonObject

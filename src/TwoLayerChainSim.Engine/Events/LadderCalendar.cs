@@ -43,8 +43,9 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
     private long _bucketsFrom;
     private long _bucketWidth = 1;
 
-    // An event before _nearUntil goes to the heap, a later one before _bucketsUntil to a bucket, and any other to the
-    // far list. Both are long.MaxValue while only the heap is used.
+    // The boundaries between the tiers, in nanoseconds. The heap holds the times before _nearUntil. The buckets hold
+    // the times from there up to _bucketsUntil. The far list holds all later times. Both boundaries are long.MaxValue
+    // while only the heap is used.
     private long _nearUntil = long.MaxValue;
     private long _bucketsUntil = long.MaxValue;
 
@@ -250,7 +251,7 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         _nextBucket = 0;
         _nearUntil = earliest;
 
-        // The buckets end at earliest + count × width. Both minima only prevent overflow.
+        // The buckets end at earliest + count × width. The two calls of Math.Min only prevent overflow.
         var totalWidth = _bucketCount * Math.Min(_bucketWidth, long.MaxValue / _bucketCount);
         _bucketsUntil = earliest + Math.Min(totalWidth, long.MaxValue - earliest);
 

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// A number in its base unit (seconds, hertz, metres, bits, bit/s, dB, dBm). It is 1 or 0 for a boolean, and 0 for
 /// all other values.
 /// </param>
-/// <param name="Items">The items of a list; empty for other values.</param>
+/// <param name="Items">The items of a list as text, with faults written in SI units; empty for other values.</param>
 internal sealed record ScenarioValue(string Yaml, string Text, double Number, ImmutableArray<string> Items)
 {
     /// <summary>The faults, if the value is a list of faults; otherwise empty.</summary>

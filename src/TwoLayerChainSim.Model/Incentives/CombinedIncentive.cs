@@ -55,7 +55,8 @@ public sealed class CombinedIncentive : IIncentive
 
         return game with
         {
-            // If either frequency is null (none agreed), the comparison is false and the contract's value applies.
+            // The contract always sets a frequency. If the game sets none (null), the comparison is false, so the
+            // contract's frequency applies.
             TrainingHz = game.TrainingHz > contract.TrainingHz ? game.TrainingHz : contract.TrainingHz,
             Reason = game.Reason.Length > 0 ? game.Reason : contract.Reason,
         };

@@ -35,7 +35,8 @@ internal sealed class PrivacyNoiseLevels() : Game(
         var participationProbability = SampledGaussian.GetSamplingProbability(Rate, Releases);
         if (participationProbability <= Delta)
         {
-            // The message describes the allowed values of delta; any of the three keys may be at fault.
+            // The message says that delta must be less than this probability; its "promise" is the privacy guarantee.
+            // Any of the three keys may be at fault.
             file.Reject(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -71,6 +72,7 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 + $"theorem gives {FormatDifference(centralLimit.Noise, exactNoise)}, "
                 + FormattableString.Invariant($"and epsilon is then really {centralLimit.RealEpsilon:G4}."),
             ],
+            // A "way of counting" is an accountant. real_epsilon is the exact epsilon that its noise guarantees.
             Table = ResultTable.Of<Row>(
                 "noise", "Noise by way of counting",
                 [

@@ -71,8 +71,9 @@ internal sealed class ZeroDeterminantPayment() : Game(
         // A "mix" is the requestor's pair of probabilities of paying.
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Simulate(
+            // Each contract gets the whole initial mix. The argument "start" is Q1, and only labels the results.
             streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step),
-            start: start.AfterCooperation, // Q1; it serves only as a label here.
+            start: start.AfterCooperation,
             rounds: Rounds, seed: Seed, replications: Replications);
         // The expected payoffs if the requestor kept its initial ("first") mix for ever; null if they are not unique.
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
@@ -110,6 +111,7 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
         if (longRun is null)
         {
+            // "Both last" means that the players never leave mutual cooperation or mutual defection once there.
             findings.Add(
                 "At the first mix the long run depends on the first move: mutual cooperation and mutual "
                     + "defection both last.");

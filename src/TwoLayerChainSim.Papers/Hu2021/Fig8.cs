@@ -28,28 +28,29 @@ internal sealed class Fig8() : PaymentFigure(
     {
         var leaderStrategy = ZeroDeterminant.Strategy(Game);
 
-        // There is one entry for each adaptation rule. It holds the simulated games from every start.
-        var plays = Play(leaderStrategy, settings);
+        // There is one Reading for each adaptation rule. It has one point per start, in ascending order. A point's At
+        // is an Adaptation, which summarises the games simulated from that start.
+        var playsByRule = Play(leaderStrategy, settings);
         return new ReproductionResult(
-            [.. plays.Select(PlotUtilities)],
+            [.. playsByRule.Select(PlotUtilities)],
             [
                 Claim(
                     source: "Fig. 8, left",
                     says: "In the stable state both have the utility of mutual cooperation, 6, whatever the start",
                     statistic: "utilities in the last quarter of the rounds, farthest from it over the starts, with "
                         + "95 % interval: within 0.05",
-                    plays, CheckStableState),
+                    playsByRule, CheckStableState),
                 Claim(
                     source: "Sec. V-C", says: "The scheme is fair: both end with similar utilities",
                     statistic: "utility of the leader minus that of the requestor in the last quarter, greatest over "
                         + "the starts: within 0.05",
-                    plays, CheckFairness),
+                    playsByRule, CheckFairness),
                 Claim(
                     source: "Fig. 8, right",
                     says: "The higher the initial cooperation, the faster the greatest utilities are reached",
                     statistic: "rounds until the cooperation probability is 0.95, mean over replications, against the "
                         + "start",
-                    plays, CheckSpeed),
+                    playsByRule, CheckSpeed),
                 CheckEnforcedLine(leaderStrategy),
             ],
             // Notes shown with the results. The requestor adapts its probability with step size 0.02, and the curves
@@ -101,6 +102,8 @@ internal sealed class Fig8() : PaymentFigure(
     /// </summary>
     private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays)
     {
+        // A replication that never reaches cooperation counts as Rounds. High is the upper end of the confidence
+        // interval of the mean over replications.
         var isAlwaysReached = plays.All(play => play.RoundsToCooperate.High < Rounds);
         if (!isAlwaysReached)
         {

@@ -21,7 +21,8 @@ internal sealed class Fig2() : Reproduction(
     {
         Reading<double[]> Sweep(string name, string decay)
         {
-            // "published" selects the noise formula of the code that the paper's authors released; see the last note.
+            // "published" selects the noise formula of the code that the paper's authors released. The last note of the
+            // result, at the end of this method, states the formula.
             var runs = MaSetting.Run(settings, [.. Levels.Select(level => (string[])
             [
                 FormattableString.Invariant($"privacy.epsilon={level}"), $"privacy.decay={decay}",
@@ -63,7 +64,8 @@ internal sealed class Fig2() : Reproduction(
                 new Claim(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
-                    // The finding's label says that the noise decays by the rule in the authors' released code.
+                    // The finding's label says that the noise decays by the rule in the authors' released code. That
+                    // rule lowers the noise when the loss stops falling, although the claim speaks of the accuracy.
                     Judge.Positive(
                         "rule of the released code",
                         AverageOverLevels(readings[1]).PairedDifference(AverageOverLevels(readings[0])), "difference")),

@@ -8,10 +8,10 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// minute of training and of mining.
 /// </summary>
 /// <remarks>
-/// Each sweep has two readings (interpretations): first the paper's client strategy, Theorem 3.1, then the client's
-/// exact optimum. Each point of a reading holds a price (X) and the client's reply to it (At). A reply consists of the
-/// processor frequencies that the client chooses. μ and ψ are the training and mining work, and f is the worth of the
-/// model.
+/// A sweep varies one price and keeps the other fixed. The client replies to the prices by choosing its processor
+/// frequencies. Each sweep is computed under two readings (interpretations). Reading 0 uses the reply of the paper's
+/// Theorem 3.1, and reading 1 uses the client's exact optimum. Each point of a reading holds a price (X) and the reply
+/// to it (At). μ and ψ are the training and mining work. f(x) is the worth of a model trained with the work x.
 /// </remarks>
 internal sealed class Fig4() : Reproduction(
     "wang2022/fig4", "Utilities by the unit prices of training and of mining", $"{WangSetting.Paper}, Fig. 4")
@@ -89,7 +89,7 @@ internal sealed class Fig4() : Reproduction(
     {
         var grid = WangSetting.Positions(MaxPrice, count: 28);
         // For each pair of prices at which the client can take part: the share of its best utility that it loses by
-        // following Theorem 3.1.
+        // following Theorem 3.1. replies[0] follows the theorem, and replies[1] is the exact optimum.
         var losses =
             (from training in grid
              let replies = Setting.Client.Replies(grid, mining => new Prices(training, mining))

@@ -101,8 +101,8 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     /// </summary>
     /// <param name="errorPrefix">The beginning of the error message.</param>
     /// <param name="objection">
-    /// Called only if the journal does not record its build. It returns null to allow adding runs anyway. Otherwise it
-    /// returns the reason for refusing, which ends the error message.
+    /// Decides whether to continue a journal that does not record its build, so that the builds cannot be compared. It
+    /// returns null to continue. Otherwise it returns the reason for refusing, which ends the error message.
     /// </param>
     /// <exception cref="ResultFolderException">Another build made the journal's runs.</exception>
     public void RequireSameBuild(ToolBuild build, string errorPrefix, Func<string?> objection)

@@ -39,7 +39,7 @@ internal interface IResultStore
     /// </summary>
     void Append(string path, ReadOnlySpan<byte> content);
 
-    /// <summary>Returns when the content of a file is on the disk.</summary>
+    /// <summary>Blocks until the content of a file has been written to the disk.</summary>
     void Sync(string path);
 
     /// <summary>Moves a file (over an existing one) or a folder (to a free name) in one indivisible step.</summary>

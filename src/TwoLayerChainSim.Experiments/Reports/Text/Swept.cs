@@ -14,8 +14,8 @@ internal static class Swept
     public const string Scheme = "scheme";
 
     /// <summary>
-    /// Returns a run's value on an axis. On an axis of several keys, the keys' values are joined by "+". The value
-    /// "none", which switches a feature off, is left out unless all keys have it. The result is then "none".
+    /// Returns a run's value on an axis. On an axis of several keys, the keys' values are joined by "+". Keys with the
+    /// value "none" (switched off) are left out. If all keys are left out, the result is "none".
     /// </summary>
     public static string GetValue(RunKey run, string axis)
     {

@@ -29,7 +29,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
         {
-            // Turn the value back into a node. ParseValue would keep the quotes of a text, so Parse reads those.
+            // Turn the value back into a YAML node. A quoted text needs the full parser, Parse, because ParseValue
+            // would treat the quotes as characters of the text.
             var isQuoted = value.Yaml.StartsWith('"');
             var node = isQuoted
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
@@ -106,8 +107,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
     private void TranslateOldValues()
     {
-        // Refined lists the values whose meaning has changed. Each entry also names a key that was added with the
-        // change. A file that lacks this key is older than the change.
+        // Each entry of RenamedWords.Refined describes one value whose meaning has changed. The entry also names a key
+        // that was added at the same time. A file that lacks that key was written before the change.
         foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
         {
             var index = table.IndexOf(key);
@@ -198,7 +199,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     }
 
     /// <summary>
-    /// Returns a key with the same last part in another section, or else a similar name; null if there is none.
+    /// Suggests a replacement for an unknown key. It prefers a key with the same name after the last dot, and otherwise
+    /// takes a key or section with a similar spelling. Returns null if there is none.
     /// </summary>
     private string? SuggestKey(string path)
     {

@@ -26,7 +26,8 @@ internal static class ScenarioResolver
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
 
-        // Adjust the defaults that conflict with the user's values, and then check the rules across keys.
+        // Adjust the defaults that conflict with the user's values, such as a default maximum below the user's minimum.
+        // This is done only if all written values are valid. Then check the rules across keys.
         scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();

@@ -4,7 +4,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// The effect of an alternative value of a setting on the baseline's conclusion. assumptions.csv uses these names.
 /// </summary>
 /// <remarks>
-/// A design is a scheme or a variant. The baseline compares the designs with the scenario's own settings.
+/// A design is a scheme or a variant. The baseline ranks the designs with the scenario's own settings. Its conclusion
+/// is that one design wins, or that the best designs are tied. One design clearly beats another if its lead exceeds
+/// <c>Ranking.TiePoints</c> and the 95 % confidence interval of the lead lies above 0.
 /// </remarks>
 internal enum AlternativeOutcome
 {
@@ -28,8 +30,8 @@ internal enum AlternativeOutcome
 
 /// <summary>The result of trying one alternative.</summary>
 /// <param name="Ranking">
-/// The ranking of the designs; null if the alternative failed or is invalid. A doubtful result is measured again with
-/// more replications, and this ranking comes from the last measurement.
+/// The ranking of the designs; null if the alternative failed or is invalid. An alternative is first simulated with one
+/// replication. If that leaves the conclusion in doubt, it is simulated with more, and this is the final ranking.
 /// </param>
 internal sealed record AlternativeResult(Alternative Alternative, AlternativeOutcome Outcome, Ranking? Ranking)
 {
@@ -56,6 +58,7 @@ internal sealed record AlternativeResult(Alternative Alternative, AlternativeOut
 }
 
 /// <summary>The results of all alternatives for one question.</summary>
+/// <param name="Question">The question under review: which design is the fastest, or the most accurate.</param>
 /// <param name="Baseline">The measurements with the scenario's own settings.</param>
 /// <param name="Results">The reversals first, then by the size of their effect. Empty if the baseline failed.</param>
 internal sealed record AssumptionReview(

@@ -5,7 +5,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A user's learning program and the pool of its running processes.</summary>
 /// <remarks>
-/// Training and scoring keep no state, so any idle process can serve any run. The pool grows on demand.
+/// Most programs keep no state between requests, so any idle process can serve any run. The pool grows on demand. A
+/// program that keeps state, such as a Flower app, gets its processes from <c>StartExclusive</c> instead.
 /// </remarks>
 /// <param name="seed">Seed of the study, from which the program may draw its data.</param>
 /// <param name="timeout">Time allowed for each answer.</param>
@@ -21,10 +22,11 @@ internal sealed class LearningProgram(
     private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
     private bool _isStopped;
 
-    /// <summary>
-    /// True once the check in <see cref="Introduce"/> has found that training changes layers declared as frozen.
-    /// Frozen layers are normally left out of the model. Processes started from then on are told to include them.
-    /// </summary>
+    /// <summary>True if new processes must include their frozen layers in the model that they transmit.</summary>
+    /// <remarks>
+    /// Frozen layers are declared not to be trained, so they are normally left out. <c>Introduce</c> sets this field if
+    /// it finds that training changes them nevertheless.
+    /// </remarks>
     private bool _transmitsFrozenLayers;
 
     /// <summary>The initial model that the program draws from the seed of the study.</summary>
@@ -40,8 +42,8 @@ internal sealed class LearningProgram(
     private uint? _frozenChecksum;
 
     /// <summary>
-    /// The number of devices that a process is told to expect (in <c>TWOLAYERCHAIN_DEVICES</c>) if it is shared between
-    /// runs and so has no exact number.
+    /// The number of devices that a shared process is told to expect, in <c>TWOLAYERCHAIN_DEVICES</c>. Such a process
+    /// serves several runs, whose exact numbers of devices may differ.
     /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
@@ -123,7 +125,10 @@ internal sealed class LearningProgram(
         return StartWorker();
     }
 
-    /// <summary>Starts a process outside the pool for one run. The caller ends it with <see cref="Remove"/>.</summary>
+    /// <summary>
+    /// Starts a process outside the pool, for one task of a program that keeps state. The caller ends it with
+    /// <see cref="Remove"/>.
+    /// </summary>
     public ProgramProcess StartExclusive(ulong modelSeed, int devices) => Start(modelSeed, devices);
 
     /// <summary>Puts a working process back into the pool.</summary>

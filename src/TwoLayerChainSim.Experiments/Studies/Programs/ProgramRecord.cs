@@ -4,11 +4,13 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The hashes by which a result identifies its learning programs, so that a changed one is rejected.</summary>
+/// <summary>
+/// Records the hashes of a study's learning programs in its scenario, and rejects a program whose hash has changed.
+/// </summary>
 /// <remarks>
 /// The key <c>learning.program-sha256</c> holds the hash of the scenario's own program. A variant, a what-if or an
-/// axis may set another program. Its hash is recorded in the list <c>input-files</c>, as an item that reads
-/// <c>HASH COMMAND (program)</c>.
+/// axis may set another program. That program's hash is recorded in the list <c>input-files</c>. In this class, an
+/// <em>item</em> is such an entry of the list. It reads <c>HASH COMMAND (program)</c>.
 /// </remarks>
 /// <param name="location">The destination of the results; null if none are written.</param>
 internal sealed class ProgramRecord(ResultLocation? location)
@@ -130,9 +132,9 @@ internal sealed class ProgramRecord(ResultLocation? location)
             return false; // A script that is named by its absolute path is found from any folder.
         }
 
-        // The found files are the ones that the command names and the modules that they import. Their paths are
-        // absolute. A path that equals a word of the command, such as /usr/bin/python3, is found from any folder.
-        // If only such files were found, the folder holds none of the program's files.
+        // Named and Imported hold the absolute paths of the files that were found. A file whose absolute path is
+        // written in the command, such as /usr/bin/python3, is found from any folder. If no other file was found, the
+        // folder is probably wrong.
         return files.Named.Concat(files.Imported).All(file => command.Words.Contains(file));
     }
 

@@ -12,11 +12,13 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// </remarks>
 public sealed record ZeroDeterminantOptions
 {
-    // The attribute's range starts at 0. The method Objection enforces the true minimum, which depends on the payoffs.
+    // The attribute accepts values from 0. The method Objection enforces the true minimum, LeastSlope, which depends on
+    // the payoffs and is never below 1.
     [Setting("Slope of the line that the zero-determinant strategy enforces, at least 1",
         "Hu 2021, Theorem IV.2; [P] value", 0, 1e6, Name = "chi")]
     public double Slope { get; init; } = 2;
 
+    // The limit 1/(2 + 3 chi) in the text holds for the default payoffs. GreatestScale computes it for any payoffs.
     [Setting("Scale of the zero-determinant strategy, in (0, 1/(2 + 3 chi)]",
         "Hu 2021, Theorem IV.2 (there gamma); [P] value", 0, 1, Name = "phi")]
     public double Scale { get; init; } = 0.1;

@@ -89,7 +89,7 @@ public static class GaussianMechanism
             return double.PositiveInfinity;
         }
 
-        return Delta(0, noise) <= delta ? 0 : FindSmallest(epsilon => Delta(epsilon, noise) <= delta);
+        return Delta(epsilon: 0, noise) <= delta ? 0 : FindSmallest(epsilon => Delta(epsilon, noise) <= delta);
     }
 
     /// <summary>

@@ -42,7 +42,9 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
 
     /// <summary>Ends an episode: charges its cost to the senders and updates the planned number of episodes.</summary>
     /// <param name="senders">Devices that sent an update.</param>
-    /// <param name="loss">Loss of the new global model; null if no model is really trained.</param>
+    /// <param name="loss">
+    /// The test loss of the new global model (not a privacy loss); null if the model was not evaluated.
+    /// </param>
     public void Ended(IEnumerable<int> senders, double? loss)
     {
         foreach (var device in senders)
@@ -130,8 +132,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
             return epsilon;
         }
 
-        // Find the noise of a single update that costs as much as all episodes together. Costs of 1 / noise² add up, so
-        // this noise is the noise of one episode divided by the square root of the number of episodes.
+        // The total cost is 1 / noise², where noise is that of one imaginary update that spends the whole budget. If
+        // each of T episodes has the noise s, the total cost is T / s², so the imaginary update has the noise s / √T.
         var noise = options.Formula switch
         {
             // The formula in the released code of Ma et al. 2022.

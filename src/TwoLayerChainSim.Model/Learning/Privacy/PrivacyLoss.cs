@@ -62,7 +62,9 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
             (ComputeLogMoment(tilt - extraTilt) - logNormaliser - LogTruncatedMass) / extraTilt;
         var high = UpperBound(FindMinimiser(UpperBound, start: 1));
         var low = -NegatedLowerBound(FindMinimiser(NegatedLowerBound, start: 1));
-        var step = (high - low) / (Points - 4); // DiscretiseRelease spreads each loss over four grid points.
+
+        // Keep four grid points spare, because DiscretiseRelease spreads each loss over four neighbouring points.
+        var step = (high - low) / (Points - 4);
 
         // Convolve the distribution with itself, once per release.
         var weights = DiscretiseRelease(tilt, step);
@@ -80,7 +82,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
 
     /// <summary>
     /// Solves delta = P(loss > epsilon) - e^epsilon · E[e^-loss; loss > epsilon] for epsilon, scanning down from the
-    /// highest loss.
+    /// highest loss. E[X; condition] is the expectation of X, with X counted as 0 where the condition is false.
     /// </summary>
     /// <param name="weights">Tilted weights; the total loss i · step is stored at index i modulo the length.</param>
     /// <param name="highest">The highest grid index.</param>

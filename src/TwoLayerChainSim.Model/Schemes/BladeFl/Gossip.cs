@@ -2,9 +2,10 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The peer-to-peer spreading of model updates among the clients of a BLADE-FL episode.</summary>
 /// <remarks>
-/// A client uploads one message at a time, to the peer that it has offered the fewest updates so far. It never sends an
-/// update that the peer has or is about to receive. A message travels up to a base station, over the backbone and down
-/// to the peer. An update is identified by the client that computed it.
+/// A client is a device that takes part. An update is identified by the client that computed it. A client offers each
+/// update that it holds to each of its peers: it sends the update, unless the peer has it or is about to receive it.
+/// It uploads one message at a time, to the peer with the fewest offers so far. A message travels up to a base station,
+/// over the backbone and down to the peer.
 /// </remarks>
 internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph graph)
 {

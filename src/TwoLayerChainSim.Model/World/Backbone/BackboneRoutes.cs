@@ -77,7 +77,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         _minimumCost ??= _costs.DefaultIfEmpty().Min();
         var cheapestEdges = graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
 
-        // An edge's Tag is its link index. Going backwards, the lowest of parallel links is written last and wins.
+        // An edge's Tag is its link index. If several links join the same two nodes, the lowest index must win. The
+        // loop therefore runs in reverse order, so that this link is written last.
         foreach (var edge in cheapestEdges.Reverse())
         {
             tree[edge.GetOtherVertex(destination)] = edge.Tag;

@@ -37,9 +37,13 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
     /// <summary>The <see cref="VoteKey"/> of every signed vote that was observed.</summary>
     private readonly HashSet<ulong> _votes = [];
 
+    /// <summary>The observed proposals and prepare votes, which must justify the later votes.</summary>
     private readonly PrepareVotes _prepares = new(quorum);
 
-    /// <summary>The earlier statements of correct replicas, which later messages must not contradict.</summary>
+    /// <summary>
+    /// The earlier votes, leadership claims and checkpoints of correct replicas, which later messages must not
+    /// contradict.
+    /// </summary>
     private readonly Promises _promises = new();
 
     private readonly List<Violation> _violations = [];
@@ -70,8 +74,8 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         SentCount++;
         CheckTime(now);
 
-        // A sender whose index equals the replica count is the committee's client, which is no replica. Some protocols
-        // run several instances in parallel; only instance 0 decides.
+        // Replicas are numbered from 0, and the committee's client has the next number after them. Redundant BFT runs
+        // several protocol instances in parallel, of which only instance 0 decides. Other protocols use only 0.
         var isFromReplica = message.From < replicas;
         var isFromDecidingInstance = message.Instance == 0;
         if (isFromReplica && isFromDecidingInstance && !RepeatsLastMessage(message))

@@ -9,7 +9,10 @@ internal static class CollectionMetrics
 {
     private const int SpeedClasses = 3;
 
-    /// <summary>The share of episodes that are abandoned.</summary>
+    /// <summary>
+    /// The metric that is 1 for an episode abandoned for lack of updates, and otherwise 0. Its mean is the share of
+    /// abandoned episodes.
+    /// </summary>
     public static Metric<EpisodeReport> Abandoned { get; } = DefineShare(
         "abandoned", "Set to 1 if fewer than the minimum share of updates arrived, so none was used.",
         collection => collection.IsAbandoned ? 1 : 0);
@@ -50,6 +53,8 @@ internal static class CollectionMetrics
 
         var used = episode.Work.Used.ToHashSet();
         int[] slowestFirst = [.. world.DevicesOf(episode.Task).OrderBy(world.FrequencyHz)];
+
+        // In some schemes, MEC nodes train instead of the devices. The speed classes then have no value.
         var doDevicesTrain = episode.MecUpdates.Count == 0;
         return new CollectionReport(
             episode.Participation.DropOutCount,
