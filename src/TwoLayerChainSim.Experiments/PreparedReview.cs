@@ -8,8 +8,9 @@ using TwoLayerChainSim.Experiments.Studies.Programs;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>
-/// The pipeline steps of <c>compare --assumptions</c>. It tests whether a ranking of schemes (a question) survives
-/// plausible alternatives to the settings. Its runs depend on earlier results.
+/// The pipeline steps of <c>compare --assumptions</c>. A question asks which scheme is the fastest, or the most
+/// accurate. The baseline answers it with the scenario's own settings. A search then tries plausible alternatives to
+/// those settings, to see whether the answer changes.
 /// </summary>
 /// <remarks>
 /// With <c>--part</c>, each machine measures the baseline and then searches its share of the alternatives completely.
@@ -65,7 +66,7 @@ internal sealed class PreparedReview : IPreparedStudy
 
     public ResultPlan Plan { get; }
 
-    /// <summary>The runs of the baselines, which the report's setup sentence describes.</summary>
+    /// <summary>The runs of the baselines. The report describes the simulated setup from them.</summary>
     public IReadOnlyList<PlannedRun> Points { get; }
 
     public Legend Legend { get; }
@@ -105,6 +106,8 @@ internal sealed class PreparedReview : IPreparedStudy
         var errors = results.Select(run => run.CensoredBecause).OfType<string>()
             .Where(reason => !Overload.IsReason(reason));
         var facts = _facts with { Verdicts = ledgers.Verdicts, Ledgers = ledgers.Rows };
+
+        // The answer is built from the reviews alone, so the function ignores its arguments, the tables of results.
         return new StudyAnalysis(facts, (_, _) => new AssumptionAnswer(_reviews, Legend).Build().WithLegend(Legend))
         {
             Failure = FailedRuns.Summarise([.. errors], results.Count),

@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Papers;
 /// <param name="clock">The wall clock, for folder names and timing.json only.</param>
 public sealed class ReproductionRunner(TimeProvider clock)
 {
-    /// <summary>Runs reproductions in parallel.</summary>
+    /// <summary>
+    /// Runs reproductions in parallel. Here a run is one reproduced figure with its result, not one simulation.
+    /// </summary>
     /// <param name="reproductions">The reproductions to run, at least one.</param>
     /// <param name="cancellation">Stops new figures from starting; finished and running ones are kept.</param>
     /// <returns>The outcome for display, and the completed reproductions in the requested order.</returns>
@@ -22,8 +24,9 @@ public sealed class ReproductionRunner(TimeProvider clock)
     {
         if (settings.Data is not null)
         {
-            // Fail on unreadable images before anything is written.
-            DataSource.Load(settings.ReadScenario("episodes: 1", "reproduce.yaml"));
+            // Fail on unreadable images before anything is written. Loading them needs a scenario, so a minimal one is
+            // given as text. Its file name appears only in error messages.
+            DataSource.Load(settings.ReadScenario(text: "episodes: 1", file: "reproduce.yaml"));
         }
 
         var name = reproductions.Count == 1 ? reproductions[0].Id.Replace('/', '-') : "reproduce";
@@ -31,7 +34,8 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var plan = new ResultPlan(name, FormatConfiguration(reproductions, settings), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
-        // A figure that fails is recorded here and left out; the others are still published.
+        // OptionalSections catches and records the exception of a figure that fails. That figure is left out, and the
+        // others are still published.
         var failures = new OptionalSections();
         var runs = Execute(reproductions, settings, experiment.Threads, failures, progress, cancellation);
         var points = OutcomeTables.Points([.. runs.SelectMany(run => run.Result.Figures)]);

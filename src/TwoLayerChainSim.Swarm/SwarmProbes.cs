@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// A rare situation in which bugs are likely. A fault-injection campaign counts these probes to show its coverage.
+/// A probe: a rare situation in which bugs are likely. A campaign counts the probes that it hits, to show its coverage.
 /// </summary>
 internal enum SwarmProbe
 {
@@ -15,7 +15,8 @@ internal enum SwarmProbe
     DivergentPreparedValues,
 
     /// <summary>
-    /// A height is decided at least two views later than the previous height, i.e. after two failed leaders.
+    /// The deciding view of a height exceeds that of the previous height by at least two. Each failed leader raises the
+    /// view by one.
     /// </summary>
     TwoBadLeaders,
 

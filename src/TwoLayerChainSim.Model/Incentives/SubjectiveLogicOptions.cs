@@ -2,9 +2,10 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>Parameters of the reputation model of Kang et al. 2019 (multi-weight subjective logic), Table II.</summary>
 /// <remarks>
-/// An interaction is one update of a device: positive if accepted, negative if rejected. The interactions of a time
-/// slot give an opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet loss.
-/// A reputation is the belief plus a share of the uncertainty. The source "[P]" marks a choice made by this project.
+/// A task publisher, the owner of a task, rates devices by its interactions with them. An interaction is one update of
+/// a device: positive if accepted, negative if rejected. A time slot is a fixed number of consecutive interactions.
+/// Each slot gives an opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet
+/// loss. A reputation is the belief plus a share of the uncertainty. The source "[P]" marks a choice of this project.
 /// </remarks>
 public sealed record SubjectiveLogicOptions
 {
@@ -25,6 +26,7 @@ public sealed record SubjectiveLogicOptions
     [Setting("Share a of the uncertainty that counts as belief", Kang, 0, 1)]
     public double UncertaintyWeight { get; init; } = 0.5;
 
+    // Old opinions fade: with each later slot, the weight of a slot's opinion is multiplied by this factor.
     [Setting("Weight z of a slot relative to the next one", Kang, 0, 1)]
     public double Freshness { get; init; } = 0.8;
 

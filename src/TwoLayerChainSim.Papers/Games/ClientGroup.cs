@@ -14,7 +14,8 @@ internal class ClientGroup
     [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
-    // The paper calls the training work mu. One GHz min is the work of a 1 GHz processor in one minute.
+    // Wang et al. 2022 (arXiv:2202.10938) call the training work mu and give it the value 10. One GHz min is the work
+    // of a 1 GHz processor in one minute.
     [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
     public double TrainingGhzMin { get; init; } = 10;
 
@@ -37,6 +38,7 @@ internal class ClientGroup
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
+                // The last argument is the key whose value is rejected.
                 item.Reject(
                     allowed: FormattableString.Invariant($"0, or at least training-ghz-min = {low}"),
                     "training-to-ghz-min");

@@ -21,7 +21,8 @@ internal sealed class ContractMenu() : Game(
     [Setting("Number of equally common types", Kang + " (10)", 1, 1000)]
     public int Types { get; init; } = 10;
 
-    // A worker needs log(1/epsilon) local iterations per round, so a higher epsilon stands for better data.
+    // The local accuracy epsilon is the paper's measure of data quality. A worker needs log(1/epsilon) local iterations
+    // per round. A higher epsilon therefore means fewer iterations and a better type.
     [Setting("Local accuracy epsilon of the worst type", Kang + " (0.2)", 1e-6, 0.999999)]
     public double AccuracyLow { get; init; } = 0.2;
 
@@ -55,7 +56,8 @@ internal sealed class ContractMenu() : Game(
         }
 
         var contract = InOrder ? Contract.Make(options) : Contract.MakeUnironed(options);
-        // The conditions: no worker loses, each type prefers its own item, and order, time limit and budget are kept.
+        // The check requires that no worker makes a loss and that each type prefers its own item. Frequencies and
+        // rewards must not decrease with the type. The time limit and the budget must be kept.
         var violations = ContractCheck.Violations(contract.Items, options);
         return new GameResult
         {

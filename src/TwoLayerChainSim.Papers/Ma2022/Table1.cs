@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 
 /// <summary>
 /// The reproduction of Table I of Ma et al. 2022 (BLADE-FL): the detection rate of lazy clients, which copy another
-/// client's update. Every client adds a watermark to its update; the SNR is the power of the update over that of the
-/// watermark.
+/// client's update. Every client adds its own watermark to its update, so a copy carries another client's watermark.
+/// The signal-to-noise ratio (SNR) is the power of the update divided by that of the watermark.
 /// </summary>
 internal sealed class Table1() : Reproduction(
     "ma2022/table1", "Detection of lazy clients by the power of their watermarks", $"{MaSetting.Paper}, Table I")
@@ -63,6 +63,8 @@ internal sealed class Table1() : Reproduction(
                     CurveChart.Curve("theory, 70 parameters", color: 2, CurveLine.Dotted, Theory(EffectiveParameters))),
             ],
             [
+                // A claim has its place in the paper, its statement, its criterion and its checks. Judge.That checks a
+                // condition, and Judge.Level checks that a value is in a range. Their first argument labels the check.
                 new Claim(
                     "Table I", "At 3 dB nearly all lazy clients are found",
                     "share of the lazy clients that are found, at least 0.99",

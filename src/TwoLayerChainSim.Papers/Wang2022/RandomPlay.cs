@@ -7,8 +7,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// The paper does not define them; here they are uniform over the feasible choices.
 /// </summary>
 /// <remarks>
-/// A client draws both CPU frequencies between the slowest that meets the deadline and the fastest whose energy the
-/// price covers. The model owner draws both prices, up to given maxima, until the client accepts.
+/// A client draws one CPU frequency for training and one for mining. Each lies between the slowest that meets the
+/// deadline and the fastest whose energy cost the price covers. The model owner draws a price for training and one for
+/// mining, up to given maxima, until the client accepts.
 /// </remarks>
 internal static class RandomPlay
 {
@@ -31,7 +32,9 @@ internal static class RandomPlay
             {
                 var forTraining = prices.TrainingPerMinute * training;
                 var forMining = prices.MiningPerMinute * mining;
-                // A reply needs a kind. Interior, normally an optimum, here only marks the client as taking part.
+                // Every reply needs a kind. Interior normally means that the best split of the deadline lies between
+                // its extremes. A random reply is not the best one, so here the kind only says that the client takes
+                // part.
                 return ClientReply.Paid(
                     ReplyKind.Interior,
                     work,

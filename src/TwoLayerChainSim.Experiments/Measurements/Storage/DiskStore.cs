@@ -65,7 +65,10 @@ internal sealed class DiskStore : IResultStore
 
     public void Delete(string path) => File.Delete(path);
 
-    /// <summary>Takes a lock by keeping a file open exclusively. Nothing is written, so no buffer is needed.</summary>
+    /// <summary>Takes a lock by keeping a file open exclusively.</summary>
+    /// <remarks>
+    /// Nothing is written, so buffering is off. For a <c>FileStream</c>, a buffer size of 0 or 1 means no buffer.
+    /// </remarks>
     public IDisposable Lock(string path) =>
         new FileStream(
             path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 1,

@@ -23,6 +23,8 @@ internal static class ReportAnswer
     public static string GetPanelPrefix(Figure figure, IReadOnlyList<Figure> figures)
     {
         var panel = figure.Rows!.Panel;
+
+        // IsAlone is true if no other figure shows the same comparison.
         var needsPrefix = panel.Length > 0 && !figure.IsAlone(figures);
         return needsPrefix ? $"{char.ToUpperInvariant(panel[0])}{panel[1..]}: " : string.Empty;
     }
@@ -35,6 +37,8 @@ internal static class ReportAnswer
 
         // The figure's phrases for comparisons, such as "slower" (More) and "faster" (Less).
         var words = figure.Words!;
+
+        // XKey is the swept key on the x axis. It is null if the x axis is the episode.
         if (figure.Rows!.XKey is null || first == last)
         {
             yield return $"{quantity} {DescribePosition(figure, last)}: {ListValues(figure, last)}.";

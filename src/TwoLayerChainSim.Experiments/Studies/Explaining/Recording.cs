@@ -16,7 +16,10 @@ internal readonly record struct RecordedEvent(Activity Activity, SimTime Begin, 
 /// </remarks>
 internal sealed class Recording(string label, SchemeRun run, EpisodeReport episode, CriticalPath? path, int mostEvents)
 {
-    /// <summary>The events by the template of their cause (<c>Cause.What</c>), such as "device {0} trained".</summary>
+    /// <summary>
+    /// The events, grouped by the text template of their cause, such as "device {0} trained". A cause describes why
+    /// simulated time has passed, and <c>Cause.What</c> is its template.
+    /// </summary>
     private readonly Dictionary<string, Series> _series = [];
     private int _kept;
 
@@ -29,7 +32,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     /// <summary>The critical path: the chain of activities that determined the episode's delay.</summary>
     public CriticalPath? Path => path;
 
-    /// <summary>The names of the nodes that causes mention. A cause describes why simulated time has passed.</summary>
+    /// <summary>The names of the nodes that causes mention.</summary>
     public CauseNames Names { get; } = new(run.World);
 
     public SimTime Start { get; } = episode.EndedAt - episode.Delay.Total;
@@ -48,10 +51,8 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         orderby block.Header.Time
         select block.Header;
 
-    /// <summary>
-    /// Adds an activity that has just ended, clipped to the episode. It began at <c>step.Before</c>, the event that led
-    /// to this one, and ended at <c>step</c>.
-    /// </summary>
+    /// <summary>Adds an activity that has just ended, clipped to the episode.</summary>
+    /// <param name="step">The event that ended the activity. Its <c>Before</c> is the event that began it.</param>
     public void Add(CausalStep step, Cause cause)
     {
         var begin = SimTime.Max(Start, step.Before!.At);
@@ -81,6 +82,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     /// </param>
     private sealed class Series(Activity activity, ImmutableArray<Func<Cause, int>> nodes)
     {
+        /// <summary>One in this many events is kept.</summary>
         private long _stride = 1;
 
         public List<RecordedEvent> Kept { get; private set; } = [];

@@ -28,9 +28,9 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
     public Func<HonestUpdate, float[]?>? Update { get; init; }
 
     /// <summary>
-    /// An alternative to <see cref="Update"/> that also sees the global model, the device's samples, its accomplices
-    /// and the honest updates. It returns the parameters to send, or null to send nothing. Only devices can use it, and
-    /// it is not called in timing-only runs.
+    /// An alternative to <see cref="Update"/> that also sees the global model, the device's samples, and the updates of
+    /// the other attackers and of the honest devices. It returns the parameters to send, or null to send nothing. Only
+    /// devices can use it, and it is not called in timing-only runs.
     /// </summary>
     public Func<InformedAttacker, float[]?>? InformedUpdate { get; init; }
 
@@ -87,9 +87,10 @@ internal static class LearningAttacks
         Label = label => label.Classes - 1 - label.Value,
     };
 
-    /// <summary>The attack that replaces each label by one that is drawn uniformly from the other classes.</summary>
+    /// <summary>The attack that replaces each label y by one that is drawn uniformly from the other classes.</summary>
     public static LearningAttack RandomLabels { get; } = new("random", "y becomes uniform", "[P]")
     {
+        // A cyclic shift by 1 to Classes - 1 can reach every class except the true one.
         Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
     };
 

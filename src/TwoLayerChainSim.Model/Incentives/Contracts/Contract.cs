@@ -5,10 +5,10 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// type of worker.
 /// </summary>
 /// <remarks>
-/// The task publisher pays workers to train. A worker's type is its class of accuracy, which the publisher cannot see.
-/// Types are ordered by increasing accuracy. The menu maximises the publisher's profit, given that every worker accepts
-/// an item and every type prefers its own. Frequencies must not decrease with the type; "ironing" enforces this by
-/// giving adjacent types one common frequency.
+/// The task publisher pays workers to train. A worker's type is the quality of its data, which the publisher cannot
+/// see. Types are ordered by increasing quality. The menu maximises the publisher's profit, given that every worker
+/// accepts an item and every type prefers its own. Frequencies must not decrease with the type; "ironing" enforces this
+/// by giving adjacent types one common frequency.
 /// </remarks>
 public sealed class Contract
 {
@@ -88,8 +88,8 @@ public sealed class Contract
     private ContractItem[] CreateItems(double[] frequencies)
     {
         var items = new ContractItem[frequencies.Length];
-        // Every reward covers the energy of sending the update. Each type then adds what it would cost that type to
-        // train at its own frequency instead of at the frequency of the type below.
+        // Every reward covers the energy cost of sending the update. Type n gets the reward of type n - 1 plus an
+        // increment. The increment is type n's extra cost of training at frequency n instead of frequency n - 1.
         var reward = Options.EnergyCost * Options.CommunicationEnergy;
         var previousEnergy = 0.0;
         for (var n = 0; n < items.Length; n++)

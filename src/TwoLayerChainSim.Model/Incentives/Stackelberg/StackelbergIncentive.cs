@@ -42,7 +42,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
-        // Without a configured deadline, it is the time that the busiest device needs at the frequency PaceHz.
+        // A configured deadline of 0 means automatic. The deadline is then the time that the device with the most work
+        // needs at the CPU frequency PaceHz.
         var deadlineSeconds =
             options.DeadlineSeconds > 0 ? options.DeadlineSeconds : jobsWithWork.Max(TotalCycles) / options.PaceHz;
         var clients = jobsWithWork.Select(job => new ClientWork
@@ -85,6 +86,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             // A frequency of null leaves the device at its own frequency.
             TrainingHz = reply.TrainingGhz > 0 ? reply.TrainingGhz * 1e9 : null,
             ConsensusHz = reply.MiningGhz > 0 ? reply.MiningGhz * 1e9 : null,
+
+            // The share of its samples that the device trains on. Without training work, it keeps the default of 1.
             TrainingShare =
                 offered.TrainingGhzMinutes > 0 ? outcome.Work.TrainingGhzMinutes / offered.TrainingGhzMinutes : 1,
             DeadlineSeconds = offered.DeadlineMinutes * 60,
@@ -101,6 +104,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         };
 
         // The model's worth saturates with the training work: fullWorth × (1 - exp(-work / referenceWork)).
+        // The reference work is that of ModelValueDevices average devices.
         var fullWorth = options.ModelValue;
         var referenceWork = options.ModelValueDevices * clients.Average(client => client.TrainingGhzMinutes);
         return new StackelbergOptions

@@ -26,8 +26,10 @@ public sealed class Krum(Func<int, int> malicious, Func<int, int, int> chosen) :
         var n = updates.Length;
         var f = malicious(n);
         var scores = ComputeScores(updates, f);
-        // The updates arrive sorted by device and OrderBy is stable, so equal scores go to the lower device number.
+        // The updates arrive sorted by device and OrderBy is stable, so the lower device number wins a tie.
         var bestIndices = Enumerable.Range(0, n).OrderBy(i => scores[i]).Take(chosen(n, f));
+
+        // Restore the order of the devices, so that the rounding of the sum does not depend on the scores.
         ImmutableArray<ModelUpdate> best = [.. bestIndices.Order().Select(i => updates[i])];
         WeightedSum.Compute(best, [.. best.Select(_ => 1.0 / best.Length)], aggregate);
         return best;

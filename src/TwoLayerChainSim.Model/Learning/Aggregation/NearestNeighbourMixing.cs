@@ -25,6 +25,8 @@ internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, in
     {
         var neighbourhoods = FindNeighbourhoods(updates);
         var usedMeans = rule.Combine(ReplaceByMeans(updates, neighbourhoods), aggregate);
+
+        // Each mean keeps the device number of the update that it replaced.
         var contributors = usedMeans.SelectMany(mean => neighbourhoods[mean.Device])
             .Select(neighbour => neighbour.Device)
             .ToHashSet();
@@ -57,7 +59,8 @@ internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, in
         var neighbourhoods = new Dictionary<int, ImmutableArray<ModelUpdate>>();
         foreach (var (index, update) in updates.Index())
         {
-            // An update is its own nearest neighbour. The sort is stable, so other ties go to the earlier update.
+            // The distance -1 puts the update itself first, even before identical updates. The sort is stable, so among
+            // other equally near updates the earlier one comes first.
             var nearest = Enumerable.Range(0, updates.Length)
                 .OrderBy(other => other == index ? -1 : distances[index, other])
                 .Take(size);

@@ -63,7 +63,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
             var layer = layers[i];
             var layerInputs = i == 0 ? inputs : _outputs[i - 1].AsSpan(0, labels.Length * layer.Inputs);
 
-            // The gradient of the weights is transpose(inputs) · delta. The product sums over the batch.
+            // The gradient of the weights is transpose(inputs) · delta. The depth of a product is the dimension that it
+            // sums over, here the batch.
             MatrixProduct.MultiplyTransposed(
                 layerInputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length,
                 columns: layer.Outputs);
@@ -77,7 +78,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
                 var transposed = new float[layer.WeightCount];
                 Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
                 MatrixProduct.Multiply(
-                    delta, transposed, bias: [], inputDelta, labels.Length, layer.Outputs, layer.Inputs);
+                    delta, transposed, bias: [], inputDelta, rows: labels.Length, depth: layer.Outputs,
+                    columns: layer.Inputs);
             }
         }
 
@@ -124,8 +126,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
             var layer = layers[i];
             var outputs = _outputs[i].AsSpan(0, count * layer.Outputs);
             MatrixProduct.Multiply(
-                inputs, parameters[layer.Weights], parameters[layer.Biases], outputs, count, layer.Inputs,
-                layer.Outputs);
+                inputs, parameters[layer.Weights], parameters[layer.Biases], outputs, rows: count, depth: layer.Inputs,
+                columns: layer.Outputs);
             if (i < layers.Length - 1)
             {
                 TensorPrimitives.Max(outputs, 0f, outputs); // ReLU
@@ -143,7 +145,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
         Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
         var activations = _outputs[index - 1].AsSpan(0, count * layer.Inputs);
         var inputDelta = _deltas[index - 1].AsSpan(0, activations.Length);
-        MatrixProduct.Multiply(delta, transposed, bias: [], inputDelta, count, layer.Outputs, layer.Inputs);
+        MatrixProduct.Multiply(
+            delta, transposed, bias: [], inputDelta, rows: count, depth: layer.Outputs, columns: layer.Inputs);
 
         ApplyReluDerivative(activations, inputDelta);
         return inputDelta;
@@ -210,6 +213,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         TensorPrimitives.Multiply(rows, 1f / labels.Length, rows);
     }
 
+    /// <summary>Adds up the rows of a row-major matrix. Each row is as long as <paramref name="sum"/>.</summary>
     internal static void SumRows(ReadOnlySpan<float> rows, Span<float> sum)
     {
         sum.Clear();

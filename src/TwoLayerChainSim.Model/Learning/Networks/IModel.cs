@@ -30,6 +30,7 @@ public interface IModel : IModelSize
     int ClassCount { get; }
 
     /// <summary>The layers, from input to output, with their offsets in the parameter vector.</summary>
+    /// <remarks>A convolution is listed as the dense layer that it applies to each patch of its input.</remarks>
     ImmutableArray<LayerShape> Layers { get; }
 
     /// <summary>Writes initial parameters: He initialisation (He et al. 2015, Eq. 10), biases 0.</summary>

@@ -12,8 +12,8 @@ internal sealed class NaturalPartition(ImmutableArray<int> owners) : IDataPartit
     /// samples, and last the samples of all other owners.
     /// </summary>
     /// <remarks>
-    /// Validation sets are cut from the end. They therefore take samples from devices only if the other owners have too
-    /// few, and they leave each device at least one.
+    /// The caller takes the validation sets from the end of the returned array. They therefore contain samples of drawn
+    /// owners only if the other owners have too few, and each device keeps at least one sample.
     /// </remarks>
     /// <param name="samples">The indices of all training samples, in random order.</param>
     /// <exception cref="NotEnoughSamplesException">There are fewer owners than devices.</exception>

@@ -42,6 +42,8 @@ public sealed class EpisodeClock(Simulator simulator)
 
     /// <summary>For each stage, the latest time at which a device or node finished it.</summary>
     private readonly SimTime[] _ends = new SimTime[Enum.GetValues<Stage>().Length];
+
+    /// <summary>The time of the latest restart, or the episode's start if there was none.</summary>
     private SimTime _attemptStart = simulator.Now;
 
     /// <summary>The index of the last stage whose end is fixed; -1 if none is.</summary>

@@ -54,8 +54,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
             _ = World.Simulator.Spawn(() => TrainAndQueue(episode, update, Model.Version));
         }
 
-        // Switch off the minimum share of selected devices that must deliver: a block takes updates that were started
-        // in several episodes.
+        // Normally, a minimum share of an episode's selected updates must arrive. The value 0 switches that rule off,
+        // because a block here takes updates that were started in several episodes.
         episode.Minimum.SelectedUpdates = 0;
         _block = await _queue.Take();
 
@@ -90,6 +90,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel
     {
         if (isRecorded)
         {
+            // The queue counts the updates that Take returned until they leave it here.
             _queue.Leave(_block);
             _busy.ExceptWith(_block.Select(waiting => waiting.Update.Device));
         }

@@ -26,10 +26,12 @@ public sealed record BackboneOptions
 
     /// <summary>
     /// The condition under which links have the normally distributed delay. That delay applies to a full mesh, which is
-    /// built if there is no file or the file only lists sites. It can also apply to a file's link if the position of
-    /// one of its nodes is unknown. It never applies with measured round trips.
+    /// built if there is no file or the file only lists base-station positions (<c>site-list</c>). It can also apply to
+    /// a file's link if the position of one of its nodes is unknown. It never applies with measured round trips.
     /// </summary>
-    /// <remarks>In such a condition, "or" binds more tightly than "and".</remarks>
+    /// <remarks>
+    /// In a condition, "|" separates the values that a key may have, and "or" binds more tightly than "and".
+    /// </remarks>
     private const string WhenDelayIsNormal =
         "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
         + "backbone.round-trips=none";
@@ -66,6 +68,7 @@ public sealed record BackboneOptions
     /// <summary>True if the MEC nodes are at named places with measured round-trip times.</summary>
     public bool HasPlaces => RoundTripsFile is not null || !Regions.IsEmpty;
 
+    // This chooses whether each link of a MEC node has its own queue of outgoing messages, or all its links share one.
     [Setting("What a MEC node's message queues behind", "[P]")]
     public PortSharing Port { get; init; }
 

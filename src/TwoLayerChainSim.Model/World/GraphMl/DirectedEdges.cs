@@ -22,14 +22,15 @@ internal sealed record FileLink(int From, int To, int Direction, int Line)
 /// reverse becomes a two-way link by itself.
 /// </summary>
 /// <remarks>
-/// The graph tools networkx, Neo4j and Cytoscape write two edges for a two-way link. The editor yEd writes only one,
-/// even if it is marked as directed.
+/// The graph tools networkx, Neo4j and Cytoscape write two edges for a two-way link. The editor yEd writes only one
+/// edge, and may mark that edge as directed although the link is two-way.
 /// </remarks>
 internal static class DirectedEdges
 {
     /// <summary>Returns the links in file order, with each pair of opposite edges merged into one.</summary>
     public static IEnumerable<FileLink> MergeOpposites(IReadOnlyList<FileLink> edges, GraphMlErrors errors)
     {
+        // Edges are compared by reference, because two parallel edges can be equal as records.
         var partners = new Dictionary<FileLink, FileLink>(ReferenceEqualityComparer.Instance);
         var reverseEdges = new HashSet<FileLink>(ReferenceEqualityComparer.Instance);
         foreach (var sameEnds in edges.Where(edge => edge.Direction != 0).GroupBy(edge => (edge.From, edge.To)))

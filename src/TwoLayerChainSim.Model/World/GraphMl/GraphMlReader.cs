@@ -59,6 +59,7 @@ public sealed class GraphMlReader
         ReadChildren(root, ("key", Ignore), ("graph", ReadTopLevelGraph), ("data", Ignore));
         if (_graphLine == 0)
         {
+            // Add takes a FormattableString, so even a constant message needs the $.
             _errors.Add(root.Line(), $"there is no <graph>");
         }
 
@@ -79,6 +80,8 @@ public sealed class GraphMlReader
     private void ReadKey(XElement element)
     {
         var id = RequireAttribute(element, "id");
+
+        // The domain is the kind of element that the key applies to, such as "node" or "edge".
         var domain = (string?)element.Attribute("for") ?? "all";
 
         // The editor yEd stores a node's label inside the node's graphics, so the key for graphics stands for the

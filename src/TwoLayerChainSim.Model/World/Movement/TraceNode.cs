@@ -64,7 +64,8 @@ internal sealed class TraceNode
             return;
         }
 
-        // Dates may come in any order. Other times may not: a step back could also be midnight or a new recording.
+        // Dates may come in any order. Times without a date must increase: a smaller time could belong to the next day
+        // or to a new recording, so its place in the order is unknown.
         var isDate = seconds >= MinimumDateSeconds;
         if (seconds < _latestSeconds && !isDate)
         {
@@ -137,6 +138,7 @@ internal sealed class TraceNode
             return number * factor;
         }
 
+        // Echo shortens a text for quoting and replaces its control characters.
         var shortenedText = text is null ? null : LatencyError.Echo(text);
         var found = shortenedText is null ? "missing" : $"'{shortenedText}'";
         var range = FormattableString.Invariant($"a number from {-maximum} to {maximum} {unit}");

@@ -85,7 +85,8 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit";
 
     /// <summary>
-    /// Returns the tick label of a position. Rates, frequencies and sizes are quantities such as <c>20 Mbit/s</c>.
+    /// Returns the tick label of a position. The label of a rate, frequency or size includes its unit, as in
+    /// <c>20 Mbit/s</c>.
     /// </summary>
     public string TextOf(double position)
     {

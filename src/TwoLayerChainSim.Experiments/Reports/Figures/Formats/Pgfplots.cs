@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal static class Pgfplots
 {
     /// <summary>
-    /// Maximum number of plotted values; longer curves are thinned. TeX runs out of memory between 8 000 and 20 000.
+    /// Maximum number of plotted values; longer curves are thinned. TeX runs out of memory somewhere between 8 000 and
+    /// 20 000 values.
     /// </summary>
     public const int MaximumValues = 2000;
 
@@ -67,14 +68,14 @@ internal static class Pgfplots
                     $"minimum width={width - 0.3:0.##}mm,minimum height={height - 0.3:0.##}mm}}"),
         ];
         return WritePicture(
-            "", "axis", options,
+            libraries: "", axes: "axis", options,
             [
                 "\\addplot[only marks,mark=none,point meta=explicit]"
                     + $" table[x={figure.X.Column},y={vertical.Column},meta={figure.Y.Column}]{{{figure.Id}.csv}};\n",
             ]);
     }
 
-    /// <summary>Writes a map with the marker of the winner in each cell.</summary>
+    /// <summary>Writes a map in which each cell has the marker of its winner, the scheme that is best there.</summary>
     private static string WriteWinners(Figure figure, FigureAxis vertical)
     {
         Curve[] winners = [.. figure.Curves.DistinctBy(curve => curve.Scheme)];
@@ -90,11 +91,13 @@ internal static class Pgfplots
             // pgfplots cannot read a table without rows. An invisible line between two corners spans the empty grid.
             var corners = $"({figure.X.Names[0]},{vertical.Names[0]}) ({figure.X.Names[^1]},{vertical.Names[^1]})";
             var grid = GetGridOptions(figure, vertical, Positions(figure.X), Positions(vertical));
-            return WritePicture("", "axis", grid, [$"\\addplot[draw=none] coordinates {{{corners}}};\n"]);
+            return WritePicture(
+                libraries: "", axes: "axis", grid, [$"\\addplot[draw=none] coordinates {{{corners}}};\n"]);
         }
 
+        // The CSV column "best" names each cell's winner, and thereby selects the marker.
         return WritePicture(
-            "", "axis", options,
+            libraries: "", axes: "axis", options,
             [
                 "\\addplot[only marks,scatter,scatter src=explicit symbolic]"
                     + $" table[x={figure.X.Column},y={vertical.Column},meta=best]{{{figure.Id}.csv}};\n",
@@ -144,7 +147,9 @@ internal static class Pgfplots
         }
     }
 
-    /// <summary>Writes scatter plots with error bars, side by side.</summary>
+    /// <summary>
+    /// Writes scatter plots with error bars, side by side. Each marker is a design: a scheme with an incentive.
+    /// </summary>
     private static string WritePanels(Figure figure)
     {
         FigureAxis[] objectives = [.. figure.GetObjectives().Select(index => figure.Quantities[index])];
@@ -167,6 +172,8 @@ internal static class Pgfplots
         var plots = yAxes.Select((yAxis, i) =>
         {
             var y = FigureTable.GetColumnName(yAxis);
+
+            // The CSV column "point" names each row's design, and thereby selects the marker.
             return $"\\nextgroupplot[{WriteAxisLabels(xAxis, yAxis)}]\n"
                 + "\\addplot[only marks,scatter,scatter src=explicit symbolic]"
                 + $" table[x={x},y={y},meta=point,{WriteErrorBars("x", x)},{WriteErrorBars("y", y)}]"
@@ -223,6 +230,8 @@ internal static class Pgfplots
         }
 
         options.AddRange(GetSymmetricLogarithmicOptions(figure));
+
+        // The figure's Mark is a labelled vertical line.
         if (figure.Mark is { } mark)
         {
             options.Add($"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}");
@@ -305,7 +314,9 @@ internal static class Pgfplots
         $"{axis} error plus expr=\\thisrow{{{column}_ci95_high}}-\\thisrow{{{column}}},"
         + $"{axis} error minus expr=\\thisrow{{{column}}}-\\thisrow{{{column}_ci95_low}}";
 
-    /// <summary>Writes a scatter class, which maps a design's name in the table to its marker.</summary>
+    /// <summary>
+    /// Writes a scatter class, which maps the name of a scheme or design in the CSV file to its marker.
+    /// </summary>
     private static string WriteScatterClass(Curve design)
     {
         var name = ParetoFigures.GetName(design);

@@ -35,7 +35,8 @@ internal static class ParetoFigures
     /// <summary>Builds one figure per task; none if no device was paid and no incentives are compared.</summary>
     public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary, Legend? legend = null)
     {
-        // Keep the rows in which no key is swept except the incentive. (The purpose column only names the sub-study.)
+        // Keep the rows in which no key is swept except the incentive. PurposeColumn is allowed too, because it is not
+        // a key: it labels a row's study when one table holds several studies.
         var rows =
             summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
         var hasPayments = rows.Any(row => row.Metric == Metrics.Payment && row.Estimate.Mean > 0);
@@ -120,6 +121,8 @@ internal static class ParetoFigures
             Id = taskCount == 1 ? "pareto" : $"pareto-task-{rows[0].Task}",
             Title =
                 "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {rows[0].Task}"),
+
+            // A "ring" is a circle drawn around a marker that is Pareto-optimal in its panel.
             Description =
                 "Each point is a scheme under an incentive: mean over the replications with a cross of 95 % confidence "
                     + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "

@@ -1,8 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 /// <summary>
-/// A replica that decides values with a DAG protocol. Each height (decision) has its own graph, whose first committed
-/// leader block supplies the value.
+/// A replica that decides values with a DAG protocol, in which blocks form a directed acyclic graph. Every replica adds
+/// one block per round, and the block of the round's leader is the leader block. Each height (decision) has its own
+/// graph. The first leader block that is committed in it supplies the decided value.
 /// </summary>
 internal sealed class DagReplica(
     ReplicaSettings settings, IReplicaContext context, IReplicaApplication application,
@@ -40,7 +41,7 @@ internal sealed class DagReplica(
         if (settings.HasClient && settings.LeaderOf(0) == settings.Index)
         {
             // The first leader waits for the client's request, but for at most one timeout: the client would have
-            // repeated a lost request by then.
+            // repeated a lost request by then. The argument 0 is the number that identifies the timer.
             context.SetTimer(timer: 0, settings.BaseTimeout);
         }
         else
@@ -60,6 +61,7 @@ internal sealed class DagReplica(
             Handle(message);
         }
 
+        // Replay does nothing unless a new height has begun since the last replay.
         _deferred.Replay(Handle);
     }
 
