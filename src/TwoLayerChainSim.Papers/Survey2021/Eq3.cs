@@ -62,7 +62,7 @@ internal sealed class Eq3() : Reproduction(
             .ToArray();
         var checkedMinersIndex = Array.IndexOf(miners, 10);
 
-        // The same waiting time by the block size. On average ten updates arrive while a block is mined, so with blocks
+        // Waiting time against the block size. On average ten updates arrive while a block is mined, so with blocks
         // of ten or fewer the queue would grow without limit.
         int[] sizes = [12, 20, 50, 100];
         var blocks =

@@ -175,7 +175,7 @@ internal sealed class TaskPayments
 
     /// <summary>
     /// Audits the accounts, and checks that a newly decided block lists exactly the transfers since the previous block.
-    /// Those transfers then count as recorded.
+    /// The block's transfers then count as recorded.
     /// </summary>
     /// <returns>A description of the first problem, or null if there is none.</returns>
     public string? FindProblem(Block block)

@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The devices of a task that <c>collection.sample</c> draws for one episode.</summary>
 /// <remarks>
-/// The same share is drawn from the devices of each cell. A device counts for its home cell, the one that the topology
+/// Every cell contributes an equal share of its devices. A device counts for its home cell, the one that the topology
 /// assigns to it, even after it has moved. The draw depends only on the cell and the episode, so all compared schemes
 /// get the same sample.
 /// </remarks>
