@@ -155,7 +155,8 @@ internal static class ScenarioKeys
             return value;
         }
 
-        if (!key.IsList)
+        // A run of a study that sweeps over a list, such as stress.misbehaviours, has one word of it as its value.
+        if (!key.IsList || !value.StartsWith('['))
         {
             return RenamedWords.GetCurrentName(value, key.IsChoice);
         }
