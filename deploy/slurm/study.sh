@@ -4,7 +4,9 @@
 # When all are done:                                                        twolayerchain collect parts --output results
 #SBATCH --job-name=twolayerchain
 #SBATCH --array=1-20
+#SBATCH --ntasks=1
 #SBATCH --cpus-per-task=4
+#SBATCH --mem=4G
 #SBATCH --time=02:00:00
 #SBATCH --requeue
 #SBATCH --open-mode=append
