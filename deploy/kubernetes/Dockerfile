@@ -1,4 +1,4 @@
-# docker build -f deploy/kubernetes/Dockerfile -t twolayerchain:0.1.0 .
+# docker build -f deploy/kubernetes/Dockerfile -t twolayerchain:latest .
 # Add the Python packages that your model needs with, for example, --build-arg PIP_PACKAGES="torch scikit-learn".
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
@@ -6,8 +6,10 @@ COPY . .
 RUN dotnet publish src/TwoLayerChainSim.Cli -c Release -o /app
 
 FROM mcr.microsoft.com/dotnet/runtime:10.0
+
+# study.yaml needs flock from util-linux.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends python3 python3-venv \
+    && apt-get install -y --no-install-recommends python3 python3-venv util-linux \
     && rm -rf /var/lib/apt/lists/*
 
 # The virtual environment provides the commands python and python3, with the package twolayerchain and numpy.

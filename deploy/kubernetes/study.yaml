@@ -1,5 +1,5 @@
-# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. docs/cluster.md has the
-# commands that create the image, the ConfigMap and the volume, and that collect the results.
+# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. docs/cluster.md has
+# the commands that create the image, the ConfigMap and the volume, and that collect the results.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +11,7 @@ spec:
   backoffLimitPerIndex: 2
   podFailurePolicy:
     rules:
-      - action: Ignore        # the node was drained or another pod came first: what is finished is kept, and the part resumes elsewhere
+      - action: Ignore        # the node was drained or the pod was preempted: the part resumes elsewhere
         onPodConditions:
           - type: DisruptionTarget
       - action: FailJob       # bad input: no other pod would do better
@@ -19,13 +19,23 @@ spec:
           containerName: study
           operator: In
           values: [2]
+      - action: FailIndex     # an unexpected verdict in a part of a campaign: a retry would find it again
+        onExitCodes:
+          containerName: study
+          operator: In
+          values: [3]
   template:
     spec:
       restartPolicy: Never
       containers:
         - name: study
-          image: twolayerchain:0.1.0
-          args: [sweep, /study/study.yaml, --part, auto/20, --threads, $(THREADS), --output, /results/parts, --resume, --progress, plain]
+          image: twolayerchain:latest
+          imagePullPolicy: Always     # collect refuses parts of different builds, so no node may use an older image
+          # Kubernetes may start two pods for one index. The second must wait, because a busy folder gives exit code 2.
+          # With --no-fork the simulator replaces flock, so it gets SIGTERM and its exit code is the container's.
+          command: [flock, --no-fork, /results/index-$(JOB_COMPLETION_INDEX).lock, dotnet, /app/twolayerchain.dll]
+          args: [sweep, /study/study.yaml, --part, auto/20, --threads, $(THREADS), --output, /results/parts,
+                 --resume, --progress, plain]
           env:
             - name: THREADS         # as many as are requested below, not as the node has
               valueFrom:
