@@ -13,23 +13,18 @@ namespace TwoLayerChainSim.Cli;
 /// <remarks>With the environment variable <c>TLC_DEBUG=1</c>, an unexpected exception keeps its stack trace.</remarks>
 /// <param name="logger">The host's logging provider, to which the option <c>--quiet</c> is applied.</param>
 internal sealed class CommandLine(
-    IEnumerable<ICliCommand> commands, Interruption interruption, StandardErrorLogger logger)
+    IEnumerable<ICliCommand> commands, Terminal terminal, Interruption interruption, StandardErrorLogger logger)
 {
     private const int HelpWidth = 110;
+
+    /// <summary>The lock for building and parsing, because all command lines of a process share the options.</summary>
+    private static readonly Lock SharedOptionsLock = new();
 
     /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
     public async Task<int> RunAsync(string[] args)
     {
-        var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
-        root.Add(SharedOptions.Quiet);
-        UseHelpWithExamples(root);
-        foreach (var command in commands)
-        {
-            root.Add(command.Create());
-        }
+        var parsed = Parse(args);
 
-        // Turn off response files (@file arguments), so that a value may start with '@'.
-        var parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
         // Parse errors are ignored for an action such as --help, which runs even if a required argument is missing.
         var ignoresErrors = parsed.Action is { ClearsParseErrors: true };
         if (parsed.Errors.Count > 0 && !ignoresErrors)
@@ -41,9 +36,11 @@ internal sealed class CommandLine(
         logger.IsQuiet = parsed.GetValue(SharedOptions.Quiet);
         try
         {
-            await DataOption.DownloadIfMissingAsync(parsed, interruption.Token);
+            await DataOption.DownloadIfMissingAsync(terminal, parsed, interruption.Token);
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
+                Output = terminal.Out,
+                Error = terminal.Error,
                 EnableDefaultExceptionHandler = false,
                 // The host handles Ctrl-C and SIGTERM, so the library's own handling is turned off.
                 ProcessTerminationTimeout = null,
@@ -71,6 +68,23 @@ internal sealed class CommandLine(
         {
             Log.Error(ToSingleLine(e.Message));
             return ExitCodes.Failed;
+        }
+    }
+
+    private ParseResult Parse(string[] args)
+    {
+        lock (SharedOptionsLock)
+        {
+            var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
+            root.Add(SharedOptions.Quiet);
+            UseHelpWithExamples(root);
+            foreach (var command in commands)
+            {
+                root.Add(command.Create());
+            }
+
+            // Turn off response files (@file arguments), so that a value may start with '@'.
+            return root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
         }
     }
 
@@ -140,7 +154,7 @@ internal sealed class CommandLine(
             var example = parseResult.CommandResult.Command is CommandWithExample command
                 ? command.Example
                 : "twolayerchain run";
-            Console.Out.WriteLine($"Example:\n  {example}");
+            parseResult.InvocationConfiguration.Output.WriteLine($"Example:\n  {example}");
             return ExitCodes.Done;
         }
     }

@@ -23,7 +23,8 @@ internal static class DataOption
 
     /// <summary>Downloads the data set that a command line names, unless this machine has a copy.</summary>
     /// <exception cref="InputException">The download failed.</exception>
-    public static async Task DownloadIfMissingAsync(ParseResult parsed, CancellationToken cancellation)
+    public static async Task DownloadIfMissingAsync(
+        Terminal terminal, ParseResult parsed, CancellationToken cancellation)
     {
         // An option such as --help runs instead of the command, so no data is needed. The parser marks the action of
         // such an option with ClearsParseErrors.
@@ -43,7 +44,7 @@ internal static class DataOption
         var folder = folders.GetCacheFolder(dataSet);
         Log.Status(
             $"Downloading {dataSet.Name} ({dataSet.ApproximateBytes / 1e6:0} MB) from {dataSet.Source} into {folder}");
-        using var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress) ?? "auto");
+        using var progress = ProgressReporter.Create(terminal, parsed);
         var download = new DataDownload(dataSet, folder, bytes => progress.Report(DescribeProgress(dataSet, bytes)));
         await download.RunAsync(cancellation);
     }

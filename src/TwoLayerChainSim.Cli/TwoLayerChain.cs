@@ -27,6 +27,6 @@ public static class TwoLayerChain
         }
 
         CultureInfo.CurrentCulture = CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
-        return await CommandHost.RunAsync(args, new ExperimentRunner(TimeProvider.System));
+        return await CommandHost.RunAsync(args, new ExperimentRunner(TimeProvider.System), Terminal.OfProcess);
     }
 }

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>calibrate MEASURED FILE</c>, which fits scenario keys to measurements of a real system and tests the
 /// fitted scenario on held-out measurements.
 /// </summary>
-internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
+internal sealed class CalibrateCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     // "The rows" are the measurements in the CSV file, one per row.
     private static readonly Option<string?> Fit =
@@ -53,12 +53,12 @@ internal sealed class CalibrateCommand(Interruption interruption) : ICliCommand
         // Tell the user which external training programs the scenario will start.
         ProgramNotice.Write(scenario);
         ExperimentOutcome outcome;
-        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             outcome = calibrator.Run(scenario, SharedOptions.GetSettings(parsed), progress, interruption.Token);
         }
 
-        OutcomeWriter.Print(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed);
 
         // The outcome is as expected if every held-out row is predicted within the tolerance. If no row is held out,
         // the fitted rows decide.

@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// a record, which <c>campaign replay FILE</c> runs again. With <c>--twins</c>, <see cref="TwinsAction"/> runs instead.
 /// A verdict is "unexpected" if the scenario's faults cannot explain it, which indicates a bug.
 /// </remarks>
-internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
+internal sealed class CampaignCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const long MaximumScenarios = 1_000_000_000_000;
 
@@ -71,8 +71,8 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
                 SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress]);
         command.Add(CreateReplay());
         command.SetAction(parsed => parsed.GetValue(_twins)
-            ? TwinsAction.Run(
-                GetProtocols(parsed), samplingInterval: (int)(parsed.GetValue(_every) ?? 1), parsed, interruption)
+            ? new TwinsAction(terminal, interruption).Run(
+                GetProtocols(parsed), samplingInterval: (int)(parsed.GetValue(_every) ?? 1), parsed)
             : Run(parsed));
         return command;
     }
@@ -84,7 +84,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
                 .Select(name => RenamedWords.GetCurrentName(name, SwarmGenerator.AllProtocols.Contains)).Distinct(),
         ];
 
-    private static CommandWithExample CreateReplay()
+    private CommandWithExample CreateReplay()
     {
         var file = SharedOptions.CreateFileArgument("Record of a scenario", isRequired: true);
         var replay = new CommandWithExample(
@@ -93,17 +93,17 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
         return replay;
     }
 
-    private static int Replay(string file)
+    private int Replay(string file)
     {
         var record = SwarmRecordText.ReadFile(file, out var diagnostics);
         ScenarioSource.PrintDiagnostics(diagnostics);
-        var result = SwarmRunner.Run(record, new() { Observer = new EventLogWriter(Console.Out) });
+        var result = SwarmRunner.Run(record, new() { Observer = new EventLogWriter(terminal.Out) });
         foreach (var violation in result.Violations)
         {
-            Console.Out.WriteLine(violation);
+            terminal.Out.WriteLine(violation);
         }
 
-        Console.Out.WriteLine($"{result.Verdict} {result.Reason}".TrimEnd());
+        terminal.Out.WriteLine($"{result.Verdict} {result.Reason}".TrimEnd());
         return result.IsAsExpected ? ExitCodes.Done : ExitCodes.NotAsExpected;
     }
 
@@ -120,7 +120,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
         };
         var stopwatch = Stopwatch.StartNew();
         CampaignReport report;
-        using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        using (var reporter = ProgressReporter.Create(terminal, parsed))
         {
             report = new SwarmCampaign(options).Run(
                 new CountedProgress(reporter, options.Scenarios, "scenarios"), interruption.Token);
@@ -138,7 +138,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
 
     /// <summary>Prints the results to standard output, and the speed of the campaign to standard error.</summary>
     /// <param name="shortAnswer">The answer for the text format; null to print all tables instead.</param>
-    private static void Print(CampaignReport report, ShortAnswer? shortAnswer, TimeSpan elapsed, string format)
+    private void Print(CampaignReport report, ShortAnswer? shortAnswer, TimeSpan elapsed, string format)
     {
         // A probe is a rare situation in which bugs are likely; the probe table shows which ones the campaign reached.
         ResultTable[] tables =
@@ -163,16 +163,16 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             CultureInfo.InvariantCulture,
             $"{report.Scenarios} scenarios, {report.Events} events, {report.Unexpected} unexpected verdicts, "
             + $"{100 * report.UnknownShare:0.0} % tested nothing, hash {report.TraceHash:x16}");
-        TableWriter.Write(format, document, csvTable: tables[0], writeText: () =>
+        terminal.Write(format, document, csvTable: tables[0], writeText: () =>
         {
             if (shortAnswer is not null)
             {
-                ShortAnswerText.Write(shortAnswer);
+                terminal.WriteShortAnswer(shortAnswer);
                 return;
             }
 
-            TableWriter.WriteAsText(tables);
-            TableWriter.WriteSentence(summary);
+            terminal.WriteAsText(tables);
+            terminal.WriteSentence(summary);
         });
         Log.Status(string.Create(
             CultureInfo.InvariantCulture,
@@ -184,7 +184,7 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
     /// Writes each failed record to a file and prints the command that replays it. If the failure recurs, also writes a
     /// minimized record that fails in the same way.
     /// </summary>
-    private static void SaveFailures(CampaignReport report, string folder)
+    private void SaveFailures(CampaignReport report, string folder)
     {
         foreach (var failure in report.Failures)
         {
@@ -192,11 +192,11 @@ internal sealed class CampaignCommand(Interruption interruption) : ICliCommand
             var path = Path.Combine(folder, $"{failure.Record.Protocol}-{failure.Number}.yaml");
             var recordYaml = failure.ToString();
             File.WriteAllText(path, recordYaml);
-            Console.Error.WriteLine($"twolayerchain campaign replay {path}");
+            terminal.Error.WriteLine($"twolayerchain campaign replay {path}");
             if (!SwarmRunner.Run(failure.Record).IsAsExpected)
             {
                 var minimizedPath = ReproFile.Write(folder, new RecordShrinker().Shrink(failure.Record));
-                Console.Error.WriteLine($"twolayerchain campaign replay {minimizedPath}");
+                terminal.Error.WriteLine($"twolayerchain campaign replay {minimizedPath}");
             }
         }
     }

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// It merges the parts' journals and then repeats their command with <c>--resume</c> and their settings. That command
 /// finds every run finished, and only writes the tables and the report.
 /// </remarks>
-internal sealed class CollectCommand : ICliCommand
+internal sealed class CollectCommand(Terminal terminal) : ICliCommand
 {
     private readonly Argument<string[]> _folders = new("folders")
     {
@@ -43,7 +43,7 @@ internal sealed class CollectCommand : ICliCommand
         var dataFolder = DataOption.GetFolder(parsed.GetValue(_data));
         if (dataFolder is null)
         {
-            await DataOption.DownloadIfMissingAsync(resume, cancellation);
+            await DataOption.DownloadIfMissingAsync(terminal, resume, cancellation);
         }
 
         PartFolder.MergeJournals(parts, output);

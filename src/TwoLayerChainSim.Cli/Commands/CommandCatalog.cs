@@ -4,26 +4,27 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal static class CommandCatalog
 {
     /// <summary>Creates all commands, in the order in which the help lists them.</summary>
-    public static ImmutableArray<ICliCommand> Create(Interruption interruption, IExperimentRunner runner) =>
+    public static ImmutableArray<ICliCommand> Create(
+        Terminal terminal, Interruption interruption, IExperimentRunner runner) =>
     [
-        new CompareCommand(interruption, runner),
-        new StressCommand(interruption, runner),
-        new SweepCommand(interruption, runner),
-        new MapCommand(interruption, runner),
-        new CollectCommand(),
-        new PlanCommand(interruption),
-        new CalibrateCommand(interruption),
-        new RunCommand(interruption, runner),
-        new WhyCommand(interruption),
-        new ValidateCommand(),
-        new ShowConfigCommand(),
-        new ListCommand(),
-        new NewCommand(),
-        new SchemaCommand(),
-        new CompletionCommand(),
-        new DoctorCommand(),
-        new CampaignCommand(interruption),
-        new ReproduceCommand(interruption),
-        new GameCommand(),
+        new CompareCommand(terminal, interruption, runner),
+        new StressCommand(terminal, interruption, runner),
+        new SweepCommand(terminal, interruption, runner),
+        new MapCommand(terminal, interruption, runner),
+        new CollectCommand(terminal),
+        new PlanCommand(terminal, interruption),
+        new CalibrateCommand(terminal, interruption),
+        new RunCommand(terminal, interruption, runner),
+        new WhyCommand(terminal, interruption),
+        new ValidateCommand(terminal),
+        new ShowConfigCommand(terminal),
+        new ListCommand(terminal),
+        new NewCommand(terminal),
+        new SchemaCommand(terminal),
+        new CompletionCommand(terminal),
+        new DoctorCommand(terminal),
+        new CampaignCommand(terminal, interruption),
+        new ReproduceCommand(terminal, interruption),
+        new GameCommand(terminal),
     ];
 }

@@ -3,8 +3,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <summary>
 /// The command <c>compare FILE</c>, which compares schemes, variants or incentives by accuracy and by delay.
 /// </summary>
-internal sealed class CompareCommand(Interruption interruption, IExperimentRunner runner)
-    : ExperimentCommand(interruption, runner)
+internal sealed class CompareCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(terminal, interruption, runner)
 {
     private static readonly Option<bool> Assumptions = new("--assumptions")
     {

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>completion SHELL</c>, which prints a shell script that completes commands, options, choices and
 /// scenario keys.
 /// </summary>
-internal sealed class CompletionCommand : ICliCommand
+internal sealed class CompletionCommand(Terminal terminal) : ICliCommand
 {
     /// <summary>The script for each shell. The first line of a script shows how to load it.</summary>
     /// <remarks>
@@ -68,7 +68,7 @@ internal sealed class CompletionCommand : ICliCommand
         var command = new CommandWithExample(
             "completion", "Writes a script that completes commands, options and keys in a shell",
             example: "completion bash", shell, options: []);
-        command.SetAction(parsed => Console.Out.WriteLine(Scripts[parsed.GetRequiredValue(shell)!]));
+        command.SetAction(parsed => terminal.Out.WriteLine(Scripts[parsed.GetRequiredValue(shell)!]));
         return command;
     }
 }

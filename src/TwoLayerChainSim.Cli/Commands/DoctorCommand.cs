@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>doctor [DIR]</c>, which checks that this machine can write results and PNG figures. Given a result
 /// folder, it instead verifies the folder's files against its manifest, the list of these files and their checksums.
 /// </summary>
-internal sealed class DoctorCommand : ICliCommand
+internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
@@ -23,7 +23,7 @@ internal sealed class DoctorCommand : ICliCommand
         return command;
     }
 
-    private static int CheckResultFolder(string folder)
+    private int CheckResultFolder(string folder)
     {
         var problems = FolderCheck.FindProblems(folder, out var fileCount);
         foreach (var problem in problems)
@@ -31,13 +31,13 @@ internal sealed class DoctorCommand : ICliCommand
             Log.Error(problem);
         }
 
-        Console.Out.WriteLine(problems.Count == 0
+        terminal.Out.WriteLine(problems.Count == 0
             ? $"{folder}: all {fileCount} files are intact"
             : $"{folder}: {problems.Count} of {fileCount} files are changed or missing");
         return problems.Count == 0 ? ExitCodes.Done : ExitCodes.Failed;
     }
 
-    private static int CheckMachine()
+    private int CheckMachine()
     {
         var runtime = RuntimeInformation.FrameworkDescription;
         var memoryGiB = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / (double)(1L << 30);
@@ -56,8 +56,8 @@ internal sealed class DoctorCommand : ICliCommand
         return isWritable ? ExitCodes.Done : ExitCodes.Failed;
     }
 
-    private static void PrintStatus(bool isOk, string message) =>
-        Console.Out.WriteLine($"{(isOk ? "ok  " : "note")}  {message}");
+    private void PrintStatus(bool isOk, string message) =>
+        terminal.Out.WriteLine($"{(isOk ? "ok  " : "note")}  {message}");
 
     private static bool CanWriteToWorkingDirectory()
     {

@@ -4,7 +4,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The base class of the commands that read a scenario, run an experiment on it and print the outcome. An experiment is
 /// a study whose runs are all known in advance.
 /// </summary>
-internal abstract class ExperimentCommand(Interruption interruption, IExperimentRunner runner) : ICliCommand
+internal abstract class ExperimentCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ICliCommand
 {
     public abstract Command Create();
 
@@ -62,20 +63,20 @@ internal abstract class ExperimentCommand(Interruption interruption, IExperiment
             var format = parsed.GetValue(SharedOptions.Format)!;
 
             // If the runs are large, the suffix states how much memory the largest one needs.
-            TableWriter.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
+            terminal.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
             return ExitCodes.Done;
         }
 
         // Tell the user which external training programs the scenarios are about to execute.
         ProgramNotice.Write([experiment.Scenario, .. experiment.Runs.Select(run => run.Scenario)]);
         ExperimentOutcome outcome;
-        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             var settings = SharedOptions.GetSettings(parsed, experiment.Runs);
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 
-        OutcomeWriter.Print(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed);
 
         // A signal such as Ctrl-C sets its own exit code. Otherwise, NotAsExpected means that no run failed, but a
         // check, such as consensus safety, ended differently than the scenario expects.

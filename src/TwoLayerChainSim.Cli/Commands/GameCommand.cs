@@ -3,7 +3,7 @@ using TwoLayerChainSim.Papers.Games;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>The command <c>game FILE</c>, which plays an incentive game without simulating a network.</summary>
-internal sealed class GameCommand : ICliCommand
+internal sealed class GameCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
@@ -21,7 +21,7 @@ internal sealed class GameCommand : ICliCommand
         return command;
     }
 
-    private static int Run(string file, ParseResult parsed)
+    private int Run(string file, ParseResult parsed)
     {
         var (outcome, errors) = new GameRunner(TimeProvider.System).Run(file, SharedOptions.GetSettings(parsed));
         if (outcome is null)
@@ -30,7 +30,7 @@ internal sealed class GameCommand : ICliCommand
             return ExitCodes.BadInput;
         }
 
-        OutcomeWriter.Print(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed);
         return ExitCodes.Done;
     }
 }

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <remarks>
 /// In the tables, "source" is the paper or other reference from which a default, a choice or a figure comes.
 /// </remarks>
-internal sealed class ListCommand : ICliCommand
+internal sealed class ListCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
@@ -34,24 +34,24 @@ internal sealed class ListCommand : ICliCommand
             var format = parsed.GetValue(SharedOptions.Format)!;
             if (parsed.GetValue(markdown))
             {
-                Console.Out.Write(KeyDocument.ToMarkdown());
+                terminal.Out.Write(KeyDocument.ToMarkdown());
             }
             else if (parsed.GetValue(topic) == "scenarios")
             {
-                TableWriter.Write(CreateScenarioTable(), format);
+                terminal.Write(CreateScenarioTable(), format);
             }
             else if (parsed.GetValue(topic) == "keys" || parsed.GetValue(keys))
             {
-                TableWriter.Write(CreateKeyTable(), format);
+                terminal.Write(CreateKeyTable(), format);
             }
             else if (parsed.GetValue(topic) == "reproductions" || parsed.GetValue(reproductions))
             {
-                TableWriter.Write(CreateReproductionTable(), format);
+                terminal.Write(CreateReproductionTable(), format);
             }
             else
             {
                 // JSON and CSV get a single table; the text format gets one table per key.
-                TableWriter.Write(
+                terminal.Write(
                     CreateTableOfAllChoices(), format, textTables: KeysWithChoices.Select(CreateChoiceTable));
             }
 

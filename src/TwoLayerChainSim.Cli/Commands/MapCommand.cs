@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>map FILE --x key=a,b --y key=a,b</c>, which finds the best of several designs for each combination of
 /// two settings. The designs are usually schemes or variants.
 /// </summary>
-internal sealed class MapCommand(Interruption interruption, IExperimentRunner runner)
-    : ExperimentCommand(interruption, runner)
+internal sealed class MapCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(terminal, interruption, runner)
 {
     public override Command Create() => Create(
         name: "map",

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// With <c>--python</c> or <c>--csharp</c>, it adds an example model or an example scheme. With <c>--from</c>, it
 /// copies a built-in scenario instead.
 /// </remarks>
-internal sealed class NewCommand : ICliCommand
+internal sealed class NewCommand(Terminal terminal) : ICliCommand
 {
     /// <summary>The name of the scheme that the C# example defines.</summary>
     private const string ExampleScheme = "peer-fl";
@@ -34,7 +34,7 @@ internal sealed class NewCommand : ICliCommand
         return command;
     }
 
-    private static int Run(string? name, ParseResult parsed)
+    private int Run(string? name, ParseResult parsed)
     {
         var python = parsed.GetValue(Python);
         var csharp = parsed.GetValue(CSharp);
@@ -50,7 +50,7 @@ internal sealed class NewCommand : ICliCommand
             : WriteTemplate(name, python, csharp);
     }
 
-    private static int CopyBuiltInScenario(string from, string? name)
+    private int CopyBuiltInScenario(string from, string? name)
     {
         // First compare the argument with each scenario's full name, which may include a folder, and with its FileName,
         // a path such as topologies/feng2022.yaml. If neither matches, compare it with the name without the folder.
@@ -81,7 +81,7 @@ internal sealed class NewCommand : ICliCommand
         return read.Scenario is not null;
     }
 
-    private static int WriteTemplate(string name, bool python, bool csharp)
+    private int WriteTemplate(string name, bool python, bool csharp)
     {
         var scenarioFile = $"{name}.yaml";
         if (!ValidateName(name))
@@ -112,7 +112,7 @@ internal sealed class NewCommand : ICliCommand
 
     /// <summary>Writes the files and the schema, unless one of the files exists.</summary>
     /// <param name="nextCommand">The command to suggest to the user.</param>
-    private static int Save(List<(string File, string Text)> files, string nextCommand)
+    private int Save(List<(string File, string Text)> files, string nextCommand)
     {
         var existing = files.Select(file => file.File).FirstOrDefault(File.Exists);
         if (existing is not null)
@@ -123,7 +123,7 @@ internal sealed class NewCommand : ICliCommand
         files.ForEach(file => File.WriteAllText(file.File, file.Text));
         File.WriteAllText(ScenarioSchema.FileName, ScenarioSchema.ToJson());
         var written = string.Join(" and ", files.Select(file => file.File));
-        Console.Out.WriteLine($"{written} written; try: {nextCommand}");
+        terminal.Out.WriteLine($"{written} written; try: {nextCommand}");
         return ExitCodes.Done;
     }
 

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The targets come from the <c>plan</c> section of a scenario file, or from an operator's question: options such as
 /// <c>--devices</c> and <c>--deadline</c>, which <see cref="OperatorQuestion"/> expands into such a section.
 /// </remarks>
-internal sealed class PlanCommand(Interruption interruption) : ICliCommand
+internal sealed class PlanCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const string Example = "plan --devices 200 --sites 8 --deadline 10s --outages 1";
     private const string ModelSizeKey = "plan.model-size";
@@ -159,10 +159,10 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new Planner(TimeProvider.System).Estimate(scenario, stop.Token);
-            TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
+            terminal.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
             {
-                Array.ForEach([.. sentences], TableWriter.WriteSentence);
-                TableWriter.WriteAsText([estimate]);
+                Array.ForEach([.. sentences], terminal.WriteSentence);
+                terminal.WriteAsText([estimate]);
             });
             return interruption.ExitCode ?? ExitCodes.Done;
         }
@@ -170,13 +170,13 @@ internal sealed class PlanCommand(Interruption interruption) : ICliCommand
         // Tell the user about any external training program that the scenario or a value in plan.vary names.
         ProgramNotice.Write([scenario, .. ProgramAlternatives.ListAxisValues(scenario, "plan.vary")]);
         ExperimentOutcome outcome;
-        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             var planner = new Planner(TimeProvider.System) { Show = progress.Interject, TimeLimit = limit };
             outcome = planner.Run(scenario, SharedOptions.GetSettings(parsed), progress, stop.Token);
         }
 
-        OutcomeWriter.Print(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed);
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
     }
 }

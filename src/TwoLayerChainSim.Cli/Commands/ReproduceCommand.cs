@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>reproduce ID...</c>, which simulates figures of published papers again and checks each claim of those
 /// figures.
 /// </summary>
-internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
+internal sealed class ReproduceCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const int QuickReplications = 30;
     private const int FullReplications = 400;
@@ -55,7 +55,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
         var settings = GetReproductionSettings(parsed);
         ExperimentOutcome outcome;
         IReadOnlyList<ReproductionRun> runs;
-        using (var progress = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+        using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             (outcome, runs) = new ReproductionRunner(TimeProvider.System).Run(
                 SelectFigures(parsed), settings, SharedOptions.GetSettings(parsed), progress, interruption.Token);
@@ -66,7 +66,7 @@ internal sealed class ReproduceCommand(Interruption interruption) : ICliCommand
             UpdatePage(runs, settings);
         }
 
-        OutcomeWriter.Print(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed);
 
         // If everything ran but a result is not the expected one, the exit code is NotMet.
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);

@@ -3,8 +3,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <summary>
 /// The command <c>run [FILE]</c>, which runs the replications of one scheme and reports each episode.
 /// </summary>
-internal sealed class RunCommand(Interruption interruption, IExperimentRunner runner)
-    : ExperimentCommand(interruption, runner)
+internal sealed class RunCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(terminal, interruption, runner)
 {
     public override Command Create() => Create(
         name: "run",

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>show-config FILE</c>, which prints the effective value and the origin of every scenario key. It also
 /// prints the config hash, a SHA-256 hash that identifies these values.
 /// </summary>
-internal sealed class ShowConfigCommand : ICliCommand
+internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
@@ -19,7 +19,7 @@ internal sealed class ShowConfigCommand : ICliCommand
         return command;
     }
 
-    private static int Show(string file, ParseResult parsed)
+    private int Show(string file, ParseResult parsed)
     {
         if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed) is not { } scenario)
         {
@@ -33,10 +33,10 @@ internal sealed class ShowConfigCommand : ICliCommand
             ["config_hash"] = scenario.ConfigHash,
             ["values"] = TableWriter.ToJson(table),
         };
-        TableWriter.Write(parsed.GetValue(SharedOptions.Format)!, document, table, writeText: () =>
+        terminal.Write(parsed.GetValue(SharedOptions.Format)!, document, table, writeText: () =>
         {
-            TableWriter.WriteAsText([table]);
-            Console.Out.WriteLine($"config hash {scenario.ConfigHash}");
+            terminal.WriteAsText([table]);
+            terminal.Out.WriteLine($"config hash {scenario.ConfigHash}");
         });
         return ExitCodes.Done;
     }

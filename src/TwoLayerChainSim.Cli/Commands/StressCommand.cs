@@ -3,8 +3,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <summary>
 /// The command <c>stress FILE</c>, which measures how much misbehaviour consensus and learning tolerate.
 /// </summary>
-internal sealed class StressCommand(Interruption interruption, IExperimentRunner runner)
-    : ExperimentCommand(interruption, runner)
+internal sealed class StressCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(terminal, interruption, runner)
 {
     public override Command Create() => Create(
         name: "stress",

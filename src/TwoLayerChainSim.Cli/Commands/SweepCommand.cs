@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>sweep FILE --axis key=a,b,c</c>, which runs a scenario for every combination of the given values. An
 /// axis is a scenario key with a list of values.
 /// </summary>
-internal sealed class SweepCommand(Interruption interruption, IExperimentRunner runner)
-    : ExperimentCommand(interruption, runner)
+internal sealed class SweepCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
+    : ExperimentCommand(terminal, interruption, runner)
 {
     public override Command Create()
     {

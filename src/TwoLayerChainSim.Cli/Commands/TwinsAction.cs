@@ -11,14 +11,14 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// Twins emulates a Byzantine replica by running two correct copies with the same identity. A schedule fixes the leader
 /// and the network partition of each view.
 /// </remarks>
-internal static class TwinsAction
+internal sealed class TwinsAction(Terminal terminal, Interruption interruption)
 {
     /// <summary>The number of consensus views that a schedule covers.</summary>
     private const int Views = 4;
 
     /// <summary>Runs the schedules on each protocol, prints one row per protocol and returns the exit code.</summary>
     /// <param name="samplingInterval">1 runs all schedules, 10 runs a tenth of them, and so on.</param>
-    public static int Run(string[] protocols, int samplingInterval, ParseResult parsed, Interruption interruption)
+    public int Run(string[] protocols, int samplingInterval, ParseResult parsed)
     {
         var rows = ImmutableArray.CreateBuilder<ImmutableArray<ResultCell>>();
         var violations = 0L;
@@ -33,7 +33,7 @@ internal static class TwinsAction
 
             var stopwatch = Stopwatch.StartNew();
             TwinsReport report;
-            using (var reporter = ProgressReporter.OnStandardError(parsed.GetValue(SharedOptions.Progress)!))
+            using (var reporter = ProgressReporter.Create(terminal, parsed))
             {
                 // The number of schedules that will run, rounded up.
                 var total = (TwinsSpace.EnumerateSchedules(Views).Count + samplingInterval - 1) / samplingInterval;
@@ -54,7 +54,7 @@ internal static class TwinsAction
                     + $"{report.Schedules / stopwatch.Elapsed.TotalSeconds:0} schedules/s"));
             if (report.FirstBroken is { } first)
             {
-                Console.Error.WriteLine($"{protocol}: schedule {first.Schedule}: {first.Result.Violations[0]}");
+                terminal.Error.WriteLine($"{protocol}: schedule {first.Schedule}: {first.Result.Violations[0]}");
             }
         }
 
@@ -62,11 +62,11 @@ internal static class TwinsAction
             "twins", Title: "", ["protocol", "schedules", "all_decided", "some_decided", "violations", "events"],
             rows.DrainToImmutable());
         var format = parsed.GetValue(SharedOptions.Format)!;
-        TableWriter.Write(format, TableWriter.ToJson(table), csvTable: table, writeText: () =>
+        terminal.Write(format, TableWriter.ToJson(table), csvTable: table, writeText: () =>
         {
-            TableWriter.WriteSentence(DescribeVerdict(violations, schedules));
-            Console.Out.WriteLine();
-            TableWriter.WriteAsText([table]);
+            terminal.WriteSentence(DescribeVerdict(violations, schedules));
+            terminal.Out.WriteLine();
+            terminal.WriteAsText([table]);
         });
         return interruption.ExitCode ?? (violations == 0 ? ExitCodes.Done : ExitCodes.NotAsExpected);
     }

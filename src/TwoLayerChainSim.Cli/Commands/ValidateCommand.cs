@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>validate FILE</c>, which lists a scenario's errors and warnings. It also names the user's training
 /// programs that running the scenario would start.
 /// </summary>
-internal sealed class ValidateCommand : ICliCommand
+internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
@@ -20,7 +20,7 @@ internal sealed class ValidateCommand : ICliCommand
         return command;
     }
 
-    private static int Validate(string file, ParseResult parsed)
+    private int Validate(string file, ParseResult parsed)
     {
         var read = ScenarioSource.Read(file, parsed);
 
@@ -35,7 +35,7 @@ internal sealed class ValidateCommand : ICliCommand
             ["config_hash"] = result.Scenario?.ConfigHash,
             ["diagnostics"] = TableWriter.ToJson(table),
         };
-        TableWriter.Write(
+        terminal.Write(
             parsed.GetValue(SharedOptions.Format)!, document, csvTable: table,
             writeText: () => PrintSummary(file, result));
 
@@ -53,7 +53,7 @@ internal sealed class ValidateCommand : ICliCommand
         return result.Scenario is null ? ExitCodes.BadInput : ExitCodes.Done;
     }
 
-    private static void PrintSummary(string file, ScenarioReadResult result)
+    private void PrintSummary(string file, ScenarioReadResult result)
     {
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
@@ -61,7 +61,7 @@ internal sealed class ValidateCommand : ICliCommand
             // "Keys written" counts the keys that the user set, in the file or with options.
             var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
             var defaults = scenario.Values.Length - written;
-            Console.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
+            terminal.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
         }
     }
 

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// it. It can also write a Perfetto trace and an HTML page that animates the episode.
 /// </summary>
 /// <remarks>Each scheme or variant to explain is called a subject. Several subjects can be shown together.</remarks>
-internal sealed class WhyCommand(Interruption interruption) : ICliCommand
+internal sealed class WhyCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const int LineWidth = 80;
 
@@ -148,7 +148,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             : throw new InputException($"--play: found '{path}'; allowed: a file name that ends in .html");
     }
 
-    private static void Print(List<Explanation> explanations, Subject[] subjects, ParseResult parsed)
+    private void Print(List<Explanation> explanations, Subject[] subjects, ParseResult parsed)
     {
         var document = ToJson(explanations[0]);
         if (explanations.Count > 1)
@@ -157,18 +157,18 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         }
 
         var format = parsed.GetValue(SharedOptions.Format)!;
-        TableWriter.Write(format, document, csvTable: ExplanationText.CreatePathTable(explanations), writeText: () =>
+        terminal.Write(format, document, csvTable: ExplanationText.CreatePathTable(explanations), writeText: () =>
         {
             if (parsed.GetValue(SharedOptions.Verbose))
             {
                 var texts = explanations.Select(explanation => string.Join('\n', WrapLines(explanation)));
-                Console.Out.WriteLine(string.Join("\n\n", texts));
+                terminal.Out.WriteLine(string.Join("\n\n", texts));
                 return;
             }
 
             var labelled = explanations.Select((explanation, i) => explanation with { Scheme = subjects[i].Label });
             var scenarios = subjects.Select(subject => subject.Scenario);
-            ShortAnswerText.Write(ExplanationAnswer.Build([.. labelled], [.. scenarios]));
+            terminal.WriteShortAnswer(ExplanationAnswer.Build([.. labelled], [.. scenarios]));
         });
     }
 
@@ -197,7 +197,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
         ["tables"] = TableWriter.ToJson(ExplanationText.CreateTables(explanation)),
     };
 
-    private static void WriteTrace(string path, CausalTrace trace)
+    private void WriteTrace(string path, CausalTrace trace)
     {
         // A span is one timed activity in the trace. The trace drops spans when there are too many.
         if (trace.LeftOut > 0)
@@ -211,7 +211,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
     }
 
     /// <summary>Writes a file and prints its path. An error message names the option that asked for the file.</summary>
-    private static void Save(Option option, string path, Action<Stream> write)
+    private void Save(Option option, string path, Action<Stream> write)
     {
         try
         {
@@ -223,7 +223,7 @@ internal sealed class WhyCommand(Interruption interruption) : ICliCommand
             throw new InputException($"{option.Name}: {e.Message}");
         }
 
-        Console.Error.WriteLine(path);
+        terminal.Error.WriteLine(path);
     }
 
     /// <summary>

@@ -14,9 +14,9 @@ internal static class CommandHost
 {
     /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
     /// <param name="runner">The runner of the experiments; tests pass a scripted one.</param>
-    public static async Task<int> RunAsync(string[] args, IExperimentRunner runner)
+    public static async Task<int> RunAsync(string[] args, IExperimentRunner runner, Terminal terminal)
     {
-        using var host = Build(args, runner);
+        using var host = Build(args, runner, terminal);
         var interruption = host.Services.GetRequiredService<Interruption>();
         var command = host.Services.GetRequiredService<CommandService>();
         try
@@ -41,11 +41,11 @@ internal static class CommandHost
         return signalExitCode; // Never reached, but the compiler requires it.
     }
 
-    private static IHost Build(string[] args, IExperimentRunner runner)
+    private static IHost Build(string[] args, IExperimentRunner runner, Terminal terminal)
     {
         // The builder is empty, so that no configuration file or environment variable can change a run.
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        var standardError = new StandardErrorLogger();
+        var standardError = new StandardErrorLogger(terminal);
         builder.Logging.AddProvider(standardError);
 
         // The host's own log lines, such as "Hosting started", mean nothing to the user of a command.
@@ -53,12 +53,14 @@ internal static class CommandHost
 
         var services = builder.Services;
         services.Configure<HostOptions>(options => options.ShutdownTimeout = Interruption.GracePeriod);
+        services.AddSingleton(terminal);
         services.AddSingleton<Interruption>();
         services.AddSingleton<IHostLifetime>(provider => provider.GetRequiredService<Interruption>());
         services.AddSingleton(provider =>
         {
             var interruption = provider.GetRequiredService<Interruption>();
-            return new CommandLine(CommandCatalog.Create(interruption, runner), interruption, standardError);
+            var commands = CommandCatalog.Create(terminal, interruption, runner);
+            return new CommandLine(commands, terminal, interruption, standardError);
         });
 
         // The brackets pass args as one constructor argument. The other arguments come from the services.

@@ -12,7 +12,8 @@ namespace TwoLayerChainSim.Cli.Hosting;
 /// It replaces the host's console lifetime, which does not tell the two signals apart. The handler of
 /// System.CommandLine is switched off, because it would end the process 2 s after the signal and lose finished runs.
 /// </remarks>
-internal sealed class Interruption(IHostApplicationLifetime application, ILogger<Interruption> logger)
+internal sealed class Interruption(
+    Terminal terminal, IHostApplicationLifetime application, ILogger<Interruption> logger)
     : IHostLifetime, IDisposable
 {
     /// <summary>
@@ -63,9 +64,9 @@ internal sealed class Interruption(IHostApplicationLifetime application, ILogger
             return;
         }
 
-        if (!Console.IsErrorRedirected)
+        if (terminal.IsErrorOnScreen)
         {
-            Console.Error.WriteLine(); // Ends the progress line.
+            terminal.Error.WriteLine(); // Ends the progress line.
         }
 
         var message = $"Stopping (up to {GracePeriod.TotalSeconds:0} s). Finished runs are saved.";

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Cli.Hosting;
 internal static class Log
 {
     private static readonly AsyncLocal<ILogger?> HostLogger = new();
-    private static readonly ILogger DefaultLogger = new StandardErrorLogger();
+    private static readonly ILogger DefaultLogger = new StandardErrorLogger(Terminal.OfProcess);
 
     /// <summary>True if notes and warnings are hidden.</summary>
     public static bool IsQuiet => !Logger.IsEnabled(LogLevel.Information);

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Cli.Hosting;
 /// The console provider of .NET is not used, because it writes from a background queue. Its lines would appear out of
 /// order with the progress line and the answer.
 /// </remarks>
-internal sealed class StandardErrorLogger : ILoggerProvider, ILogger
+internal sealed class StandardErrorLogger(Terminal terminal) : ILoggerProvider, ILogger
 {
     /// <summary>True if only errors are written. It is set once the option <c>--quiet</c> has been parsed.</summary>
     public bool IsQuiet { get; set; }
@@ -23,7 +23,7 @@ internal sealed class StandardErrorLogger : ILoggerProvider, ILogger
     {
         if (IsEnabled(logLevel))
         {
-            Console.Error.WriteLine(formatter(state, exception));
+            terminal.Error.WriteLine(formatter(state, exception));
         }
     }
 

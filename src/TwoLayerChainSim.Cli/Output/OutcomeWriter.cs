@@ -15,7 +15,7 @@ internal static class OutcomeWriter
     /// Prints an outcome in the requested format. Text is the short answer, or all findings and tables with --verbose.
     /// JSON has everything, and CSV has the first table.
     /// </summary>
-    public static void Print(ExperimentOutcome outcome, ParseResult parsed)
+    public static void WriteOutcome(this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed)
     {
         // TypedFindings holds the texts of Findings together with their ids and importance.
         StudyFinding[] warnings = [.. outcome.TypedFindings.Where(finding => finding.Importance == Importance.Warning)];
@@ -32,15 +32,15 @@ internal static class OutcomeWriter
 
         // outcome.Digest is not a hash: it holds the rounded tables for the terminal.
         var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
-        TableWriter.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
+        terminal.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
             // The short answer is used only if there are results. Other outcomes, such as that of an interrupted study,
             // are printed in full, because they name the command to run next.
             if (hasResults && !parsed.GetValue(SharedOptions.Verbose))
             {
                 var shortAnswer = outcome.Summarise();
-                ShortAnswerText.Write(shortAnswer, FindReport(outcome.Folder));
-                if (!Console.IsOutputRedirected && !Console.IsErrorRedirected)
+                terminal.WriteShortAnswer(shortAnswer, FindReport(outcome.Folder));
+                if (terminal.IsOutOnScreen && terminal.IsErrorOnScreen)
                 {
                     // Both streams share one screen, so skip the warnings that the short answer has already shown.
                     warnings = [.. warnings.Except(shortAnswer.Caveats.Take(ShortAnswer.MaxCaveats))];
@@ -51,15 +51,15 @@ internal static class OutcomeWriter
 
             foreach (var finding in answer)
             {
-                TableWriter.WriteSentence(finding.Text);
+                terminal.WriteSentence(finding.Text);
             }
 
             if (answer.Length > 0)
             {
-                Console.Out.WriteLine();
+                terminal.Out.WriteLine();
             }
 
-            TableWriter.WriteAsText(outcome.Digest);
+            terminal.WriteAsText(outcome.Digest);
         });
 
         // The warning about failed runs is skipped, because the error line below reports them.
@@ -73,7 +73,7 @@ internal static class OutcomeWriter
             Log.Error(failure);
         }
 
-        PrintFolder(outcome.Folder);
+        terminal.WriteFolder(outcome.Folder);
     }
 
     /// <summary>Returns the path of report.html, relative if that is shorter; null if the folder has none.</summary>
@@ -87,7 +87,7 @@ internal static class OutcomeWriter
     /// <summary>
     /// Prints the result folder as the last line of standard error, after a note if PNG figures are missing.
     /// </summary>
-    public static void PrintFolder(string folder)
+    public static void WriteFolder(this Terminal terminal, string folder)
     {
         var figures = new DirectoryInfo(Path.Combine(folder, "figures"));
         if (figures.Exists
@@ -102,6 +102,6 @@ internal static class OutcomeWriter
             Log.Note($"no PNG files of some figures, since {cause}; {remedy}");
         }
 
-        Console.Error.WriteLine(folder);
+        terminal.Error.WriteLine(folder);
     }
 }

@@ -56,14 +56,15 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
-    /// <summary>Creates a reporter that writes to standard error. The mode is the value of <c>--progress</c>.</summary>
+    /// <summary>Creates a reporter that writes to standard error, in the mode of <c>--progress</c>.</summary>
     /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
-    public static ProgressReporter OnStandardError(string mode)
+    public static ProgressReporter Create(Terminal terminal, ParseResult parsed)
     {
+        var mode = parsed.GetValue(SharedOptions.Progress) ?? "auto";
         var effectiveMode = mode == "auto" && Log.IsQuiet ? "off" : mode;
-        var canRewriteLines = !Console.IsErrorRedirected && Environment.GetEnvironmentVariable("TERM") != "dumb";
-        Func<int>? getTerminalWidth = canRewriteLines ? () => Console.WindowWidth : null;
-        return new ProgressReporter(effectiveMode, Console.Error, getTerminalWidth, TimeProvider.System);
+        var canRewriteLines = terminal.IsErrorOnScreen && Environment.GetEnvironmentVariable("TERM") != "dumb";
+        Func<int>? getTerminalWidth = canRewriteLines ? terminal.GetWidth : null;
+        return new ProgressReporter(effectiveMode, terminal.Error, getTerminalWidth, TimeProvider.System);
     }
 
     public void Report(ExperimentProgress value)

@@ -24,11 +24,11 @@ internal static class ShortAnswerText
 
     /// <summary>Writes the answer to standard output.</summary>
     /// <param name="report">The path of report.html; null if the command writes none.</param>
-    public static void Write(ShortAnswer answer, string? report = null)
+    public static void WriteShortAnswer(this Terminal terminal, ShortAnswer answer, string? report = null)
     {
         foreach (var line in Format(answer, report))
         {
-            Console.Out.WriteLine(line);
+            terminal.Out.WriteLine(line);
         }
     }
 

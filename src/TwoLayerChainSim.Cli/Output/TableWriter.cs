@@ -22,19 +22,19 @@ internal static class TableWriter
     };
 
     /// <summary>Writes tables as text without escape codes. Redirected output is not wrapped.</summary>
-    public static void WriteAsText(IEnumerable<ResultTable> tables)
+    public static void WriteAsText(this Terminal terminal, IEnumerable<ResultTable> tables)
     {
-        var texts = tables.Select(table => string.Join('\n', TextTable.ToLines(table, ScreenWidth)))
+        var texts = tables.Select(table => string.Join('\n', TextTable.ToLines(table, GetLineWidth(terminal))))
             .Where(text => text.Length > 0);
-        Console.Out.WriteLine(string.Join("\n\n", texts));
+        terminal.Out.WriteLine(string.Join("\n\n", texts));
     }
 
     /// <summary>Writes a sentence, word-wrapped on a terminal.</summary>
-    public static void WriteSentence(string sentence)
+    public static void WriteSentence(this Terminal terminal, string sentence)
     {
-        foreach (var line in TextTable.ToLines(sentence, ScreenWidth))
+        foreach (var line in TextTable.ToLines(sentence, GetLineWidth(terminal)))
         {
-            Console.Out.WriteLine(line);
+            terminal.Out.WriteLine(line);
         }
     }
 
@@ -42,21 +42,23 @@ internal static class TableWriter
     /// <param name="textTables">
     /// Other tables to print instead of <paramref name="table"/> if the format is text; null to print the table itself.
     /// </param>
-    public static void Write(ResultTable table, string format, IEnumerable<ResultTable>? textTables = null) =>
-        Write(format, ToJson(table), table, () => WriteAsText(textTables ?? [table]));
+    public static void Write(
+        this Terminal terminal, ResultTable table, string format, IEnumerable<ResultTable>? textTables = null) =>
+        terminal.Write(format, ToJson(table), table, () => terminal.WriteAsText(textTables ?? [table]));
 
     /// <summary>Writes the JSON document, the CSV table or the text, depending on the format.</summary>
     /// <param name="csvTable">The table for the CSV format, or null to write nothing in that format.</param>
     /// <param name="writeText">The action that writes the text format.</param>
-    public static void Write(string format, JsonNode document, ResultTable? csvTable, Action writeText)
+    public static void Write(
+        this Terminal terminal, string format, JsonNode document, ResultTable? csvTable, Action writeText)
     {
         switch (format)
         {
             case "json":
-                Console.Out.Write(document.ToJsonString(JsonOptions) + "\n");
+                terminal.Out.Write(document.ToJsonString(JsonOptions) + "\n");
                 break;
             case "csv":
-                Console.Out.Write(csvTable?.ToCsv());
+                terminal.Out.Write(csvTable?.ToCsv());
                 break;
             default:
                 writeText();
@@ -84,6 +86,6 @@ internal static class TableWriter
         _ => null,
     };
 
-    private static int ScreenWidth =>
-        Console.IsOutputRedirected ? UnlimitedWidth : Math.Max(MinimumWidth, Console.WindowWidth);
+    private static int GetLineWidth(Terminal terminal) =>
+        terminal.IsOutOnScreen ? Math.Max(MinimumWidth, terminal.GetWidth()) : UnlimitedWidth;
 }

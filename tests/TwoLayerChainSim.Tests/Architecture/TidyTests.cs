@@ -42,6 +42,14 @@ public class TidyTests
     }
 
     [Fact]
+    public void Only_the_terminal_uses_the_console()
+    {
+        var users = SourceTree.CSharpFiles("src").Where(file => Regex.IsMatch(file.Text, @"(?<![\w.])Console\."));
+
+        Assert.Equal("Terminal.cs", Path.GetFileName(Assert.Single(users).Path));
+    }
+
+    [Fact]
     public void The_editor_configuration_has_the_same_line_limit() => Assert.Contains(
         $"max_line_length = {LongestLine}", File.ReadAllLines(Path.Combine(SourceTree.Root, ".editorconfig")));
 

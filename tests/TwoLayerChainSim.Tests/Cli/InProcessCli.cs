@@ -1,16 +1,12 @@
 using TwoLayerChainSim.Cli.Hosting;
+using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
-/// <summary>
-/// Calls the command line in this process, which is some hundred times faster than a child process, with the console
-/// caught. Tests that use it are in one collection, because there is one console.
-/// </summary>
+/// <summary>Calls the command line in this process, which is much faster than a child process.</summary>
 internal static class InProcessCli
 {
-    public const string Collection = "console";
-
     /// <summary>Calls it with an experiment that does what the study's description says.</summary>
     public static CliResult Run(params string[] arguments) =>
         Run(new ScriptedProgram(), CliRunner.AddVerbose(arguments));
@@ -25,16 +21,11 @@ internal static class InProcessCli
     /// <summary>Calls it with the given runner of experiments.</summary>
     public static CliResult Run(IExperimentRunner runner, string[] arguments)
     {
-        var (output, error) = (new StringWriter(), new StringWriter());
-        CaughtConsole.Catch(output, error);
-        try
-        {
-            var exitCode = CommandHost.RunAsync(arguments, runner).GetAwaiter().GetResult();
-            return new(exitCode, output.ToString(), error.ToString());
-        }
-        finally
-        {
-            CaughtConsole.Catch(null, null);
-        }
+        var (output, error) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
+
+        // A study reports progress and messages from several threads.
+        var terminal = new Terminal(output, TextWriter.Synchronized(error));
+        var exitCode = CommandHost.RunAsync(arguments, runner, terminal).GetAwaiter().GetResult();
+        return new(exitCode, output.ToString(), error.ToString());
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using TwoLayerChainSim.Cli.Hosting;
+using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
@@ -19,7 +20,7 @@ internal sealed class ScriptedProgram : IExperimentRunner
     public static async Task<int> Main(string[] args)
     {
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-        return await CommandHost.RunAsync(args, new ScriptedProgram());
+        return await CommandHost.RunAsync(args, new ScriptedProgram(), Terminal.OfProcess);
     }
 
     public async Task<ExperimentOutcome> RunAsync(

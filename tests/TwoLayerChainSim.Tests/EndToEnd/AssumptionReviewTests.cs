@@ -7,9 +7,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command <c>compare --assumptions</c>, from the command line to the result folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class AssumptionReviewTests(TinyStudy study)
+public class AssumptionReviewTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     /// <summary>Two variants of one scheme: one stores blocks slowly, and the other follows the scenario.</summary>
     private const string Yaml = """

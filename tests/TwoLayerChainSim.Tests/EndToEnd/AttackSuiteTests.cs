@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command <c>stress attack-suite</c> from the command line to the folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class AttackSuiteTests(TinyStudy study)
+public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Command = ["stress", "attack-suite", "--quick", "--progress", "off"];
 

@@ -7,9 +7,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// Input that cannot be used is refused with exit code 2 and lines that name the place, the key, the value and what is
 /// allowed; nothing is written.
 /// </summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class BadInputTests(TinyStudy study)
+public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
     [InlineData("", "bad.yaml: is empty")]

@@ -5,9 +5,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>
 /// <c>collect</c> takes the settings from the parts, whatever has become of the scenario or the defaults.
 /// </summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class CollectTests(TinyStudy study)
+public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Scenario = """
         name: s

@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Results with files of images are the same wherever these lie, and replay with these files only.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class DataReplayTests(TinyStudy study)
+public class DataReplayTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void The_configuration_names_the_data_and_not_their_place()

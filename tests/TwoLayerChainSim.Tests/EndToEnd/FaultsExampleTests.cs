@@ -6,9 +6,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>
 /// The shipped scenario with faults in phases: it runs, its phases show, and its configuration replays.
 /// </summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class FaultsExampleTests(TinyStudy study)
+public class FaultsExampleTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string Example = Path.Combine(SourceTree.Root, "topologies", "faults-example.yaml");
 

@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A result folder never harms what is there, and a disk that refuses is explained.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class FolderSafetyTests(TinyStudy study)
+public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Mount = "mount -t tmpfs -o size=48k,mode=700 tmpfs small";
 

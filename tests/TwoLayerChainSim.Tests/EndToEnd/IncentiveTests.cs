@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Incentives from the command line to the folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class IncentiveTests(TinyStudy study)
+public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Both =
     [

@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Names that are allowed give files that others can read.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class NameTests(TinyStudy study)
+public class NameTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     /// <summary>
     /// Data Package 1.0: names are lower case, with digits and three other characters; those of resources are distinct.

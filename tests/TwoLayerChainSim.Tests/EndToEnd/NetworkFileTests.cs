@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>
 /// A GraphML file as backbone: what it says in place of keys, which nodes it gives, and what is wrong with it.
 /// </summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class NetworkFileTests(TinyStudy study)
+public class NetworkFileTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string Traps = $"backbone.file={SensitivityContexts.GraphMl("traps.graphml")}";
 

@@ -10,9 +10,8 @@ using TwoLayerChainSim.Tests.Simulation;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command plan, asked in an operator's words.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class OperatorPlanTests(TinyStudy study)
+public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Question = ["--devices", "8", "--sites", "8", "--deadline", "10s"];
 

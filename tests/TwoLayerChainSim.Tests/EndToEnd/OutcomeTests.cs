@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -7,9 +8,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Unusual ends of runs that were allowed to start.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class OutcomeTests(TinyStudy study)
+public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void A_ledger_that_is_not_live_is_a_verdict_with_all_results()
@@ -92,9 +92,9 @@ public class OutcomeTests(TinyStudy study)
         var (folder, error) = (study.NewFolder(), new StringWriter());
         Directory.CreateDirectory(Path.Combine(folder, "figures"));
         File.WriteAllText(Path.Combine(folder, "figures", "fig5a.svg"), "<svg/>");
-        CaughtConsole.Catch(new StringWriter(), error);
-        OutcomeWriter.PrintFolder(folder);
-        CaughtConsole.Catch(null, null);
+        var terminal = new Terminal(TextWriter.Null, error);
+        Log.Use(new StandardErrorLogger(terminal));
+        terminal.WriteFolder(folder);
 
         Assert.Matches(
             @"^note: no PNG files [^\n]* no font [^\n]*; convert their SVG files\n[^\n]+\n$", error.ToString());

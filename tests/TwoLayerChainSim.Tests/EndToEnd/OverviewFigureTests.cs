@@ -10,9 +10,8 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The four-panel figure of <c>compare</c> and the figures of its panels.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class OverviewFigureTests(TinyStudy study)
+public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] FourPanels =
     [

@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A study on several machines gives the bytes of one.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class PartTests(TinyStudy study)
+public class PartTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Small = ["--set", "learning.mode=timing-only", "--progress", "off"];
 

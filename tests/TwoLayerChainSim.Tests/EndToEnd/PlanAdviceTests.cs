@@ -6,9 +6,8 @@ using TwoLayerChainSim.Tests.Simulation;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The short answer of plan to an operator: the deadline, the model, and the ways to meet it.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class PlanAdviceTests(TinyStudy study)
+public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Small = ["--devices", "8", "--sites", "4"];
 

@@ -5,9 +5,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command plan from the command line to the folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class PlanTests(TinyStudy study)
+public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string Shards = Path.Combine(SourceTree.Root, "topologies", "plan-shards.yaml");
 

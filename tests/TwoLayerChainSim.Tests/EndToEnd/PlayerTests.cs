@@ -11,9 +11,8 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The episode that plays, on its own page and in the report.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class PlayerTests(TinyStudy study)
+public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
     [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]

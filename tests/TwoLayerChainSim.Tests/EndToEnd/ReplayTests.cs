@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Same seed, same bytes, but for timing.json.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class ReplayTests(TinyStudy study)
+public class ReplayTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
     [InlineData("1")]

@@ -5,9 +5,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What a comparison leaves, judged from the files alone.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class ResultFolderContentTests(TinyStudy study)
+public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void The_folder_holds_what_its_manifest_and_its_data_package_say()

@@ -6,9 +6,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>
 /// Each row says what it belongs to, also among the rows of other experiments, and what was asked for was run.
 /// </summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class SelfExplainingTablesTests(TinyStudy study)
+public class SelfExplainingTablesTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void Runs_under_different_settings_never_share_an_id()

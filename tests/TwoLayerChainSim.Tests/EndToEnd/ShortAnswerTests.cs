@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The answer that commands print without --verbose.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class ShortAnswerTests(TinyStudy study)
+public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
     [InlineData("the fastest blockchain|No blockchain is clearly the fastest", "compare")]

@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command stress from the command line to the folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class StressTests(TinyStudy study)
+public class StressTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string Gmuc = Path.Combine(SourceTree.Root, "topologies", "stress-gmuc.yaml");
 

@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command sweep from the command line to the folder.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class SweepTests(TinyStudy study)
+public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Sound = "attacks.malfunctioning-mec-nodes=0";
 

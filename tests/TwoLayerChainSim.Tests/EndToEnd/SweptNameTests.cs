@@ -4,7 +4,6 @@ using TwoLayerChainSim.Tests.Experiments.Measurements;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Sweeps over sites whose names are in other scripts, or differ only in punctuation.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class SweptNameTests : ResultScratch
 {

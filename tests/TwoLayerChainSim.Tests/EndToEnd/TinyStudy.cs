@@ -3,7 +3,7 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
-/// A comparison of all schemes that takes about a second, in a temporary folder that goes when all tests are done.
+/// A comparison of all schemes that takes about a second, in a temporary folder that goes when a test class is done.
 /// </summary>
 public sealed class TinyStudy : IDisposable
 {
@@ -37,20 +37,22 @@ public sealed class TinyStudy : IDisposable
         "compare.delay-devices=[2, 3]", "stress.trials=3", "stress.replications=1",
     ];
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tlc-tiny-");
-    private readonly Lazy<string> _baseline;
-
-    public TinyStudy()
+    private static readonly Lazy<string> SharedBaseline = new(() =>
     {
-        File.WriteAllText(Scenario, Yaml);
-        _baseline = new(() => Compare("baseline", "--threads", "2"));
-    }
+        var study = new TinyStudy();
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => study.Dispose();
+        return study.Compare("baseline", "--threads", "2");
+    });
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tlc-tiny-");
+
+    public TinyStudy() => File.WriteAllText(Scenario, Yaml);
 
     /// <summary>The scenario file's path.</summary>
     public string Scenario => PathOf("tiny.yaml");
 
-    /// <summary>Result folder of the comparison with a malicious fraction of 0.5, made once.</summary>
-    public string Baseline => _baseline.Value;
+    /// <summary>Result folder of the comparison with a malicious fraction of 0.5. All tests share it.</summary>
+    public string Baseline => SharedBaseline.Value;
 
     /// <summary>A path in the folder of the study.</summary>
     public string PathOf(string name) => Path.Combine(_folder.FullName, name);
@@ -103,7 +105,3 @@ public sealed class TinyStudy : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _folder.Delete(recursive: true);
 }
-
-/// <summary>The tests that catch the console of this process, one after the other; they share the study.</summary>
-[CollectionDefinition(InProcessCli.Collection)]
-public sealed class ConsoleCollection : ICollectionFixture<TinyStudy>;

@@ -7,8 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// The first release did not record which build made a run. What it began goes on where this build has the same
 /// numbers, and not where it has others.
 /// </summary>
-[Collection(InProcessCli.Collection)]
-public partial class UnknownBuildTests(TinyStudy study)
+public partial class UnknownBuildTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Arguments =
         ["--set", "learning.mode=timing-only", "--replications", "6", "--scheme", "flchain", "--progress", "off"];

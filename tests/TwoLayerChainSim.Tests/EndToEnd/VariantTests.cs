@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Named variants as users meet them.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class VariantTests(TinyStudy study)
+public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Slow = "Slow, 50 % <b> & more";
 

@@ -4,9 +4,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The setup and its warnings reach the terminal and the page, also from runs that a journal kept.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class WarningTests(TinyStudy study)
+public class WarningTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Warning = "The label attack (flip) never acted in FLchain";
 

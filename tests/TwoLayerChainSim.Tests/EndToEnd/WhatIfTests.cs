@@ -5,9 +5,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A comparison says what its ranking depends on.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class WhatIfTests(TinyStudy study)
+public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void The_answer_separates_changes_that_keep_the_winner_from_those_that_do_not()

@@ -6,9 +6,8 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The reason of a delay, asked for and in every comparison.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class WhyTests(TinyStudy study)
+public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
     public void The_path_sums_to_the_delay_and_the_savings_come_largest_first()

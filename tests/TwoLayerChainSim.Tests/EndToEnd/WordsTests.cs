@@ -7,9 +7,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What the program's help, its list and the README promise works.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class WordsTests(TinyStudy study)
+public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Project = "src/TwoLayerChainSim.Cli";
 

@@ -3,9 +3,8 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
 
 /// <summary>report.html and the episode player in headless Chromium, at the width of a phone.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Chromium>
+public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<TinyStudy>, IClassFixture<Chromium>
 {
     private const string LongWord = "fedavg_cifar10_resnet18_dirichlet05_seed7_final";
 

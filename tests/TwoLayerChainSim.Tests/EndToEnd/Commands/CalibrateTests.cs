@@ -8,7 +8,6 @@ using TwoLayerChainSim.Tests.Experiments.Measurements;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Calibration;
 
 /// <summary>The command calibrate on the measured etcd cluster, and on rows whose constants are known.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class CalibrateTests : ResultScratch
 {

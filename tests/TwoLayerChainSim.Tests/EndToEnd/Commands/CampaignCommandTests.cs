@@ -4,7 +4,6 @@ using TwoLayerChainSim.Swarm;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>campaign</c>: its tables, replay of a record, exit codes.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class CampaignCommandTests
 {

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>The command line itself: help, misspelt words, completion.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class CommandLineTests
 {

@@ -6,7 +6,6 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class EngineChoiceTests
 {

@@ -4,7 +4,6 @@ using System.Text.Json;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What compare and run make of an experiment: output, exit codes, signals.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ExperimentCommandTests : IDisposable
 {

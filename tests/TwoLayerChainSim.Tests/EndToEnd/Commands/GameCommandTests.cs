@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>game</c>: the example of every kind, forms of the output, exit codes.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class GameCommandTests : IDisposable
 {

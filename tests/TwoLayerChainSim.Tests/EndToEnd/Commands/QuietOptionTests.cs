@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>The option <c>--quiet</c>, which sets the level of the host's logging.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class QuietOptionTests
 {

@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What the terminal says before a run concerns that run, and its advice works.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class RemarkTests : IDisposable
 {

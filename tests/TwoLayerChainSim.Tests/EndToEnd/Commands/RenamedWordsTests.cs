@@ -8,9 +8,8 @@ using TwoLayerChainSim.Tests.EndToEnd;
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
 /// <summary>Tests that files of earlier versions keep their meaning, with one warning for each renamed word.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
-public class RenamedWordsTests(TinyStudy study)
+public class RenamedWordsTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string Earlier = Path.Combine(AppContext.BaseDirectory, "Data", "earlier");
 

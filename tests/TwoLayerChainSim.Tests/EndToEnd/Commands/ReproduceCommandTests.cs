@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>reproduce</c>: its tables and files, exit codes, wrong ids.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ReproduceCommandTests : IDisposable
 {

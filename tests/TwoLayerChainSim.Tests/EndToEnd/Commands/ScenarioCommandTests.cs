@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>validate, show-config and list as a user calls them.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ScenarioCommandTests : IDisposable
 {

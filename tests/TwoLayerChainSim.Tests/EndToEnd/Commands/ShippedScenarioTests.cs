@@ -4,7 +4,6 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>The scenarios of the folder topologies work by name, without a clone.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ShippedScenarioTests
 {

@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary><c>validate</c> finds what <c>run</c> finds: both do the same steps before the first run.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ValidateTests : IDisposable
 {

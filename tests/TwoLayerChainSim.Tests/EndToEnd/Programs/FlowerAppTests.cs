@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Real Flower apps from <c>tests/flower</c>, compared with Flower's own round loop.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class FlowerAppTests
 {

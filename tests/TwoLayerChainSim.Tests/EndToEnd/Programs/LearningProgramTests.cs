@@ -6,7 +6,6 @@ using TwoLayerChainSim.Tests.EndToEnd;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Training, scoring and aggregation by a program of the user's.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class LearningProgramTests
 {

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>A program's data may name the owner of each sample, as LEAF's data name their writers.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class NaturalPartitionTests
 {

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Programs that run and measure their own attack, or face the built-in backdoor.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class ProgramBackdoorTests
 {

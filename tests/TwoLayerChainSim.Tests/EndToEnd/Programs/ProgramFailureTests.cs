@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.EndToEnd;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Whatever a learning program does wrong: a message that says it, nothing lost, no process left.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class ProgramFailureTests
 {

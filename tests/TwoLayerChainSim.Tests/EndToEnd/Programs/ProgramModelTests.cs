@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>The ways in which ordinary Python code stores, changes and returns a model.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class ProgramModelTests
 {

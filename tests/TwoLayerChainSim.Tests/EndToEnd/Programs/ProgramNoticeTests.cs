@@ -3,7 +3,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Commands name each learning program before they start it, wherever the scenario sets it.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ProgramNoticeTests : IDisposable
 {

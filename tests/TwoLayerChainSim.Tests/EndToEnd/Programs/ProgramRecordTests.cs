@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>A result reruns and resumes with its unchanged programs, and rejects changed ones.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public sealed class ProgramRecordTests : IDisposable
 {

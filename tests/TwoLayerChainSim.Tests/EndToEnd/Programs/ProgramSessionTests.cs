@@ -4,7 +4,6 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>The rounds of the Flower adapter, played with a small federation that needs no Flower.</summary>
-[Collection(InProcessCli.Collection)]
 [Trait("Category", "EndToEnd")]
 public class ProgramSessionTests
 {
