@@ -29,6 +29,9 @@ internal static class ScenarioSource
     /// </remarks>
     public static void Substitute(ParseResult parsed, ResolvedScenario scenario) => Substitutes.Add(parsed, scenario);
 
+    /// <summary>Returns whether the command <c>collect</c> repeats this command line.</summary>
+    public static bool IsSubstituted(ParseResult parsed) => Substitutes.TryGetValue(parsed, out _);
+
     /// <summary>
     /// Reads the scenario and applies the options. Returns the diagnostics and, if valid, the scenario.
     /// </summary>
@@ -70,6 +73,11 @@ internal static class ScenarioSource
         PrintDiagnostics(result.Diagnostics);
         return result.Scenario;
     }
+
+    /// <summary>Warns if the model was corrected since a stored scenario was written.</summary>
+    /// <param name="points">The scenarios that the command simulates.</param>
+    public static void PrintCorrections(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points) =>
+        PrintDiagnostics(ModelRevision.WarnOfCorrections(scenario, points));
 
     /// <summary>Writes the diagnostics to standard error, followed by the number of errors if there are any.</summary>
     public static void PrintDiagnostics(IReadOnlyCollection<ScenarioDiagnostic> diagnostics)

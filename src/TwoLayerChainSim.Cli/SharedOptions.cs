@@ -217,6 +217,7 @@ internal static class SharedOptions
                 Output = part is null ? output : Path.Combine(output!, part.FolderName),
                 Force = force,
                 Resume = resume,
+                HasMergedParts = ScenarioSource.IsSubstituted(parsed),
             },
         };
     }

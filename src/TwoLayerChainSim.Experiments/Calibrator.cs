@@ -12,10 +12,8 @@ namespace TwoLayerChainSim.Experiments;
 /// constants of a scenario (the values of numeric keys) to some of the rows, and tests them on the other rows.
 /// </summary>
 /// <param name="file">The measurements.</param>
-/// <param name="keys">The scenario keys to fit. If empty, the fit chooses the keys that affect the rows.</param>
-/// <param name="tolerance">The largest relative error that passes.</param>
 /// <param name="clock">The wall clock, used only for folder names and timing.json.</param>
-internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, double tolerance, TimeProvider clock)
+internal sealed class Calibrator(MeasuredFile file, CalibrationOptions options, TimeProvider clock)
 {
     /// <summary>Calibrates a scenario and writes the result folder.</summary>
     /// <exception cref="InputException">A row or a key is invalid; nothing was written.</exception>
@@ -25,7 +23,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
         IProgress<ExperimentProgress> progress,
         CancellationToken cancellation)
     {
-        var candidates = FitConstant.Candidates(scenario, file, keys);
+        var candidates = FitConstant.Candidates(scenario, file, options.Keys);
         return new StudyPipeline(settings, clock, progress, cancellation).Execute(programs =>
         {
             // Introduce asks the user's training program, if there is one, about its model and records the answer.
@@ -36,12 +34,12 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
             // before any fitting, and the data sets that they use.
             var (runs, data) = simulator.Check();
             var plan = CreatePlan(StudyFacts.RecordInputs(withPrograms, runs, data));
-            return new PreparedCalibration(plan, withPrograms, simulator, file, tolerance)
+            return new PreparedCalibration(plan, withPrograms, simulator, file, options.Tolerance)
             {
                 Points = runs,
                 Facts = StudyFacts.Collect(withPrograms, runs, data),
                 Candidates = candidates,
-                AreKeysGiven = keys.Count > 0,
+                AreKeysGiven = options.Keys.Count > 0,
             };
         });
     }
@@ -53,12 +51,7 @@ internal sealed class Calibrator(MeasuredFile file, IReadOnlyList<string> keys, 
     private ResultPlan CreatePlan(ResolvedScenario scenario)
     {
         var fileHash = FileHash.Compute(File.ReadAllBytes(file.Path));
-        var inputsComment = FormattableString.Invariant(
-            $"# measurements: {fileHash}, keys [{string.Join(", ", keys)}], within {tolerance}\n");
-
-        // OwnParts are the schemes, metrics and other entries that a user's C# program has added. ConfigComment names
-        // them.
-        var configYaml = OwnParts.ConfigComment + inputsComment + scenario.ToYaml();
+        var configYaml = StudyFacts.FormatConfig(scenario, options.FormatComment(fileHash), runs: null);
 
         // Every run id begins with a hash of config.yaml. In an ordinary study, that hash is scenario.Configuration.
         // The hash of a calibration is cut to the same length.

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -187,17 +188,14 @@ internal sealed record Experiment
     /// <exception cref="InputException">An axis or a metric is invalid.</exception>
     public static Experiment CreateSweep(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
     {
-        axes = ResolveSweepAxes(scenario, axes);
-        var metrics = ResolveSweepMetrics(scenario, metric);
-        var runs = new Study(scenario, axes, scenario.Settings.Replications).PlanRuns();
+        var study = new SweepStudy(scenario, axes, metric);
         var legend = CreateLegend(scenario);
-        string[] keys = [.. axes.Select(axis => axis.Key)];
-        var metricComment = metric is null ? string.Empty : $"# Drawn: {metric}\n";
-        return new Experiment(scenario, runs)
+        string[] keys = [.. study.Axes.Select(axis => axis.Key)];
+        return new Experiment(study.Scenario, study.Runs)
         {
-            ConfigComments = string.Concat(axes.Select(FormatAxisComment)) + metricComment,
-            BuildContent =
-                (table, _) => new SweepReport(table, keys, runs.Select(run => run.Key), legend).Build(metrics),
+            ConfigComments = study.ConfigComments,
+            BuildContent = (table, _) =>
+                new SweepReport(table, keys, study.Runs.Select(run => run.Key), legend).Build(study.DrawnMetrics),
             Legend = legend,
             ExpectsVerdicts = false,
         };
@@ -207,6 +205,7 @@ internal sealed record Experiment
     /// <exception cref="InputException">An axis is missing or invalid.</exception>
     public static Experiment CreateMap(ResolvedScenario scenario)
     {
+        scenario = DependentDefaults.RestoreInOldConfig(scenario);
         var study = new MapStudy(scenario);
         return new Experiment(scenario, study.Runs)
         {
@@ -256,54 +255,5 @@ internal sealed record Experiment
         return tables
             .Append(exact: setUp, digest: setUp)
             .Append(exact: load, digest: OutcomeTables.WithBottleneck(load, means));
-    }
-
-    /// <summary>Returns the given axes or else the scenario's, followed by an axis for its variants, if any.</summary>
-    private static ImmutableArray<Axis> ResolveSweepAxes(ResolvedScenario scenario, ImmutableArray<Axis> given)
-    {
-        // RequireVariable throws for the seed and the number of replications, which no axis may vary.
-        var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
-        if (Axis.FromVariants(scenario) is { } variants)
-        {
-            if (axes.FirstOrDefault(axis => axis.Keys.Contains(Swept.Scheme)) is { } schemes)
-            {
-                // A figure has one curve per scheme or one per variant, so a sweep cannot vary both. The message asks
-                // the user to remove either the axis of schemes or the variants.
-                var clearVariants = "--set \"" + Variant.Key + "={}\"";
-                throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
-                    + $"or the variants by {clearVariants}");
-            }
-
-            axes = axes.Add(variants);
-        }
-
-        return axes.IsEmpty ? throw new InputException("sweep.axes: nothing varies; write --axis key=a,b,c") : axes;
-    }
-
-    /// <summary>Returns the given metric, or else the scenario's metrics, or else the default ones.</summary>
-    private static ImmutableArray<Metric> ResolveSweepMetrics(ResolvedScenario scenario, string? given)
-    {
-        var names = scenario.Settings.Sweep.Metrics;
-        string[] known = [.. MetricCatalog.EpisodeMetrics.Select(metric => metric.Name)];
-        bool IsKnown(string name) =>
-            known.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
-        if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
-        {
-            var origin = scenario["sweep.metrics"].Origin;
-            throw new InputException(
-                $"{origin}: sweep.metrics: found '{unknown}'; allowed: {string.Join(", ", known)}");
-        }
-
-        names = given is null ? names : [given];
-        return names.IsEmpty
-            ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
-            : [.. names.Select(MetricCatalog.Find)];
-    }
-
-    /// <summary>Formats an axis as a YAML comment. Absolute paths become file names, to be portable.</summary>
-    private static string FormatAxisComment(Axis axis)
-    {
-        var values = axis.Values.Select(value => Path.IsPathRooted(value) ? Path.GetFileName(value) : value);
-        return $"# Swept {axis.Key}: {string.Join(", ", values).ReplaceLineEndings(" ")}\n";
     }
 }

@@ -164,8 +164,9 @@ internal sealed class Planner(TimeProvider clock)
         {
             var recorded = StudyFacts.RecordInputs(scenario, study.Points, study.Data);
 
-            // ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
-            var configYaml = OwnParts.ConfigComment + "# Planned\n" + recorded.ToYaml();
+            // An operator's question is also answered under other assumptions, which are chosen later.
+            var runs = OperatorQuestion.IsAsked(scenario) ? null : (IEnumerable<PlannedRun>)study.Points;
+            var configYaml = StudyFacts.FormatConfig(recorded, "# Planned\n", runs);
             var firstKey = study.Points[0].Key;
 
             // plan --devices repeats the search under other assumptions. An extra column names each run's assumption.

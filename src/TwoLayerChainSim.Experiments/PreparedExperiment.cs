@@ -53,8 +53,7 @@ internal sealed class PreparedExperiment : IPreparedStudy
         _facts = StudyFacts.Collect(scenario, runs, data);
         _loadWarnings = [.. runs.Select(run => factories[run.Scenario].HeavyLoadWarning).OfType<string>().Distinct()];
 
-        // OwnParts.ConfigComment names the schemes, metrics and other entries that a user's C# program has added.
-        var configYaml = OwnParts.ConfigComment + _experiment.ConfigComments + scenario.ToYaml();
+        var configYaml = StudyFacts.FormatConfig(scenario, _experiment.ConfigComments, runs);
         Plan = new ResultPlan(scenario.Name, configYaml, _experiment.SweptKeys, [.. runs.Select(run => run.Key)]);
     }
 

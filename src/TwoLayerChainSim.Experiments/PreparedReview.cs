@@ -53,8 +53,7 @@ internal sealed class PreparedReview : IPreparedStudy
         Points = experiment.Runs;
         Legend = experiment.Legend;
 
-        // ConfigComment names the schemes and other entries that a user's C# program has added, if any.
-        var configYaml = OwnParts.ConfigComment + "# Run with compare --assumptions\n" + recorded.ToYaml();
+        var configYaml = StudyFacts.FormatConfig(recorded, "# Run with compare --assumptions\n", runs: null);
 
         // The plan is open: it lists no runs, because the search chooses each run from the results so far.
         Plan = new ResultPlan(recorded.Name, configYaml, sweptKeys: RankingQuestion.Columns, runs: [])

@@ -63,8 +63,7 @@ internal sealed class PreparedSuite : IPreparedStudy
         // Share is set only if the study is split over machines. It names the part that this machine executes.
         _ownSeries = settings.Share is { } share ? _suite.SelectPart(share.Part) : _suite.Series;
 
-        // OwnParts.ConfigComment names the extensions, such as schemes, that a user's C# program has added.
-        var configYaml = OwnParts.ConfigComment + recorded.Scenario.ToYaml();
+        var configYaml = StudyFacts.FormatConfig(recorded.Scenario, comments: "", Points);
 
         // The plan is open: it lists no runs in advance, because the search chooses them.
         Plan = new ResultPlan(recorded.Scenario.Name, configYaml, recorded.SweptKeys, runs: [])

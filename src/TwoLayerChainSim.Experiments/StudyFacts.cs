@@ -44,6 +44,15 @@ internal static class StudyFacts
         return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
     }
 
+    /// <summary>Returns the text of config.yaml, which repeats the study.</summary>
+    /// <param name="comments">The comment lines that record the command and its options.</param>
+    /// <param name="runs">All runs of the study; null for a search that derives further scenarios.</param>
+    public static string FormatConfig(ResolvedScenario scenario, string comments, IEnumerable<PlannedRun>? runs)
+    {
+        var mayMoveDefaults = runs?.Select(run => run.Scenario).Distinct().Any(scenario.HasOtherDefaultsThan) ?? true;
+        return OwnParts.ConfigComment + comments + scenario.ToYaml(mayMoveDefaults);
+    }
+
     /// <summary>Collects the title, the data sets, and the notes and limitations that the scenario implies.</summary>
     public static ExperimentFacts Collect(
         ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, IReadOnlyList<DataSource> data) => new()

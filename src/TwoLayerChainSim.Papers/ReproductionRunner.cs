@@ -30,8 +30,10 @@ public sealed class ReproductionRunner(TimeProvider clock)
         }
 
         var name = reproductions.Count == 1 ? reproductions[0].Id.Replace('/', '-') : "reproduce";
-        // The folder's plan holds only a name and the configuration; it lists no simulation runs.
-        var plan = new ResultPlan(name, FormatConfiguration(reproductions, settings), sweptKeys: [], runs: []);
+        var config = new ReproductionConfig(
+            [.. reproductions.Select(figure => figure.Id)], settings.Seed, settings.Replications,
+            settings.Data is null ? null : settings.Images);
+        var plan = new ResultPlan(name, config.ToYaml(), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
         // OptionalSections catches and records the exception of a figure that fails. That figure is left out, and the
@@ -128,10 +130,4 @@ public sealed class ReproductionRunner(TimeProvider clock)
     /// <summary>Returns the sentences on the figures that failed (<paramref name="leftOut"/>) or did not run.</summary>
     private static IReadOnlyList<string> ListMissing(IReadOnlyList<string> leftOut, bool isInterrupted) =>
         isInterrupted ? ["Interrupted: figures are missing.", .. leftOut] : leftOut;
-
-    private static string FormatConfiguration(
-        IReadOnlyList<Reproduction> reproductions, ReproductionSettings settings) => string.Create(
-            CultureInfo.InvariantCulture,
-            $"reproduce: [{string.Join(", ", reproductions.Select(one => one.Id))}]\nseed: {settings.Seed}\n"
-            + $"replications: {settings.Replications}\n{(settings.Data is null ? "" : $"data: {settings.Images}\n")}");
 }

@@ -39,16 +39,20 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
 
     private int Run(string measured, string file, ParseResult parsed)
     {
-        var fittedKeys = (parsed.GetValue(Fit) ?? "")
-            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var measurements = new MeasuredFile(measured);
         ScenarioSource.PrintDiagnostics(measurements.Warnings);
-        var calibrator = new Calibrator(
-            measurements, fittedKeys, ParseTolerance(parsed.GetValue(Within) ?? "10"), TimeProvider.System);
         if (ScenarioSource.ReadAndPrintDiagnostics(file, parsed) is not { } scenario)
         {
             return ExitCodes.BadInput;
         }
+
+        var stored = CalibrationOptions.FromScenario(scenario);
+        var options = new CalibrationOptions(
+            parsed.GetValue(Fit) is { } keys ? CalibrationOptions.SplitKeys(keys) : stored.Keys,
+            parsed.GetValue(Within) is { } percent ? ParseTolerance(percent) : stored.Tolerance);
+        var calibrator = new Calibrator(measurements, options, TimeProvider.System);
+        var setups = measurements.Rows.DistinctBy(row => row.Setup).Select(row => scenario.With(row.Keys).Scenario);
+        ScenarioSource.PrintCorrections(scenario, setups.OfType<ResolvedScenario>());
 
         // Tell the user which external training programs the scenario will start.
         ProgramNotice.Write(scenario);

@@ -156,6 +156,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         }
 
         ScenarioSource.PrintDiagnostics([.. FaultWarnings.Collect(scenario, [scenario.Settings.Scheme])]);
+        ScenarioSource.PrintCorrections(scenario, PlanStudy.ListCandidates(scenario));
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new Planner(TimeProvider.System).Estimate(scenario, stop.Token);

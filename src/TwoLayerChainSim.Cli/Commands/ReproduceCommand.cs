@@ -14,7 +14,7 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
 
     private readonly Argument<string[]> _ids = new("id")
     {
-        Description = "A paper, such as feng2022, or figures: "
+        Description = "A paper, such as feng2022, a result's config.yaml, or figures: "
             + string.Join(", ", ReproductionCatalog.All.Select(figure => figure.Id)),
         Arity = ArgumentArity.ZeroOrMore,
         HelpName = "id",
@@ -52,13 +52,18 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
 
     private int Run(ParseResult parsed)
     {
-        var settings = GetReproductionSettings(parsed);
+        var ids = parsed.GetValue(_ids)!;
+        var stored = ids is [var file] && file.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase)
+            ? ReproductionConfig.Read(file)
+            : null;
+        var settings = GetReproductionSettings(parsed, stored);
+        var figures = SelectFigures([.. stored?.Ids ?? [.. ids]], parsed.GetValue(_all));
         ExperimentOutcome outcome;
         IReadOnlyList<ReproductionRun> runs;
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             (outcome, runs) = new ReproductionRunner(TimeProvider.System).Run(
-                SelectFigures(parsed), settings, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+                figures, settings, SharedOptions.GetSettings(parsed), progress, interruption.Token);
         }
 
         if (parsed.GetValue(_all) && interruption.ExitCode is null && outcome.Failure is null)
@@ -72,9 +77,17 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
     }
 
-    private ReproductionSettings GetReproductionSettings(ParseResult parsed)
+    /// <param name="stored">The config.yaml whose settings apply where no option is given; null for none.</param>
+    private ReproductionSettings GetReproductionSettings(ParseResult parsed, ReproductionConfig? stored)
     {
-        var defaults = new ReproductionSettings();
+        if (stored?.Images is { } images && parsed.GetValue(SharedOptions.Data) is null)
+        {
+            throw new InputException($"these results were made with '{images}'; name that data set with --data");
+        }
+
+        var defaults = stored is null
+            ? new ReproductionSettings()
+            : new ReproductionSettings { Seed = stored.Seed, Replications = stored.Replications };
         var replications = (Quick: parsed.GetValue(_quick), Full: parsed.GetValue(_full)) switch
         {
             { Quick: true, Full: true } => throw new InputException("--quick and --full: give one of them"),
@@ -91,10 +104,9 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
         };
     }
 
-    private Reproduction[] SelectFigures(ParseResult parsed)
+    private static Reproduction[] SelectFigures(string[] ids, bool wantsAll)
     {
-        var ids = parsed.GetValue(_ids)!;
-        if (parsed.GetValue(_all))
+        if (wantsAll)
         {
             return ids.Length == 0
                 ? [.. ReproductionCatalog.All]

@@ -65,6 +65,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         }
 
         var subjects = GetSubjects(scenario, parsed);
+        ScenarioSource.PrintCorrections(scenario, subjects.Select(subject => subject.Scenario));
         var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
 
         // Tell the user about any external training program that the scenarios name.

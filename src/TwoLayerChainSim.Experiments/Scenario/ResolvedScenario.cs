@@ -10,15 +10,14 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </summary>
 internal sealed class ResolvedScenario
 {
-    /// <summary>The first line of <see cref="ToYaml"/>, which marks a file as written by the tool.</summary>
-    public const string FirstLine = "# Effective scenario: every key with its value.";
-
     /// <summary>The facts that the user's training program reported; null if none has reported.</summary>
     private readonly ProgramFacts? _program;
 
-    internal ResolvedScenario(ImmutableArray<ResolvedValue> values, ProgramFacts? program = null)
+    internal ResolvedScenario(
+        ImmutableArray<ResolvedValue> values, ProgramFacts? program = null, StoredConfig? stored = null)
     {
         Values = values;
+        Stored = stored;
         _program = program;
     }
 
@@ -27,6 +26,9 @@ internal sealed class ResolvedScenario
 
     /// <summary>The values of all keys, in the order of <see cref="ScenarioKeys.All"/>.</summary>
     public ImmutableArray<ResolvedValue> Values { get; }
+
+    /// <summary>The config.yaml from which the scenario derives; null if a person wrote its file.</summary>
+    public StoredConfig? Stored { get; }
 
     public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);
 
@@ -78,27 +80,36 @@ internal sealed class ResolvedScenario
         binder.BindResolved(Values.Concat(changes));
         binder.BindOverrides(overrides);
         var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
-        return _program is null ? read : read with { Scenario = read.Scenario?.WithProgramFacts(_program) };
+        return read.Scenario is { } changed && (_program is not null || Stored is not null)
+            ? read with { Scenario = new ResolvedScenario(changed.Values, _program, Stored) }
+            : read;
     }
 
     /// <summary>
     /// Returns a copy that includes the facts that the user's training program reported, such as its model size.
     /// </summary>
-    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program);
+    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Stored);
+
+    /// <summary>
+    /// Returns whether another scenario differs in a default that depends on other keys, and that both leave unset.
+    /// </summary>
+    public bool HasOtherDefaultsThan(ResolvedScenario other) => DependentDefaults.Keys.Any(key =>
+        this[key].Origin == ValueOrigin.Default && other[key].Origin == ValueOrigin.Default
+        && this[key].Value.Yaml != other[key].Value.Yaml);
 
     /// <summary>
     /// Returns the text of config.yaml: every key except folders. Reading and writing it again gives the same text.
     /// </summary>
-    public string ToYaml()
+    /// <param name="mayMoveDefaults">
+    /// True if the study may change keys on which defaults depend. Such defaults are then written as comments, because
+    /// values would stay fixed in a rerun. Variants, what-ifs and <c>compare.edge</c> imply it.
+    /// </param>
+    public string ToYaml(bool mayMoveDefaults = false)
     {
-        // The second line is a YAML comment that names the revision of the simulation model.
-        var yaml = new StringBuilder($"{FirstLine}\n{ModelRevision.Comment}\n");
+        var yaml = new StringBuilder(StoredConfig.Head);
         var section = "";
-
-        // Three things derive other scenarios from this one: variants, what-ifs and the key compare.edge. HasEdge is
-        // true if that key makes the command compare use another environment than the paper's.
         var compare = Settings.Compare;
-        var hasVariants = !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
+        mayMoveDefaults |= !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
         foreach (var (key, value, origin) in Portable)
         {
             if (key.Section != section)
@@ -107,10 +118,8 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            // Comment out a default that depends on other keys. If it were written as a value, it would stay fixed when
-            // a variant changes those keys.
             var isCommentedOut =
-                hasVariants && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
+                mayMoveDefaults && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
                 .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
         }

@@ -5,7 +5,16 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>A value from the command line that replaces what the scenario file says.</summary>
 /// <param name="Value">Value as in a file, such as <c>20 ms</c> or <c>[1, 2]</c>.</param>
 /// <param name="Option">The command-line option that gave the value, for messages.</param>
-internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set");
+internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set")
+{
+    /// <summary>Creates the override of a key whose value is a list of texts.</summary>
+    public static ScenarioOverride OfList(string key, IEnumerable<string> items, string option = "--set")
+    {
+        // In a single-quoted YAML string, a quote is escaped by doubling it.
+        var quoted = items.Select(item => $"'{item.Replace("'", "''", StringComparison.Ordinal)}'");
+        return new ScenarioOverride(key, $"[{string.Join(", ", quoted)}]", option);
+    }
+}
 
 /// <summary>A resolved scenario, or everything that is wrong with it.</summary>
 /// <param name="Scenario">Null when there are errors.</param>
@@ -61,30 +70,19 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        // A result's config.yaml tells which revision of the simulation model wrote it. The first release is revision
-        // 0. For a handwritten file the revision is null.
-        var storedRevision = ModelRevision.Find(text);
-        if (storedRevision > 0)
+        var stored = StoredConfig.Find(text, file);
+        if (stored is { Revision: > 0 })
         {
             // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
             // ScenarioDefaults supplies these values in a later step.
-            binder.BindFormerValues(storedRevision.Value, file);
+            binder.BindFormerValues(stored.Revision, file);
         }
 
         binder.BindOverrides(overrides);
-        binder.BindName(file); // An unnamed study takes the file's name.
-
-        // The list binder.Written holds each key's value before parsing, or null if the key is not set.
+        binder.BindName(file);
         var result = ScenarioResolver.Resolve(binder.Written, diagnostics);
-
-        // Warn if the model has been corrected since that revision in a way that affects this scenario.
-        if (storedRevision is { } revision && result.Scenario is { } scenario
-            && ModelRevision.DescribeCorrections(revision, scenario, text) is { } corrections)
-        {
-            var warning = new ScenarioDiagnostic(Severity.Warning, new ValueOrigin(file), Key: "", corrections);
-            return result with { Diagnostics = result.Diagnostics.Add(warning) };
-        }
-
-        return result;
+        return stored is not null && result.Scenario is { } scenario
+            ? result with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
+            : result;
     }
 }

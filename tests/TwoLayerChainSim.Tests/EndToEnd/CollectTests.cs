@@ -60,52 +60,6 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("beside the parts", rejected.Error, StringComparison.Ordinal);
     }
 
-    /// <summary>The released programs wrote these parts of <see cref="Scenario"/>.</summary>
-    [Theory]
-    [InlineData("revision-0", true)]
-    [InlineData("revision-0", false)]
-    [InlineData("revision-1", true)]
-    [InlineData("revision-1", false)]
-    public void Parts_of_a_release_keep_their_settings_and_are_not_simulated_again(string release, bool hasScenario)
-    {
-        var config = CopyReleasedPart(release);
-        if (hasScenario)
-        {
-            Write("s.yaml", Scenario);
-        }
-
-        var output = Succeed("collect", PathOf("part"), "--output", PathOf("all"));
-
-        Assert.Equal(config, File.ReadAllText(PathOf("all/config.yaml")));
-        Assert.Contains("another build", output, StringComparison.Ordinal);
-        Assert.Empty(ResultFolderCheck.Problems(PathOf("all")));
-    }
-
-    [Fact]
-    public void Resume_does_not_describe_runs_of_the_first_release_with_todays_defaults()
-    {
-        CopyReleasedPart("revision-0");
-
-        var resumed = InProcessCli.RunReal("run", Write("s.yaml", Scenario), "--resume", "--output", PathOf("part"));
-
-        Assert.Equal(2, resumed.ExitCode);
-        Assert.Contains("give different numbers when repeated", resumed.Error, StringComparison.Ordinal);
-    }
-
-    /// <summary>Copies a part whose command names s.yaml in this test's folder, and returns its config.yaml.</summary>
-    private string CopyReleasedPart(string release)
-    {
-        var source = Path.Combine(AppContext.BaseDirectory, "Data", "released", release);
-        var scenarioPath = System.Text.Json.JsonSerializer.Serialize(PathOf("s.yaml"));
-        foreach (var file in Directory.GetFiles(source))
-        {
-            var text = File.ReadAllText(file).Replace("\"s.yaml\"", scenarioPath, StringComparison.Ordinal);
-            Write($"part/{Path.GetFileName(file)}", text);
-        }
-
-        return File.ReadAllText(PathOf("part/config.yaml"));
-    }
-
     private string PathOf(string name) => Path.Combine(_folder, name);
 
     private string Write(string name, string text)

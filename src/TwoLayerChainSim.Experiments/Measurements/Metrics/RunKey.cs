@@ -26,6 +26,8 @@ internal sealed record RunKey
     /// <summary>The number of hexadecimal digits of the hash with which a <see cref="RunId"/> ends.</summary>
     private const int HashDigits = 16;
 
+    private readonly ulong _hash;
+
     /// <param name="scheme">Name of the scheme as it appears in files, e.g. <c>two-layer-capped</c>.</param>
     /// <param name="swept">
     /// Swept keys with their values, in the order of the scenario; none when nothing is swept.
@@ -56,8 +58,8 @@ internal sealed record RunKey
             hash = StableHash.Combine(StableHash.Combine(hash, StableHash.Of(key)), StableHash.Of(value));
         }
 
-        RunId = StableHash.Combine(StableHash.Combine(hash, (ulong)replication), seed)
-            .ToString("x16", CultureInfo.InvariantCulture);
+        _hash = StableHash.Combine(StableHash.Combine(hash, (ulong)replication), seed);
+        RunId = _hash.ToString("x16", CultureInfo.InvariantCulture);
     }
 
     /// <summary>
@@ -101,8 +103,11 @@ internal sealed record RunKey
     /// <summary>Returns the configuration prefix of a run id; empty if there is none.</summary>
     public static string GetConfiguration(string runId) => runId[..Math.Max(0, runId.Length - HashDigits)];
 
-    /// <summary>Compares the run ids. That is enough, because an id is derived from all other members.</summary>
-    public bool Equals(RunKey? other) => other is not null && RunId == other.RunId;
+    /// <summary>
+    /// Compares all members except the <see cref="Configuration"/>, which is the same for all runs of a study but
+    /// changes between releases.
+    /// </summary>
+    public bool Equals(RunKey? other) => other is not null && _hash == other._hash;
 
-    public override int GetHashCode() => RunId.GetHashCode(StringComparison.Ordinal);
+    public override int GetHashCode() => _hash.GetHashCode();
 }

@@ -77,7 +77,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     {
         // The texts are signatures that this program writes, or once wrote, near the beginning of each file.
         return HasSignature(Manifest.FileName, "\"TwoLayerChainSim\"")
-            || HasSignature(ResultFolder.ConfigName, ResolvedScenario.FirstLine)
+            || HasSignature(ResultFolder.ConfigName, StoredConfig.Signature)
             || HasSignature(ReplicationJournal.FileName, "{\"Scenario\":\"");
 
         bool HasSignature(string fileName, string signature)
@@ -96,31 +96,6 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         return buffer[..file.ReadAtLeast(buffer, prefixLength, throwOnEndOfStream: false)];
     }
 
-    /// <summary>
-    /// Checks that this build may add runs, so that a result never mixes runs of two versions of the simulation model.
-    /// </summary>
-    /// <param name="errorPrefix">The beginning of the error message.</param>
-    /// <param name="objection">
-    /// Decides whether to continue a journal that does not record its build, so that the builds cannot be compared. It
-    /// returns null to continue. Otherwise it returns the reason for refusing, which ends the error message.
-    /// </param>
-    /// <exception cref="ResultFolderException">Another build made the journal's runs.</exception>
-    public void RequireSameBuild(ToolBuild build, string errorPrefix, Func<string?> objection)
-    {
-        if (Build == build || (Build is null && objection() is null))
-        {
-            return;
-        }
-
-        // DescribeAgainst names a build by its commit, with more detail if that does not tell it from the other build.
-        var thisBuild = build.DescribeAgainst(Build ?? build);
-        var problem = Build is null
-            ? $"its runs are of a version that did not record its commit, this is {thisBuild}, and {objection()}"
-            : $"its runs are of another build ({Build.DescribeAgainst(build)}), and this is {thisBuild}, "
-                + "whose numbers may differ";
-        throw new ResultFolderException($"{errorPrefix}: {problem}", isBadInput: true);
-    }
-
     /// <summary>Checks that the earlier command had the same settings.</summary>
     /// <param name="errorPrefix">The beginning of the error message, which goes on with the differences.</param>
     /// <exception cref="ResultFolderException">The settings differ.</exception>
@@ -132,9 +107,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
         {
             var others = different.Count > maximumShown ? $"; and {different.Count - maximumShown} more" : string.Empty;
             throw new ResultFolderException(
-                $"{errorPrefix}, which was begun differently: "
-                    + $"{string.Join("; ", different.Take(maximumShown))}{others}",
-                isBadInput: true);
+                $"{errorPrefix}: {string.Join("; ", different.Take(maximumShown))}{others}", isBadInput: true);
         }
     }
 }

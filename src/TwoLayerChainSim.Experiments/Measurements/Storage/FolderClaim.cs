@@ -158,7 +158,8 @@ internal static class FolderClaim
         }
         catch (IOException e) when (store.GetKind(Path.Combine(path, ResultFolder.LockName)) == EntryKind.File)
         {
-            throw new ResultFolderException($"another run is writing to {path}", isBadInput: true, e);
+            throw new ResultFolderException(
+                $"another run is writing to {path}; wait until it ends, or choose another folder", isBadInput: true, e);
         }
     }
 

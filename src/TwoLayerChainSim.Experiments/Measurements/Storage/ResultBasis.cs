@@ -17,6 +17,10 @@ internal static class ResultBasis
     /// <summary>The value shown in messages for an entry that one of the two texts lacks.</summary>
     private const string Absent = "absent";
 
+    private const string OldMetricComment = "# Drawn";
+
+    private static readonly string[] SweepKeys = ["sweep.axes", "sweep.metrics"];
+
     /// <summary>Keys that a study fills in when it starts, from the files and programs that it reads.</summary>
     private static readonly string[] RecordedKeys =
         [InputFiles.Key, "learning.data-name", "learning.data-sha256", "learning.program-sha256"];
@@ -32,10 +36,14 @@ internal static class ResultBasis
     /// <remarks>The version number is ignored. A separate check compares the builds of the simulator.</remarks>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
-        var earlier = ReadEntries(earlierBasis);
-        var current = ReadEntries(basis);
+        var isSameRevision = GetRevision(earlierBasis) == GetRevision(basis);
+        var earlier = ReadEntries(earlierBasis, marksDefaults: isSameRevision);
+        var current = ReadEntries(basis, marksDefaults: isSameRevision);
+
+        // Older revisions stored the options of a sweep only as comments. All revisions have the comments on the axes.
+        string[] ignored = isSameRevision ? [VersionKey] : [VersionKey, OldMetricComment, .. SweepKeys];
         var differences = new List<string>();
-        foreach (var key in earlier.Keys.Union(current.Keys).Where(key => key != VersionKey))
+        foreach (var key in earlier.Keys.Union(current.Keys).Except(ignored))
         {
             var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
@@ -66,15 +74,23 @@ internal static class ResultBasis
     }
 
     /// <summary>
-    /// Returns true if a scenario has exactly the settings of a stored config.yaml. The <see cref="RecordedKeys"/> are
-    /// ignored, because a scenario that has not run yet lacks their values.
+    /// Returns true if a stored config.yaml is of this revision and has exactly the settings of a scenario. The
+    /// <see cref="RecordedKeys"/> are ignored, because a scenario that has not run yet lacks their values.
     /// </summary>
     public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
     {
         var stored = ReadEntries(storedYaml);
-        return ReadEntries(scenario.ToYaml()).All(entry => RecordedKeys.Contains(entry.Key)
-            || AreSameValue(entry.Key, stored.GetValueOrDefault(entry.Key) ?? GetFormerValue(entry.Key), entry.Value));
+        return GetRevision(storedYaml) == ModelRevision.Current
+            && ReadEntries(scenario.ToYaml())
+                .All(entry => RecordedKeys.Contains(entry.Key) || stored.GetValueOrDefault(entry.Key) == entry.Value);
     }
+
+    /// <summary>Returns the stored axes and metrics of a sweep, which options may have added to its scenario.</summary>
+    public static IEnumerable<ScenarioOverride> ListSweepKeys(string storedYaml) => ReadEntries(storedYaml)
+        .Where(entry => SweepKeys.Contains(entry.Key) && entry.Value != GetDefault(entry.Key))
+        .Select(entry => new ScenarioOverride(entry.Key, entry.Value));
+
+    private static int? GetRevision(string basis) => StoredConfig.Find(basis)?.Revision;
 
     /// <summary>Returns the value with which a version without this key ran.</summary>
     private static string GetFormerValue(string key) =>
@@ -103,7 +119,8 @@ internal static class ResultBasis
     /// It needs only three forms of line: "section:", a list item "- ...", and "key: value", which is indented inside
     /// a section.
     /// </remarks>
-    private static Dictionary<string, string> ReadEntries(string basis)
+    /// <param name="marksDefaults">True to tell a default that is written as a comment from the same value.</param>
+    private static Dictionary<string, string> ReadEntries(string basis, bool marksDefaults = false)
     {
         var entries = new Dictionary<string, string>();
         var section = string.Empty;
@@ -121,8 +138,11 @@ internal static class ResultBasis
             else if (line.Split(": ", 2) is [var name, var value] && name.Length > 0)
             {
                 var isInSection = name[0] == ' ';
-                var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{name.Trim()}" : name);
-                entries[key] = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.GetCurrentValue(key, value);
+                var leaf = name.TrimStart(' ', '#');
+                var isDefault = name.TrimStart().StartsWith('#') && (isInSection || ScenarioKeys.IsKey(leaf));
+                var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{leaf}" : isDefault ? leaf : name);
+                value = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.GetCurrentValue(key, value);
+                entries[key] = isDefault && marksDefaults ? $"{value} by default" : value;
             }
         }
 

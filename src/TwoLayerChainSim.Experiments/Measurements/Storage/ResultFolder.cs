@@ -29,6 +29,9 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>True if the folder has the default name, because the user gave no <c>--output</c>.</summary>
     private readonly bool _hasDefaultLayout;
+
+    /// <summary>The build that made the runs; null for the first release, which did not record it.</summary>
+    private ToolBuild? _build;
     private ResultFolderException? _journalFailure;
     private long _journalLength;
     private int _measurementCount;
@@ -55,7 +58,7 @@ internal sealed class ResultFolder : IDisposable
     /// True if all runs were made by a build whose simulation code may differ from this build's. Reports must then not
     /// simulate a run again, for an animation or to explain a delay, because it could turn out differently.
     /// </summary>
-    public bool HasRunsOfAnotherModel { get; private set; }
+    public bool HasRunsOfAnotherModel => _build?.Model != ToolVersion.Build.Model;
 
     /// <summary>
     /// The maximum number of measurements to keep in memory; the default takes about 40 MB. Beyond it, the measurements
@@ -86,7 +89,7 @@ internal sealed class ResultFolder : IDisposable
         var folder = new ResultFolder(path, location, plan, store, clock, started, folderLock);
         try
         {
-            folder.Begin(objection ?? (_ => "their model is not known"));
+            folder.Begin(location, objection ?? (_ => "their model is not known"));
             return folder;
         }
         catch
@@ -112,6 +115,13 @@ internal sealed class ResultFolder : IDisposable
     /// <exception cref="ResultFolderException">The journal cannot be written.</exception>
     public void Append(ReplicationResult result)
     {
+        if (_build != ToolVersion.Build)
+        {
+            throw new ResultFolderException(
+                "another build made these parts, and this one needs runs that they lack; collect them with that build",
+                isBadInput: true);
+        }
+
         // Validate the rows now, so that an invalid one does not fail the study after its last run.
         _ = new MetricTable(Plan.SweptKeys, result.Rows());
         var line = ReplicationJournal.EncodeLine(result);
@@ -251,67 +261,31 @@ internal sealed class ResultFolder : IDisposable
         Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadMeasurements(journal, start, length)));
 
     /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
-    private void Begin(Func<IReadOnlyList<ReplicationResult>, string?> objection)
+    private void Begin(ResultLocation location, Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
-        // The basis is the text of all settings that determine the runs. It must not have changed.
-        var earlier = EarlierRun.Read(Path, _store);
-        earlier?.RequireSame(Plan.Basis, $"--resume cannot continue {Path}");
-
-        // A finished folder is left unchanged. The commands reproduce and game are the exception: they keep no runs in
-        // the journal, so their folder is written again. Their plans are empty and not open.
-        if (earlier?.Finished is not null && (Plan.IsOpen || Plan.Runs.Count > 0))
+        var start = EarlierRun.Read(Path, _store) is { } earlier
+            ? Resumption.Decide(earlier, Plan, Path, location.HasMergedParts, objection)
+            : new Resumption(Plan, Kept: [], ToolVersion.Build);
+        (Plan, Finished, _build) = (start.Plan, start.Finished, start.Build);
+        if (Finished is null)
         {
-            Finished = earlier.Finished;
-            return;
+            RewriteJournal(start.Kept);
+            Delete(Manifest.FileName);
+            Write(ConfigName, Plan.ConfigYaml);
         }
-
-        // Run ids begin with a hash of the configuration. An earlier version with fewer keys computed another hash for
-        // the same settings, so the kept runs get the current one.
-        KeptRun[] kept =
-        [
-            .. (earlier?.Kept ?? [])
-                .Select(run => run with { Result = run.Result.WithConfiguration(Plan.Configuration) }),
-        ];
-        var build = ToolVersion.Build;
-        if (earlier is not null && kept.Length > 0)
-        {
-            ReplicationResult[] results = [.. kept.Select(run => run.Result)];
-            var needsMoreRuns = Plan.IsOpen || Plan.Runs.Except(results.Select(result => result.Run)).Any();
-
-            // The build must be the same in two cases. First, more runs are needed, and runs of two builds must not be
-            // mixed. Second, a key that the earlier build lacked now has a value that would have changed the kept runs.
-            if (needsMoreRuns || ResultBasis.HasChangedDefaults(earlier.Basis, Plan.Basis))
-            {
-                earlier.RequireSameBuild(
-                    ToolVersion.Build, $"--resume cannot continue {Path} (--force moves it aside)",
-                    () => objection(results));
-            }
-
-            // If the earlier build made all runs, the folder keeps that build's identity and config.yaml.
-            if (!needsMoreRuns && earlier.Build != ToolVersion.Build)
-            {
-                Plan = Plan with { ConfigYaml = ResultBasis.GetConfigYaml(earlier.Basis) };
-                HasRunsOfAnotherModel = earlier.Build?.Model != ToolVersion.Build.Model;
-                build = earlier.Build;
-            }
-        }
-
-        RewriteJournal(kept, build);
-        Delete(Manifest.FileName);
-        Write(ConfigName, Plan.ConfigYaml);
     }
 
     /// <summary>Replaces the journal, whose last line may be incomplete, by one with the given runs.</summary>
     /// <remarks>
     /// Call it before deleting the manifest. A folder with neither journal nor manifest is not recognised as a result.
     /// </remarks>
-    private void RewriteJournal(KeptRun[] kept, ToolBuild? build)
+    private void RewriteJournal(IReadOnlyList<KeptRun> kept)
     {
         var path = GetFullPath(ReplicationJournal.FileName);
         var copied = new List<KeptRun>();
         (_journalLength, _) = WriteAtomically(path, journal =>
         {
-            journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, build));
+            journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, _build));
             copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
         });
         foreach (var run in copied)

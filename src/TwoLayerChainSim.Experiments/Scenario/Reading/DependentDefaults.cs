@@ -56,6 +56,39 @@ internal sealed class DependentDefaults
             : value;
     }
 
+    /// <summary>
+    /// Unsets each dependent default that an old config.yaml wrote as a value, if that leaves all values the same.
+    /// </summary>
+    /// <remarks>As a value, a default would stay fixed when an axis changes the keys on which it depends.</remarks>
+    public static ResolvedScenario RestoreInOldConfig(ResolvedScenario scenario)
+    {
+        var hash = scenario.ConfigHash;
+        var hasChanged = scenario.Stored is { PredatesStoredAxes: true };
+        while (hasChanged)
+        {
+            // Unsetting one key can change the default of another, which may then be unset too.
+            hasChanged = false;
+            foreach (var index in Keys.Select(ScenarioKeys.IndexOf).Order())
+            {
+                var isFromFile = scenario.Values[index].Origin.Line > 0;
+                if (isFromFile && Unset(scenario, index) is { } unset && unset.ConfigHash == hash)
+                {
+                    scenario = unset;
+                    hasChanged = true;
+                }
+            }
+        }
+
+        return scenario;
+    }
+
+    /// <summary>Resolves the scenario again without one key; null if it is invalid then.</summary>
+    private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
+    {
+        var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Origin = ValueOrigin.Default });
+        return new ResolvedScenario(values, stored: scenario.Stored).With().Scenario;
+    }
+
     /// <summary>Computes all adjustments and returns the new values by key.</summary>
     private Dictionary<string, double> FitAll()
     {

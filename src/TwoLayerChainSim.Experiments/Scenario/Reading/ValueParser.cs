@@ -174,7 +174,10 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     {
         // A setting may forbid particular words. Objection then returns the reason, and otherwise null.
         var reason = key.Objection(node.Value);
-        return reason is null && FreeText().IsMatch(node.Value) ? Quoted(node.Value) : Reject(key, node, reason);
+
+        // The items of a list may be longer, because an axis holds all its values in one item.
+        var isValid = reason is null && (key.IsList ? ListItem() : FreeText()).IsMatch(node.Value);
+        return isValid ? Quoted(node.Value) : Reject(key, node, reason);
     }
 
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
@@ -351,4 +354,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     /// <summary>Up to 200 printable characters that do not begin like a spreadsheet formula (= + @ -).</summary>
     [GeneratedRegex(@"\A(?![=+@-])" + Character + @"{0,200}\z", RegexOptions.CultureInvariant)]
     private static partial Regex FreeText();
+
+    [GeneratedRegex(@"\A(?![=+@-])" + Character + @"*\z", RegexOptions.CultureInvariant)]
+    private static partial Regex ListItem();
 }

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class IneffectiveSettings
 {
     /// <summary>
-    /// Returns the scenario's diagnostics that concern these runs, and warnings for ineffective keys and faults.
+    /// Returns the scenario's diagnostics that concern these runs, and warnings about corrections of the model,
+    /// faults and ineffective keys.
     /// </summary>
     public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
         ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
@@ -27,6 +28,7 @@ internal static class IneffectiveSettings
         return
         [
             .. read.Diagnostics.Where(IsRelevant),
+            .. ModelRevision.WarnOfCorrections(read.Scenario!, points),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. WarnOfReplacedPartition(read.Scenario!, points),

@@ -38,10 +38,6 @@ internal static class InputFileRecord
     }
 
     /// <summary>Returns the override that sets <c>input-files</c> to the given items.</summary>
-    public static ScenarioOverride CreateOverride(IEnumerable<string> items)
-    {
-        // In a single-quoted YAML string, a quote is escaped by doubling it.
-        var quoted = items.Select(item => $"'{item.Replace("'", "''", StringComparison.Ordinal)}'");
-        return new ScenarioOverride(InputFiles.Key, $"[{string.Join(", ", quoted)}]");
-    }
+    public static ScenarioOverride CreateOverride(IEnumerable<string> items) =>
+        ScenarioOverride.OfList(InputFiles.Key, items);
 }

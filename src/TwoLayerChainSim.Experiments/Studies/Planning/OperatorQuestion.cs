@@ -95,15 +95,14 @@ internal static class OperatorQuestion
         var minShardSize = Math.Max(MinSites, (3 * plan.Outages) + 1);
         var shards = ShardCounts.Where(count => count == 1 || sites / count >= minShardSize);
 
-        // The deadline becomes the first target and replaces any other on that quantity. Targets are quoted for YAML.
+        // The deadline becomes the first target and replaces any other on that quantity.
         var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal))
-            .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}")
-            .Select(target => $"'{target.Replace("'", "''", StringComparison.Ordinal)}'");
+            .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}");
         List<ScenarioOverride> values =
         [
             Derive(source: "plan.sites", NodesKey, $"{sites}"),
             Derive(source: "plan.sites", "load.task-cells", $"{cellsPerTask}"),
-            Derive(source: "plan.deadline", "plan.targets", $"[{string.Join(", ", targets)}]"),
+            Derive(source: "plan.deadline", "plan.targets", ScenarioOverride.OfList("plan.targets", targets).Value),
             .. Assume(scenario, CommonAssumptions),
 
             // In a network file, a router sends on all its links at once: it has a port for each pair of nodes. In a

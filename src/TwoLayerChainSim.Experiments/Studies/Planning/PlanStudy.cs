@@ -44,7 +44,7 @@ internal sealed class PlanStudy
     {
         Scenario = scenario;
         _settings = scenario.Settings.Plan;
-        Axes = [.. _settings.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
+        Axes = ParseAxes(scenario);
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         _maxCapture = captures.Length > 0 ? captures.Min() : null;
@@ -175,6 +175,18 @@ internal sealed class PlanStudy
             return null;
         }
     }
+
+    /// <summary>Lists the scenario of each candidate on demand, without preparing its runs.</summary>
+    public static IEnumerable<ResolvedScenario> ListCandidates(ResolvedScenario scenario)
+    {
+        foreach (var run in new Study(scenario, ParseAxes(scenario), Replications: 1).PlanRuns())
+        {
+            yield return run.Scenario;
+        }
+    }
+
+    private static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
+        [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
     /// <summary>
     /// Creates the candidate at index k. It is left out if its chains are unsafe or far too slow, and otherwise open,

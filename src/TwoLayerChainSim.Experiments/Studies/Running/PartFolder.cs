@@ -113,10 +113,11 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
             throw new InputException($"{first.Folder} is one of {first.Note.Of} parts, {Folder} one of {Note.Of}");
         }
 
-        // RequireSame throws if the two journals differ in their tool version or settings.
-        Journal.RequireSame(first.Journal.Basis, errorPrefix: $"{Folder} does not belong to {first.Folder}");
+        // Two builds may differ in defaults that the user never set, so their settings are not compared.
         if (Journal.Build == first.Journal.Build)
         {
+            Journal.RequireSame(
+                first.Journal.Basis, $"{Folder} does not belong to {first.Folder}, which was begun differently");
             return;
         }
 

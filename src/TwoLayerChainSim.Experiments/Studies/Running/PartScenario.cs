@@ -27,14 +27,14 @@ internal static class PartScenario
     public static ResolvedScenario Recover(
         PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
     {
-        // The Basis of a part's journal is a text that holds the simulator's version and the part's settings, as the
-        // YAML of config.yaml. Prefer the original scenario if it still has these settings. Unlike the stored YAML, it
-        // holds the paths of the input files and tells which keys the user left at their defaults.
-        var versionAndSettings = part.Journal.Basis;
-        var yaml = ResultBasis.GetConfigYaml(versionAndSettings);
-        if (original is not null && ResultBasis.HasSameSettings(yaml, original))
+        // Prefer the original scenario if it still has the stored settings. Unlike the stored YAML, it holds the paths
+        // of the input files and tells which keys the user left at their defaults. For a part of another release that
+        // does not help, because commands may treat those keys differently today.
+        var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
+        var withStoredAxes = original?.With(ResultBasis.ListSweepKeys(yaml)).Scenario;
+        if (withStoredAxes is not null && ResultBasis.HasSameSettings(yaml, withStoredAxes))
         {
-            return original;
+            return withStoredAxes;
         }
 
         // A relative path in the stored YAML may be relative to the original scenario's folder, the part's folder or
@@ -49,7 +49,8 @@ internal static class PartScenario
             var read = ScenarioReader.ReadText(yaml, fileNameForErrors, folder, locations);
             if (read.Scenario is { } stored)
             {
-                return UnsetDependentDefaults(stored);
+                // Nothing is simulated, so the corrections since the stored revision are of no concern.
+                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values);
             }
 
             errors = errors.IsEmpty ? read.Diagnostics : errors;
@@ -83,43 +84,5 @@ internal static class PartScenario
             KeyKind.Command => true,
             _ => false,
         };
-    }
-
-    /// <summary>Unsets each key whose default depends on other keys, if that leaves all values the same.</summary>
-    /// <remarks>
-    /// config.yaml writes out defaults that depend on other keys, such as the number of samples. Left as explicit
-    /// values, they would stay fixed when an axis of the study changes the keys that they depend on.
-    /// </remarks>
-    private static ResolvedScenario UnsetDependentDefaults(ResolvedScenario scenario)
-    {
-        var yaml = scenario.ToYaml();
-        bool hasChanged;
-        do
-        {
-            // Unsetting one key can change the default of another, which may then be unset too. Repeat until nothing
-            // changes.
-            hasChanged = false;
-            foreach (var index in DependentDefaults.Keys.Select(ScenarioKeys.IndexOf).Order())
-            {
-                var isSet = scenario.Values[index].Origin != ValueOrigin.Default;
-                if (isSet && Unset(scenario, index) is { } unset && unset.ToYaml() == yaml)
-                {
-                    scenario = unset;
-                    hasChanged = true;
-                }
-            }
-        }
-        while (hasChanged);
-
-        return scenario;
-    }
-
-    /// <summary>Resolves the scenario again without one key; null if it is invalid then.</summary>
-    private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
-    {
-        var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Origin = ValueOrigin.Default });
-
-        // With no overrides, With() only recomputes the defaults and validates the scenario.
-        return new ResolvedScenario(values).With().Scenario;
     }
 }

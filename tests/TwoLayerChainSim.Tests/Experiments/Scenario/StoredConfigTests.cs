@@ -34,7 +34,7 @@ public class StoredConfigTests
             .Select(value => $"{value.Key.Path} is {value.Value.Yaml}")
             .ToArray();
 
-        Assert.Equal(revision, ModelRevision.Find(yaml));
+        Assert.Equal(revision, StoredConfig.Find(yaml)?.Revision);
         Assert.True(
             forgotten.Length == 0,
             $"Give the setting Before = \"its former value, as config.yaml writes it\" and SinceRevision = "
@@ -61,7 +61,7 @@ public class StoredConfigTests
         var yaml = ReadReleasedConfig(0);
 
         var plain = Assert.Single(ListCorrectionWarnings(yaml));
-        var swept = Assert.Single(ListCorrectionWarnings("# Swept radio.fading: block, ergodic\n" + yaml));
+        var swept = Assert.Single(ListCorrectionWarnings(yaml, new ScenarioOverride("radio.fading", "ergodic")));
 
         Assert.Contains("update checks", plain, StringComparison.Ordinal);
         Assert.DoesNotContain("ergodic", plain, StringComparison.Ordinal);
@@ -73,7 +73,7 @@ public class StoredConfigTests
     {
         var current = ScenarioReader.ReadText("radio: {fading: ergodic}", "mine.yaml").Scenario!.ToYaml();
 
-        Assert.Equal(ModelRevision.Current, ModelRevision.Find(current));
+        Assert.Equal(ModelRevision.Current, StoredConfig.Find(current)?.Revision);
         Assert.Empty(ListCorrectionWarnings(current));
         Assert.Empty(ListCorrectionWarnings("radio: {fading: ergodic}"));
     }
@@ -91,8 +91,11 @@ public class StoredConfigTests
         File.ReadAllText(
             Path.Combine(AppContext.BaseDirectory, "Data", "released", $"revision-{revision}", "config.yaml"));
 
-    private static IEnumerable<string> ListCorrectionWarnings(string yaml) =>
-        ScenarioReader.ReadText(yaml, "config.yaml").Diagnostics
-            .Select(diagnostic => diagnostic.Message)
-            .Where(message => message.Contains("corrected since", StringComparison.Ordinal));
+    /// <param name="point">The changes at the second point of the study.</param>
+    private static IEnumerable<string> ListCorrectionWarnings(string yaml, params ScenarioOverride[] point)
+    {
+        var scenario = ScenarioReader.ReadText(yaml, "config.yaml").Scenario!;
+        return ModelRevision.WarnOfCorrections(scenario, [scenario, scenario.With(point).Scenario!])
+            .Select(diagnostic => diagnostic.Message);
+    }
 }

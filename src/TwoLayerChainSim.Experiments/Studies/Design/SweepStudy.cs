@@ -1,0 +1,115 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The axes, metrics and runs of the command <c>sweep</c>.</summary>
+internal sealed class SweepStudy
+{
+    public const string AxesKey = "sweep.axes";
+    public const string MetricsKey = "sweep.metrics";
+
+    private const string AxisComment = "# Swept ";
+    private const string MetricComment = "# Drawn: ";
+
+    /// <param name="given">The axes of <c>--axis</c>, the horizontal one first; empty for the scenario's.</param>
+    /// <param name="metric">The metric of <c>--metric</c>; null for the scenario's.</param>
+    /// <exception cref="InputException">An axis or a metric is invalid.</exception>
+    public SweepStudy(ResolvedScenario scenario, ImmutableArray<Axis> given, string? metric)
+    {
+        if (scenario.Stored is { PredatesStoredAxes: true } stored)
+        {
+            given = given.IsEmpty ? ReadCommentedAxes(scenario, stored) : given;
+            metric ??= IsFromFile(scenario, MetricsKey) ? stored.FindComments(MetricComment).FirstOrDefault() : null;
+            scenario = DependentDefaults.RestoreInOldConfig(scenario);
+        }
+
+        var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
+        Axes = AddVariants(scenario, axes);
+        Runs = new Study(scenario, Axes, scenario.Settings.Replications).PlanRuns();
+        Scenario = StoreOptions(scenario, given, metric);
+        DrawnMetrics = ResolveMetrics(Scenario);
+        ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
+    }
+
+    /// <summary>The scenario with the options as keys, so that the result's config.yaml repeats the sweep.</summary>
+    public ResolvedScenario Scenario { get; }
+
+    /// <summary>The axes, followed by an axis of the scenario's variants if it has any.</summary>
+    public ImmutableArray<Axis> Axes { get; }
+
+    public ImmutableArray<Metric> DrawnMetrics { get; }
+
+    public ImmutableArray<PlannedRun> Runs { get; }
+
+    /// <summary>One comment per axis, by which <c>--resume</c> compares sweeps of different releases.</summary>
+    public string ConfigComments { get; }
+
+    private static ImmutableArray<Axis> AddVariants(ResolvedScenario scenario, ImmutableArray<Axis> axes)
+    {
+        if (Axis.FromVariants(scenario) is not { } variants)
+        {
+            return axes.IsEmpty ? throw new InputException($"{AxesKey}: nothing varies; write --axis key=a,b,c") : axes;
+        }
+
+        // A figure has one curve per scheme or one per variant, so a sweep cannot vary both.
+        if (axes.FirstOrDefault(axis => axis.Keys.Contains("scheme")) is { } schemes)
+        {
+            throw new InputException($"{schemes.Source}: scheme: the variants are the curves; remove this axis, "
+                + $"or the variants by --set \"{Variant.Key}={{}}\"");
+        }
+
+        return axes.Add(variants);
+    }
+
+    private static ResolvedScenario StoreOptions(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
+    {
+        var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}");
+        scenario = axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
+        return metric is null ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, [metric], "--metric"));
+    }
+
+    private static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)
+    {
+        var names = scenario.Settings.Sweep.Metrics;
+        string[] known = [.. MetricCatalog.RunMetrics.Select(metric => metric.Name)];
+        bool IsKnown(string name) =>
+            known.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
+        if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
+        {
+            throw new InputException(
+                $"{scenario[MetricsKey].Origin}: {MetricsKey}: found '{unknown}'; allowed: {string.Join(", ", known)}");
+        }
+
+        return names.IsEmpty
+            ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
+            : [.. names.Select(MetricCatalog.Find)];
+    }
+
+    /// <summary>Returns the axes that an old config.yaml got from <c>--axis</c>; empty if its key has them.</summary>
+    private static ImmutableArray<Axis> ReadCommentedAxes(ResolvedScenario scenario, StoredConfig stored)
+    {
+        var hasVariants = !scenario.Settings.Compare.Variants.IsEmpty;
+        ImmutableArray<Axis> axes =
+        [
+            .. stored.FindComments(AxisComment)
+                .Select(comment => Axis.Parse(string.Join('=', comment.Split(": ", 2)), new ValueOrigin(stored.File)))
+                .Where(axis => !(hasVariants && axis.Key == "scheme")),
+        ];
+        var areInKey = axes.Select(Describe).SequenceEqual(Axis.FromSweep(scenario).Select(Describe));
+        return IsFromFile(scenario, AxesKey) && !areInKey ? axes : [];
+    }
+
+    /// <summary>Returns false if an option has replaced the file's value of a key.</summary>
+    private static bool IsFromFile(ResolvedScenario scenario, string key) =>
+        scenario[key].Origin.Line > 0 || scenario[key].Origin == ValueOrigin.Default;
+
+    private static string Describe(Axis axis) => $"{axis.Key}: {string.Join(", ", ListPortableValues(axis))}";
+
+    /// <summary>Lists the values with file names in place of absolute paths, which differ between machines.</summary>
+    private static IEnumerable<string> ListPortableValues(Axis axis) => axis.Values
+        .Select(value => axis.SplitValue(value).Select(part => Path.IsPathRooted(part) ? Path.GetFileName(part) : part))
+        .Select(parts => string.Join('+', parts).ReplaceLineEndings(" "));
+}
