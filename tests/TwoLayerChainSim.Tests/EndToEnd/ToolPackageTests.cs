@@ -1,12 +1,11 @@
-using System.Xml.Linq;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using YamlDotNet.Serialization;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The program as people install it, and the version by which they cite it.</summary>
+/// <summary>The program as people install it.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Soak")]
 public sealed class ToolPackageTests : IDisposable
 {
     /// <summary>
@@ -37,7 +36,7 @@ public sealed class ToolPackageTests : IDisposable
         Works(list);
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);
         Works(_cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "compare", "feng2022", "--dry-run"));
-        Assert.Matches(@"Tool(\.\d+){4}\.nupkg$", Directory.GetFiles(packages)[0]);
+        Assert.Matches($@"Tool\.{VersionTests.Version}\.\d+\.nupkg$", Directory.GetFiles(packages)[0]);
         var doctor = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "doctor");
         Works(doctor);
         Assert.Contains("ok    figures have PNG files", doctor.Out, StringComparison.Ordinal);
@@ -48,20 +47,6 @@ public sealed class ToolPackageTests : IDisposable
             var trace = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "--version").Error;
             Assert.Matches(@"TRUSTED_PLATFORM_ASSEMBLIES = .*/runtimes/[^:]*/TwoLayerChainSim\.Model\.dll", trace);
         }
-    }
-
-    [Fact]
-    public void The_version_is_the_same_in_every_file()
-    {
-        var version = XDocument.Load(Path.Combine(SourceTree.Root, "Directory.Build.props")).Descendants("Version")
-            .Single().Value;
-        var citation = new DeserializerBuilder().Build()
-            .Deserialize<Dictionary<string, object>>(File.ReadAllText(Path.Combine(SourceTree.Root, "CITATION.cff")));
-        var changes = File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md"));
-
-        Assert.Equal(version, citation["version"]);
-        Assert.Contains($"\n## {version} ({citation["date-released"]})\n", changes, StringComparison.Ordinal);
-        Assert.StartsWith(version, _cli.Run("--version").Out, StringComparison.Ordinal);
     }
 
     public void Dispose() => _cli.Dispose();

@@ -8,16 +8,27 @@ namespace TwoLayerChainSim.Tests.Support;
 /// </summary>
 internal static class GoldenFile
 {
+    private const int MaxShownLines = 20;
+
+    /// <summary>True if the tests write the files that they otherwise compare.</summary>
+    public static bool IsUpdating { get; } = Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
+
     public static void AssertEqual(string name, string actual)
     {
         var path = Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", name);
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (IsUpdating)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             File.WriteAllText(path, actual);
         }
 
         Assert.True(File.Exists(path), $"{path} is missing; run the test once with UPDATE_GOLDEN=1 and review it");
-        Assert.Equal(File.ReadAllText(path), actual);
+        var expected = File.ReadAllText(path);
+        var removed = expected.Split('\n').Except(actual.Split('\n')).Select(line => $"- {line}");
+        var added = actual.Split('\n').Except(expected.Split('\n')).Select(line => $"+ {line}");
+        Assert.True(
+            expected == actual,
+            $"{name} differs; if that is intended, run the test with UPDATE_GOLDEN=1\n"
+                + string.Join('\n', removed.Take(MaxShownLines).Concat(added.Take(MaxShownLines))));
     }
 }
