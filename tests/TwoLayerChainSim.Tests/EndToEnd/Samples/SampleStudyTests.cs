@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using TwoLayerChainSim.Cli;
+using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Support;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The promises that all commands share, tested on one small study of each kind.</summary>
+[Trait("Category", "EndToEnd")]
+public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private static readonly ConcurrentDictionary<string, (CliResult Result, string? Folder)> Finished = new();
+
+    public static TheoryData<string> Studies => [.. SampleStudy.All.Select(study => study.Name)];
+
+    /// <summary>The studies that write a config.yaml. One scheme stands for the others.</summary>
+    public static TheoryData<string> StudiesWithConfig =>
+    [
+        .. SampleStudy.All.Where(study => study.WritesResults)
+            .DistinctBy(study => study.Input.Contains("--scheme") ? "run" : study.Name).Select(study => study.Name),
+    ];
+
+    [Theory]
+    [MemberData(nameof(Studies))]
+    public void The_answer_and_the_numbers_are_those_of_the_snapshot(string name)
+    {
+        var (result, folder) = RunOnce(name);
+
+        GoldenFile.AssertEqual($"answers/{name}.txt", Snapshot.Write(Find(name), result, folder));
+    }
+
+    [Theory]
+    [MemberData(nameof(StudiesWithConfig))]
+    public void The_config_of_a_result_gives_the_same_files_again(string name)
+    {
+        var (first, folder) = RunOnce(name);
+        var again = scratch.NewFolder();
+
+        var result = Run([.. Find(name).Command, Path.Combine(folder!, "config.yaml"), "--output", again]);
+
+        Assert.True(result.ExitCode == first.ExitCode, result.Error);
+        Assert.Equal(ListFiles(folder!), ListFiles(again));
+
+        // calibrated.yaml lists the keys that its input lists, and the manifest has its hash.
+        IEnumerable<string> ListFiles(string results) => ResultFolderCheck.Hashes(results)
+            .Where(file => name != "calibrate" || file.Key is not ("calibrated.yaml" or "manifest.json"))
+            .Select(file => $"{file.Key} {file.Value}");
+    }
+
+    [Fact]
+    public void Every_command_that_answers_a_question_has_a_sample()
+    {
+        var answering = CommandCatalog.Create(terminal: null!, interruption: null!, runner: null!)
+            .Select(command => command.Create())
+            .Where(command => command.Options.Contains(SharedOptions.Verbose))
+            .Select(command => command.Name);
+
+        // The command collect repeats another command, and its own tests compare the two.
+        Assert.Equal(["collect"], answering.Except(SampleStudy.All.Select(study => study.Command[0])));
+    }
+
+    [Fact]
+    public void Every_snapshot_has_a_sample() => Assert.Equal(
+        SampleStudy.All.Select(study => study.Name).Order(),
+        Directory.GetFiles(Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", "answers"))
+            .Select(Path.GetFileNameWithoutExtension).Order());
+
+    private static SampleStudy Find(string name) => SampleStudy.All.Single(study => study.Name == name);
+
+    private static CliResult Run(string[] words) => InProcessCli.RunAsTyped([.. words.Select(SampleStudy.Resolve)]);
+
+    private (CliResult Result, string? Folder) RunOnce(string name) => Finished.GetOrAdd(name, _ =>
+    {
+        var study = Find(name);
+        var folder = study.WritesResults ? scratch.NewFolder() : null;
+        string[] output = folder is null ? [] : ["--output", folder];
+        return (Run([.. study.Command, .. study.Input, .. output]), folder);
+    });
+}
