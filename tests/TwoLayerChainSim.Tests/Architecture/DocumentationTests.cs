@@ -11,8 +11,8 @@ public class DocumentationTests
 
     private static IEnumerable<string> Paths => Directory
         .EnumerateFiles(SourceTree.Root, "*.md", SearchOption.AllDirectories)
-        .Select(path => Path.GetRelativePath(SourceTree.Root, path))
-        .Where(path => !Regex.IsMatch(path, @"(^|/)(bin|obj|output)/"))
+        .Select(path => Path.GetRelativePath(SourceTree.Root, path).Replace('\\', '/'))
+        .Where(path => !Regex.IsMatch(path, @"(^|/)(bin|obj|output|\.ci)/"))
         .Order(StringComparer.Ordinal);
 
     [Theory]
@@ -89,12 +89,23 @@ public class DocumentationTests
     }
 
     [Fact]
-    public void CI_runs_the_test_command_of_the_README()
+    public void CI_runs_the_test_command_of_the_README_and_then_the_soak_tests()
     {
         var command = Regex.Match(Read("README.md"), "^dotnet test[^#\n]*", RegexOptions.Multiline).Value.Trim();
 
         Assert.NotEmpty(command);
-        Assert.Contains(command, Read(".ci/run").Split('\n'));
+        Assert.Contains($"\n{command}\n{command} --no-build -s tests/soak.runsettings\n", Read(".ci/run"));
+    }
+
+    [Fact]
+    public void The_GitHub_workflow_runs_the_first_commands_of_the_README()
+    {
+        var commands = Regex.Matches(Read("README.md").Split("```")[1], "^dotnet[^#\n]*", RegexOptions.Multiline);
+
+        Assert.Equal(2, commands.Count);
+        Assert.All(
+            commands.Select(command => command.Value.Trim()).Append(".ci/run"),
+            command => Assert.Contains($"- run: {command}\n", Read(".github/workflows/ci.yml")));
     }
 
     [Fact]

@@ -11,10 +11,11 @@ internal static class SourceTree
     public static IEnumerable<(string Path, string Text)> CSharpFiles(params string[] folders) =>
         folders.SelectMany(folder => Directory.EnumerateFiles(
                 Path.Combine(Root, folder), "*.cs", SearchOption.AllDirectories))
+            .Select(path => path.Replace('\\', '/'))
             .Where(path =>
                 !path.Contains("/obj/", StringComparison.Ordinal) && !path.Contains("/bin/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal)
-            .Select(path => (Path.GetRelativePath(Root, path), File.ReadAllText(path)));
+            .Select(path => (Path.GetRelativePath(Root, path).Replace('\\', '/'), File.ReadAllText(path)));
 
     private static string FindRoot()
     {

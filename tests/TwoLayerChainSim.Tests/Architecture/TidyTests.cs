@@ -65,6 +65,19 @@ public class TidyTests
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }
 
+    /// <summary>Without the category, the soak tests would never run a class at its full size.</summary>
+    [Fact]
+    public void Test_classes_have_the_scaled_trait_exactly_when_they_scale()
+    {
+        var wrong =
+            from file in SourceTree.CSharpFiles("tests/TwoLayerChainSim.Tests")
+            where file.Path.EndsWith("Tests.cs", StringComparison.Ordinal)
+            let hasTrait = file.Text.Contains("[Trait(\"Category\", \"Scaled\")]", StringComparison.Ordinal)
+            where hasTrait != Regex.IsMatch(file.Text, @"Soak\.(Scale|IsOn)|RandomScenario\.Some")
+            select file.Path;
+        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+    }
+
     /// <summary>Tells whether a line lies in a raw string literal, where a line break would change the text.</summary>
     private static bool IsInRawString(string source, int lineNumber) =>
         source.Split('\n').Take(lineNumber - 1).Sum(line => Regex.Count(line, "\"{3}")) % 2 == 1;

@@ -70,21 +70,12 @@ internal sealed class CliRunner : IDisposable
 
     private Process StartProgram(string program, string[] arguments)
     {
-        // Below a shell's background job SIGINT is ignored by inheritance; env gives it its meaning back.
-        var start = new ProcessStartInfo("env")
-        {
-            WorkingDirectory = Folder,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            UseShellExecute = false,
-        };
-        start.ArgumentList.Add("--default-signal=INT");
-        start.ArgumentList.Add(program);
-        foreach (var argument in arguments)
-        {
-            start.ArgumentList.Add(argument);
-        }
-
+        // Below a shell's background job SIGINT is ignored by inheritance; GNU env gives it its meaning back.
+        var start = OperatingSystem.IsLinux()
+            ? new ProcessStartInfo("env", ["--default-signal=INT", program, .. arguments])
+            : new ProcessStartInfo(program, arguments);
+        start.WorkingDirectory = Folder;
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
         foreach (var (name, value) in Environment)
         {
             start.Environment[name] = value;

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// allowed; nothing is written.
 /// </summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The first minutes with the program, as child processes.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class FirstContactTests : IDisposable
 {
     private readonly CliRunner _cli = new();

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>A result folder never harms what is there, and a disk that refuses is explained.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Mount = "mount -t tmpfs -o size=48k,mode=700 tmpfs small";

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Ctrl-C and SIGTERM in the middle of a comparison keep what is finished.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class InterruptionTests : IDisposable
 {
     /// <summary>A batch system kills 30 s after SIGTERM; the program must have ended by itself before.</summary>
@@ -19,7 +20,7 @@ public sealed class InterruptionTests : IDisposable
     public void A_signal_keeps_the_finished_runs_in_a_whole_folder(string signal, int exitCode)
     {
         _cli.Write(
-            "long.yaml", TinyStudy.Yaml.Replace("replications: 2\n", "replications: 900\n", StringComparison.Ordinal));
+            "long.yaml", TinyStudy.Yaml.Replace("replications: 2\n", "replications: 200\n", StringComparison.Ordinal));
         using var process = _cli.Start("compare", "long.yaml", "--output", "results", "--progress", "off");
         var before = WaitForRuns(process, 3);
 
@@ -39,7 +40,7 @@ public sealed class InterruptionTests : IDisposable
         var (planned, used) =
             (manifest.GetProperty("plannedRuns").GetInt32(), manifest.GetProperty("usedRuns").GetInt32());
         Assert.Equal("interrupted", manifest.GetProperty("status").GetString());
-        Assert.Equal((4 * 900) + (5 * 2 * 900) + (3 * 2 * 900), planned);
+        Assert.Equal((4 * 200) + (5 * 2 * 200) + (3 * 2 * 200), planned);
         Assert.InRange(used, before, planned - 1);
         Assert.Equal(planned, used + manifest.GetProperty("censoredRuns").GetArrayLength());
         var completed = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"))

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command of deploy/kubernetes/study.yaml, with a process as the stand-in for each pod.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class KubernetesJobTests
 {
     private const string Locks = "/proc/locks";

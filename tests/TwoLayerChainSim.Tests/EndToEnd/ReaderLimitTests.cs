@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>No file fills the memory: every reader has a limit and says it.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public class ReaderLimitTests
 {
     private const string Endless = "/dev/zero";

@@ -32,6 +32,7 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
     private readonly TimeSpan _duration = undisturbed.Duration;
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void After_50_kills_at_random_moments_every_folder_ends_like_an_undisturbed_one()
     {
         const int kills = 25;

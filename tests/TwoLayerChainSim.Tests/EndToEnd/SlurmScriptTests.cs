@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>deploy/slurm/study.sh with stand-ins for Slurm's commands; try.sh beside it uses a real Slurm.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class SlurmScriptTests
 {
     [Theory]

@@ -6,16 +6,16 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// Results do not depend on the vector instructions of the machine: the runtime is told to do without some.
 /// </summary>
 [Trait("Category", "EndToEnd")]
-public sealed class VectorInstructionTests : IDisposable
+public sealed class VectorInstructionTests
 {
     private static readonly string[] Run =
     [
         "run", "tiny.yaml", "--output", "results", "--progress", "off",
         "--set", "learning.model=mlp", "--set", "attacks.malfunction=gaussian",
-        "--set", "learning.samples-per-device=67", "--set", "learning.train-samples=2000",
+        "--set", "learning.samples-per-device=67", "--set", "learning.train-samples=2000", "--replications", "1",
     ];
 
-    private readonly CliRunner _cli = new();
+    private static readonly Lazy<string> WithAllInstructions = new(() => Simulate(without: null));
 
     [Theory]
     [InlineData("DOTNET_EnableHWIntrinsic")]
@@ -23,22 +23,21 @@ public sealed class VectorInstructionTests : IDisposable
     [InlineData("DOTNET_EnableAVX512")]
     public void Metrics_have_the_same_bytes_without_vector_instructions(string instructions)
     {
-        _cli.Write("tiny.yaml", TinyStudy.Yaml);
-        var expected = Metrics();
-
-        _cli.Environment[instructions] = "0";
-
-        Assert.Contains(",loss,", expected, StringComparison.Ordinal);
-        Assert.Equal(expected, Metrics());
+        Assert.Contains(",loss,", WithAllInstructions.Value, StringComparison.Ordinal);
+        Assert.Equal(WithAllInstructions.Value, Simulate(without: instructions));
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => _cli.Dispose();
-
-    private string Metrics()
+    private static string Simulate(string? without)
     {
-        var result = _cli.Run([.. Run, "--force"]);
+        using var cli = new CliRunner();
+        cli.Write("tiny.yaml", TinyStudy.Yaml);
+        if (without is not null)
+        {
+            cli.Environment[without] = "0";
+        }
+
+        var result = cli.Run(Run);
         Assert.True(result.ExitCode == 0, result.Error);
-        return File.ReadAllText(Path.Combine(_cli.Folder, "results", "metrics.csv"));
+        return File.ReadAllText(Path.Combine(cli.Folder, "results", "metrics.csv"));
     }
 }

@@ -7,7 +7,6 @@ namespace TwoLayerChainSim.Tests.Papers;
 /// <summary>
 /// Checks that no verdict is hard-coded: inputs for which the formulas give another answer change the verdict.
 /// </summary>
-[Trait("Category", "Slow")]
 public class ClaimCanaryTests
 {
     private static readonly ReproductionSettings Few = new() { Replications = 10 };
@@ -128,6 +127,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Robust_rules_win_only_where_labels_are_flipped()
     {
         const string claim = "robust rules are more accurate", reading = "multi-krum, last round";
@@ -138,6 +138,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Edge_servers_slow_learning_down_only_by_their_smaller_shares()
     {
         const string claim = "the slower they converge", reading = "105 servers";

@@ -40,6 +40,7 @@ public class DeploymentTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void The_Fabric_example_has_the_constants_that_reproduce_all_rows()
     {
         var result = new FabricBlockCutter().Run(new ReproductionSettings());

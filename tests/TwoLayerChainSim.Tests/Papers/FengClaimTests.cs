@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Tests.Papers;
 /// <summary>
 /// Checks that the verdicts on Feng et al. come from runs: small runs give them, and other scenarios change them.
 /// </summary>
-[Trait("Category", "Slow")]
+[Trait("Category", "Soak")]
 public class FengClaimTests
 {
     private static readonly string[] Small = ["compare.delay-devices=[2, 10]", "compare.delay-replications=6"];

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Papers;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Papers;
 
@@ -8,12 +9,12 @@ namespace TwoLayerChainSim.Tests.Papers;
 /// Checks that docs/reproduce.md matches the program; UPDATE_GOLDEN=1 rewrites it. Slow figures are skipped here: the
 /// command <c>reproduce --all</c> writes them and reports changed verdicts.
 /// </summary>
-[Trait("Category", "Slow")]
 public class ReproductionPageTests
 {
     private static readonly string Page = Path.Combine(SourceTree.Root, ReproductionPage.FileName);
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void The_page_has_the_verdicts_of_the_program()
     {
         var settings = new ReproductionSettings();
@@ -24,7 +25,7 @@ public class ReproductionPageTests
             : Section(one, settings)).ToArray();
         Assert.DoesNotContain("", sections);
         var expected = ReproductionPage.Replace(page, string.Concat(sections))!;
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(Page, expected);
         }

@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Papers;
 
 /// <summary>Points of the reproduced figures against independently computed values.</summary>
-[Trait("Category", "Slow")]
 public class ReproductionReferenceTests
 {
     private const double Relative = 1e-9;
@@ -102,6 +101,7 @@ public class ReproductionReferenceTests
 
     /// <summary>The other reproductions are checked for completeness in <see cref="ReproductionPageTests"/>.</summary>
     [Fact]
+    [Trait("Category", "Soak")]
     public void Every_scenario_based_reproduction_is_complete()
     {
         var least = new ReproductionSettings

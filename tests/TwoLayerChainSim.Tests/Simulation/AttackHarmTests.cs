@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// Every attack harms whom nothing defends, in each of three worlds, and the mechanisms of the two-layer scheme stop
 /// it. These are facts about mechanisms on a small problem, not the accuracies of the paper.
 /// </summary>
-[Trait("Category", "Slow")]
 public class AttackHarmTests
 {
     private static readonly string[] Learning =

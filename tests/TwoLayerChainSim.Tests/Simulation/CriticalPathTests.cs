@@ -8,7 +8,6 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// Properties of the critical path: it sums to the delay, recording it changes no result, and slowing a step on it
 /// lengthens the episode by the same time.
 /// </summary>
-[Trait("Category", "Slow")]
 public class CriticalPathTests
 {
     private const double Slower = 1e-6;

@@ -11,7 +11,6 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// <summary>
 /// Runs learn from the files that a scenario names: the keys learning.data and learning.data-directory.
 /// </summary>
-[Trait("Category", "Slow")]
 public sealed class DataFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("images").FullName;
@@ -35,6 +34,7 @@ public sealed class DataFileTests : IDisposable
     /// As many bytes as 684,785 images of 28 x 28 pixels have. Memory that is only read costs nothing.
     /// </summary>
     [Fact]
+    [Trait("Category", "Soak")]
     public void A_training_set_of_2_GiB_has_a_hash()
     {
         var one = new LabelledImages([0], [0], featureCount: 1, classCount: 2);

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Every key of a scenario changes a number: no knob is disconnected.</summary>
-[Trait("Category", "Slow")]
 public class SensitivityTests
 {
     /// <summary>Keys that change no number, and why.</summary>

@@ -22,7 +22,7 @@ internal static class CommandPage
         var output = InProcessCli.RunAsTyped([.. arguments, .. options]).Out;
         var expected = GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!;
 
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(path, expected);
         }

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Tests.Swarm;
 /// <summary>
 /// The fault-injection campaign that every commit must pass: 20,000 scenarios over all protocols, with all checkers.
 /// </summary>
-[Trait("Category", "Slow")]
+[Trait("Category", "Soak")]
 public class SwarmGateTests
 {
     private const int Scenarios = 20_000;

@@ -6,7 +6,6 @@ using TwoLayerChainSim.Swarm;
 namespace TwoLayerChainSim.Tests.Swarm;
 
 /// <summary>The verdicts of single scenarios, the liveness deadline, and explicitly listed message faults.</summary>
-[Trait("Category", "Slow")]
 public class SwarmRunnerTests
 {
     private static readonly CommitteeProtocol Pbft = ConsensusCatalog.FindCommittee("pbft");

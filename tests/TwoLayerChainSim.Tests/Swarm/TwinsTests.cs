@@ -7,7 +7,6 @@ namespace TwoLayerChainSim.Tests.Swarm;
 /// The Twins schedules: their number matches Burnside's lemma, a sample passes on every protocol, and they find a
 /// planted bug.
 /// </summary>
-[Trait("Category", "Slow")]
 public class TwinsTests
 {
     private const int SampleEvery = 500;
@@ -37,6 +36,7 @@ public class TwinsTests
     [InlineData("hotstuff")]
     [InlineData("mysticeti")]
     [InlineData("sailfish")]
+    [Trait("Category", "Soak")]
     public void No_sampled_schedule_breaks_a_protocol(string protocol)
     {
         var report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(4, SampleEvery, 2);
@@ -46,6 +46,7 @@ public class TwinsTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void A_quorum_of_2f_is_found_among_the_schedules()
     {
         var pbft = ConsensusCatalog.FindCommittee("pbft");

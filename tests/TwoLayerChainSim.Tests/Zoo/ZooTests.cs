@@ -4,6 +4,7 @@ using System.Text;
 using TwoLayerChainSim.Swarm;
 using TwoLayerChainSim.Swarm.Shrinking;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 
@@ -11,7 +12,6 @@ namespace TwoLayerChainSim.Tests.Zoo;
 /// Mutation tests of the checkers: every planted bug is found by the expected checker, in runs that pass without the
 /// bug. Golden/zoo.md lists the bugs and their checkers; UPDATE_GOLDEN=1 regenerates it.
 /// </summary>
-[Trait("Category", "Slow")]
 public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 {
     private static readonly IReadOnlyList<PlantedBug> InProtocols =
@@ -26,6 +26,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
+    [Trait("Category", "Soak")]
     public void A_bug_in_a_protocol_is_found(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
@@ -42,6 +43,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
+    [Trait("Category", "Soak")]
     public void A_failure_shrinks_to_a_few_faults_and_replicas(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
@@ -54,6 +56,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
+    [Trait("Category", "Soak")]
     public void A_shrunk_record_fails_in_the_same_way_when_read_from_its_file(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);
@@ -64,11 +67,12 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void The_table_of_the_zoo_is_up_to_date()
     {
         var path = Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", "zoo.md");
         var table = Table();
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(path, table);
         }

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
 using TwoLayerChainSim.Tests.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Calibration;
 
@@ -29,7 +30,7 @@ public class CalibrateTests : ResultScratch
                 ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
                 : command.Value;
         });
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(path, page);
         }

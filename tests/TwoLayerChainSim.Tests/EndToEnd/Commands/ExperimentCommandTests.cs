@@ -5,6 +5,7 @@ namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What compare and run make of an experiment: output, exit codes, signals.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class ExperimentCommandTests : IDisposable
 {
     private readonly CliRunner _cli = new() { Program = typeof(ScriptedProgram).Assembly.Location };

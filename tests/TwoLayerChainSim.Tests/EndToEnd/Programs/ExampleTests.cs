@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>The files of the folder examples, as they stand.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public sealed class ExampleTests : IDisposable
 {
     private static readonly string Examples = Path.Combine(SourceTree.Root, "examples");
@@ -17,7 +18,7 @@ public sealed class ExampleTests : IDisposable
         "compare.delay-devices=[5]",
         "--set", "compare.accuracy-schemes=[two-layer, vanilla-plain]", "--set",
         "compare.delay-schemes=[vanilla-plain]",
-        "--set", "learning.samples-per-device=60", "--progress", "off",
+        "--set", "learning.samples-per-device=60", "--set", "network.devices-per-mec=4", "--progress", "off",
     ];
 
     private readonly CliRunner _cli = new();
@@ -37,6 +38,7 @@ public sealed class ExampleTests : IDisposable
     public void A_model_in_PyTorch_runs_through_compare() => Compares("my-model.yaml", "torch", leastAccuracy: 0.1);
 
     [PythonFact("numpy, pandas")]
+    [Trait("Category", "Soak")]
     public void A_study_from_Python_prints_its_answer_and_a_table()
     {
         UsePython("numpy, pandas");
@@ -63,6 +65,7 @@ public sealed class ExampleTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void A_scheme_and_a_SimSharp_process_in_one_file_each_run_from_a_package_in_an_empty_folder()
     {
         var feed = Path.Combine(_cli.Folder, "feed");

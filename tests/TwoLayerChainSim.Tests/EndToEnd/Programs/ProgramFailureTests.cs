@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Whatever a learning program does wrong: a message that says it, nothing lost, no process left.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public class ProgramFailureTests
 {
     [PythonTheory]

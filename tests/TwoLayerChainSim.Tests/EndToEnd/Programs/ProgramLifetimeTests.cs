@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>A learning program exits normally, leaves no process behind, and cannot block the simulator.</summary>
 [Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
 public class ProgramLifetimeTests
 {
     /// <summary>Python code that starts children which inherit the pipes, and records them as started.</summary>

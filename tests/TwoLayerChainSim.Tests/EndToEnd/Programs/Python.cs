@@ -13,6 +13,13 @@ internal static class Python
     /// <summary>The modules that .ci/run installs.</summary>
     private static readonly string[] ModulesInCi = ["numpy", "pandas", "torch"];
 
+    /// <summary>It imports none of the modules, because importing PyTorch takes seconds.</summary>
+    private const string Probe = """
+        import importlib.util, sys
+        assert all(importlib.util.find_spec(name.strip()) for name in sys.argv[1].split(","))
+        print(sys.executable)
+        """;
+
     private static readonly ConcurrentDictionary<string, string?> Interpreters = new();
 
     /// <summary>The interpreter that has numpy; null for none.</summary>
@@ -42,7 +49,7 @@ internal static class Python
         try
         {
             using var process =
-                Process.Start(new ProcessStartInfo(name, ["-c", $"import sys, {modules}; print(sys.executable)"])
+                Process.Start(new ProcessStartInfo(name, ["-c", Probe, modules])
                 {
                     RedirectStandardOutput = true,
                     RedirectStandardError = true,

@@ -5,7 +5,6 @@ using TwoLayerChainSim.Experiments.Reports;
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
 /// <summary>Tests that a table never mixes two models: a study that another build began is not resumed.</summary>
-[Trait("Category", "Slow")]
 public sealed class BuildTests : ResultScratch
 {
     private const string Commit = "63fe587aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";

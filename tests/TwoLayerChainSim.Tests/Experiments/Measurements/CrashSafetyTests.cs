@@ -9,7 +9,6 @@ namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 /// journalled run readable.
 /// </summary>
 /// <remarks>Each test repeats <see cref="CrashSample"/> with a failure at step k, for every k.</remarks>
-[Trait("Category", "Slow")]
 public class CrashSafetyTests
 {
     private static readonly IReadOnlyDictionary<string, byte[]> Undisturbed = UndisturbedFiles(out StepsOfARun);
@@ -50,6 +49,7 @@ public class CrashSafetyTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait("Category", "Soak")]
     public void After_two_kills_at_any_step_a_resumed_run_gives_the_undisturbed_files(bool powerIsLost)
     {
         for (var k = 0; k < StepsOfARun; k++)

@@ -5,7 +5,6 @@ using TwoLayerChainSim.Tests.Architecture;
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
 /// <summary>Tests of the table of keys, the key reference and the shipped scenarios.</summary>
-[Trait("Category", "Slow")]
 public class ScenarioKeysTests
 {
     [Fact]
@@ -65,6 +64,7 @@ public class ScenarioKeysTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Every_shipped_scenario_is_valid()
     {
         var files = Directory.GetFiles(Path.Combine(SourceTree.Root, "topologies"), "*.yaml");

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Json.Schema;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
 using YamlDotNet.Serialization;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
@@ -20,7 +21,7 @@ public class ScenarioSchemaTests
     public void The_schema_file_is_up_to_date()
     {
         var file = Path.Combine(Folder, ScenarioSchema.FileName);
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(file, ScenarioSchema.ToJson());
         }

@@ -5,10 +5,12 @@ using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
 /// <summary>Consensus over a backbone in which two nodes have the same location.</summary>
+[Trait("Category", "Scaled")]
 public class OnePlaceTests
 {
     private static readonly int[] Sizes = [4, 5, 7, 10];
@@ -19,7 +21,7 @@ public class OnePlaceTests
     [MemberData(nameof(Protocols))]
     public void M23_colocated_nodes_are_interchangeable(string protocol)
     {
-        for (var replication = 0; replication < 50; replication++)
+        for (var replication = 0; replication < Soak.Scale(50); replication++)
         {
             var (graph, a, b) = Graph(replication);
             ImmutableArray<int> nodes = [.. Enumerable.Range(0, graph.Nodes.Length)];

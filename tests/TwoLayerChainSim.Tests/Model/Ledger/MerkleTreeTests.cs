@@ -6,7 +6,6 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Tests.Model.Ledger;
 
-[Trait("Category", "Slow")]
 public class MerkleTreeTests
 {
     [Fact] // RFC 6962, section 2.1.
@@ -41,16 +40,16 @@ public class MerkleTreeTests
 
     [Fact]
     public void Every_proof_verifies_its_transaction_and_no_other() =>
-        Prop.ForAll(Gen.Choose(1, 40).ToArbitrary(), count =>
+        Assert.All(Enumerable.Range(1, 40), count =>
         {
             var list = Transactions(count);
             var root = MerkleTree.ComputeRoot(list);
-            return Enumerable.Range(0, count).All(index =>
+            for (var index = 0; index < count; index++)
             {
                 var proof = MerkleTree.Prove(list, index);
-                return Enumerable.Range(0, count).All(other => proof.Verify(list[other], root) == (other == index));
-            });
-        }).QuickCheckThrowOnFailure();
+                Assert.Equal([index], Enumerable.Range(0, count).Where(other => proof.Verify(list[other], root)));
+            }
+        });
 
     [Fact]
     public void A_proof_with_a_changed_sibling_or_length_fails()

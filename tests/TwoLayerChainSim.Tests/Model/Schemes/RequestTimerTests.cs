@@ -3,17 +3,18 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Tests.Model.Consensus;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
 /// <summary>
 /// A committee without a fault never changes its view, however much work its size, blocks and links make.
 /// </summary>
-[Trait("Category", "Slow")]
+[Trait("Category", "Scaled")]
 public class RequestTimerTests
 {
     /// <summary>More messages than this take too long for a test.</summary>
-    private const long MessagesMax = 200_000;
+    private static readonly int MessagesMax = Soak.IsOn ? 200_000 : 10_000;
 
     public static TheoryData<string> Committees => ConsensusSelectionTests.Committees;
 
@@ -49,6 +50,7 @@ public class RequestTimerTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void A_thousand_replicas_that_all_talk_to_all_decide_in_the_first_view() => Decides("pbft", 1_000);
 
     [Fact]

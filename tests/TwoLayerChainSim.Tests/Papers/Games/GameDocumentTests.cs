@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Papers.Games;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Papers.Games;
 
@@ -14,7 +15,7 @@ public class GameDocumentTests
     public void The_page_has_the_keys_of_the_program()
     {
         var expected = GameDocument.Replace(File.ReadAllText(Page))!;
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(Page, expected);
         }

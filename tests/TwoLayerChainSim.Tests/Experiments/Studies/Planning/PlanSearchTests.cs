@@ -7,7 +7,6 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 
 /// <summary>The search against questions whose answers are known.</summary>
-[Trait("Category", "Slow")]
 public class PlanSearchTests
 {
     private const int Budget = 20_000;

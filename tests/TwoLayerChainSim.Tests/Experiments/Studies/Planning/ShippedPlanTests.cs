@@ -24,6 +24,7 @@ public class ShippedPlanTests
     [InlineData("plan-shards", 1, true)]
     [InlineData("plan-backhaul", 1, false)]
     [InlineData("plan-backhaul", 2, true)]
+    [Trait("Category", "Soak")]
     public void The_answer_holds_for_other_block_limits_windows_and_seeds(string plan, int shards, bool isMet) =>
         Assert.All(Others, other =>
         {
@@ -40,6 +41,7 @@ public class ShippedPlanTests
     [Theory]
     [InlineData(1, false)]
     [InlineData(2, true)]
+    [Trait("Category", "Soak")]
     public void The_answer_for_5000_devices_holds_for_other_settings(int shards, bool isMet) =>
         Assert.All(Others[..2], other =>
         {

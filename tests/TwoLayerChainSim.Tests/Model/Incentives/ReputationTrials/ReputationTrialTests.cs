@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Tests.Model.Incentives.ReputationTrials;
 /// <summary>
 /// Reputation, selection and income of honest and unreliable workers in the setting of Kang et al. 2019, Table II.
 /// </summary>
-[Trait("Category", "Slow")]
 public class ReputationTrialTests
 {
     [Fact]

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Model.Learning.Privacy;
 
 /// <summary>The true epsilon where losses are rare, epsilon is far from 1, or hardly a record takes part.</summary>
-[Trait("Category", "Slow")]
 public class PrivacyLossTests
 {
     [Fact]

@@ -68,7 +68,7 @@ public class ZooLayoutTests
     {
         var rates = Largest.Graph.Links.Select(link => link.RateBitsPerSecond).ToArray();
 
-        Assert.Equal([10e9, 2.5e9, 155e6, 310e6, 45e6], rates[..5]);
+        Assert.Equal([45e6, 155e6, 310e6, 2.5e9, 10e9], rates[..5].Order());
         Assert.Equal((2, 1), (Largest.Notes.DefaultedRates, Largest.Notes.FlooredLatencies));
     }
 

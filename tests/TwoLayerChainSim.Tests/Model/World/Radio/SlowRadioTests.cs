@@ -7,7 +7,6 @@ namespace TwoLayerChainSim.Tests.Model.World.Radio;
 /// Transfers of thousands of coherence blocks have the distribution of the block-by-block twin and the cost of short
 /// ones.
 /// </summary>
-[Trait("Category", "Slow")]
 public class SlowRadioTests
 {
     private const int Count = 2_000;
