@@ -46,6 +46,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void A_varied_assumption_gives_the_same_answer_as_a_plan_with_that_setting()
     {
         string[] question = ["--devices", "16", "--sites", "16", "--deadline", "12s"];

@@ -96,6 +96,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void The_documented_output_matches_the_command() =>
         CommandPage.AssertIsTrue(
             "planning.md", "--output", Path.Combine(study.NewFolder(), "results"), "--progress", "off");

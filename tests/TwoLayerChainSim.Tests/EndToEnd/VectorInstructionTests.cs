@@ -21,6 +21,7 @@ public sealed class VectorInstructionTests
     [InlineData("DOTNET_EnableHWIntrinsic")]
     [InlineData("DOTNET_EnableAVX2")]
     [InlineData("DOTNET_EnableAVX512")]
+    [Trait("Category", "Soak")]
     public void Metrics_have_the_same_bytes_without_vector_instructions(string instructions)
     {
         Assert.Contains(",loss,", WithAllInstructions.Value, StringComparison.Ordinal);

@@ -15,6 +15,7 @@ public sealed class GameCommandTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Examples))]
+    [Trait("Category", "Soak")]
     public void Each_example_game_is_reproducible_from_its_stored_configuration(string kind)
     {
         var result = Play(kind, "a");

@@ -35,6 +35,7 @@ public sealed class ExampleTests : IDisposable
     public void A_table_of_ones_own_runs_through_compare() => Compares("my-table.yaml", "numpy", leastAccuracy: 0.6);
 
     [PythonFact("torch")]
+    [Trait("Category", "Soak")]
     public void A_model_in_PyTorch_runs_through_compare() => Compares("my-model.yaml", "torch", leastAccuracy: 0.1);
 
     [PythonFact("numpy, pandas")]

@@ -23,6 +23,7 @@ public class LearningProgramTests
         """;
 
     [PythonFact]
+    [Trait("Category", "Soak")]
     public void Every_scheme_learns_with_a_program_and_any_number_of_threads_gives_the_same_bytes()
     {
         using var folder = new ProgramFolder();

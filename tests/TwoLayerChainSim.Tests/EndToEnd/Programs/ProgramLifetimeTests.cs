@@ -42,6 +42,7 @@ public class ProgramLifetimeTests
     [PythonTheory]
     [InlineData("os.kill(os.getpid(), 9)", "10 h", "it ended with exit code 137")]
     [InlineData("time.sleep(1000)", "5 s", "no answer within 5 s")]
+    [Trait("Category", "Soak")]
     public void A_failure_is_reported_although_children_keep_the_pipes_open(
         string fault, string timeout, string message)
     {

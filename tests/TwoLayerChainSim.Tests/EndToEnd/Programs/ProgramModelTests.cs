@@ -123,6 +123,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "Soak")]
     public void A_frozen_layer_that_training_changes_from_the_start_is_transmitted()
     {
         using var study = new ToyStudy(
@@ -139,6 +140,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "Soak")]
     public void Frozen_layers_must_stay_the_same_in_training_and_in_all_processes()
     {
         static string RunWith(string change)
@@ -164,6 +166,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "Soak")]
     public void Operations_of_PyTorch_layers_are_measured_over_all_passes()
     {
         using var study = new ToyStudy(
