@@ -61,7 +61,6 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     {
         if (Causes is { } causes)
         {
-            // Apply any what-if factor to the delay, and record the activity as the cause of the event scheduled below.
             delay = causes.Changed(cause, delay);
             causes.Expect(causes.Current, Now + delay, cause);
         }
@@ -99,8 +98,6 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
             await completion;
         }
 
-        // If causes are recorded, note which completion came second to last. It limits the time that a faster last
-        // activity could have saved.
         Completion.RecordRunnerUp(completions);
     }
 
@@ -146,10 +143,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     /// Runs independent parts of a model to completion, each on its own built-in calendar that starts now. Small
     /// calendars fit in the processor cache, and the parts can run in parallel.
     /// </summary>
-    /// <remarks>
-    /// A part here is a piece of the simulated model, such as the uploads of one cell. The clock of this simulator does
-    /// not advance.
-    /// </remarks>
+    /// <remarks>The clock of this simulator does not advance.</remarks>
     /// <param name="parts">Number of parts.</param>
     /// <param name="begin">Schedules the first events of the part with a given index.</param>
     /// <param name="threads">Maximum number of concurrent parts, at least 1; it does not affect results.</param>

@@ -15,8 +15,8 @@ public readonly record struct Cause(string? What, int Who = Cause.Any, int Whom 
 {
     /// <summary>The value of <see cref="Who"/> or <see cref="Whom"/> if no number is given.</summary>
     /// <remarks>
-    /// In a <see cref="ResourceChange"/>, which makes a resource faster or slower, this value is a wildcard: the change
-    /// applies to all resources with the same template.
+    /// In a <see cref="ResourceChange"/>, this value is a wildcard: the change applies to all resources with the same
+    /// template.
     /// </remarks>
     public const int Any = -1;
 

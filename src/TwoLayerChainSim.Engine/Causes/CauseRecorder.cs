@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>
-/// A change that makes a resource slower or faster than its settings say, to show how the delay depends on that
-/// resource. This file calls it a what-if change; it changes no scenario key.
+/// A what-if change that makes a resource slower or faster than its settings say, to show how the delay depends on that
+/// resource.
 /// </summary>
 /// <param name="Resource">
 /// The resource's label, such as "the processor of device {0}" with a device's number. Without a number, it stands for
@@ -17,7 +17,6 @@ public sealed record ResourceChange(Cause Resource, double Factor, SimTime From 
     /// <summary>Returns true if the change applies to a resource at a given time.</summary>
     internal bool AppliesTo(Cause resource, SimTime now)
     {
-        // In a Cause, the member What is the text template. The members Who and Whom are the numbers that fill it.
         var isSameKind = resource.What == Resource.What;
         var appliesToAllOfKind = Resource.Who == Cause.Any;
         var hasSameNumbers = Resource.Who == resource.Who && Resource.Whom == resource.Whom;
@@ -145,10 +144,7 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         }
     }
 
-    /// <summary>
-    /// Records the runner-up of the current step. If a step waited for several activities, the runner-up is the one
-    /// that ended second to last. The step stores that activity's label and how much earlier it ended.
-    /// </summary>
+    /// <summary>Records the runner-up of the current step: the awaited activity that ended second to last.</summary>
     public void Second(Cause cause, SimTime at) => Current.RunnerUp = (cause, Now - at);
 
     /// <summary>

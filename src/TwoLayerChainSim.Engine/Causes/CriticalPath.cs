@@ -31,7 +31,6 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
         (Cause, SimDuration)? runnerUp = null;
         Cause note = default; // The default value means no note.
 
-        // A step is an event at the time At. Before is the earlier step that caused it.
         for (var step = last; step.At > start; step = step.Before)
         {
             if (step.Before is null)
@@ -42,7 +41,7 @@ public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
             // A step without duration gets no segment. Its note and runner-up pass to the next earlier step that has a
             // duration.
             runnerUp ??= step.RunnerUp;
-            var hasNote = note.What is not null; // The property What holds the text of a cause.
+            var hasNote = note.What is not null;
             note = hasNote ? note : step.Note;
             var time = step.At - SimTime.Max(start, step.Before.At);
             if (time == SimDuration.Zero)

@@ -110,7 +110,6 @@ public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
         _freeListHead = key.Slot;
         if (--Count == 0)
         {
-            // Return to using only the heap.
             _nearUntil = long.MaxValue;
             _bucketsUntil = long.MaxValue;
             _nextBucket = 0;

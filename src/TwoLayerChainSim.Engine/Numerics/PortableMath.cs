@@ -33,7 +33,6 @@ public static class PortableMath
             Exp(Vector256.Create<float>(values)).CopyTo(values);
         }
 
-        // Process the last, partial vector in a padded buffer.
         Span<float> rest = stackalloc float[Lanes];
         values.CopyTo(rest);
         Exp(Vector256.Create<float>(rest)).CopyTo(rest);

@@ -23,8 +23,6 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
         Require.That(!IsCompleted, "completed twice");
         IsCompleted = true;
 
-        // Causes is null unless the run records which activities caused its delays. LastName is the label of the latest
-        // labelled activity that led to this moment. Without a recorder, the label is empty (default).
         var latestActivity = simulator.Causes?.Current.LastName ?? default;
         _end = (latestActivity, simulator.Now);
         foreach (var continuation in _waiting ?? [])
@@ -43,7 +41,6 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     {
         if (completions.Count > 1)
         {
-            // Second picks the activity with the second latest end and records it.
             completions[0].Causes?.Second(completions.Select(completion => completion._end));
         }
     }

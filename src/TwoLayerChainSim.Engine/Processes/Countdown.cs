@@ -21,7 +21,6 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
     {
         if (simulator.Causes is { } causes)
         {
-            // LastName is the label of the latest activity that led to this event, such as "device 3 trained".
             var latestActivity = causes.Current.LastName;
             _ends.Add((latestActivity, causes.Now));
         }
@@ -44,8 +43,6 @@ public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandl
         await _done;
         if (_ends.Count > 1)
         {
-            // Second records the event that came second to last. The wait could not have ended before that event, even
-            // if the last one had been faster.
             simulator.Causes!.Second(_ends);
         }
     }

@@ -9,10 +9,7 @@ namespace TwoLayerChainSim.Engine;
 /// </remarks>
 public static class StableHash
 {
-    /// <summary>
-    /// Applies the SplitMix64 finaliser, a bijection of 64-bit words. Flipping one input bit flips about half of the
-    /// output bits.
-    /// </summary>
+    /// <summary>Applies the SplitMix64 finaliser, a bijection of 64-bit words.</summary>
     public static ulong Mix(ulong word)
     {
         unchecked

@@ -9,10 +9,6 @@ namespace TwoLayerChainSim.Engine;
 public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name = default)
 {
     /// <summary>For each server, the end of its latest job as a step in the chain of causes.</summary>
-    /// <remarks>
-    /// The chain of causes links each event to the event that determined its time. The simulator records it only when
-    /// it must explain a delay.
-    /// </remarks>
     private readonly CausalStep?[] _lastJob = new CausalStep?[servers];
     private readonly SimTime[] _freeAt = new SimTime[servers];
 
@@ -38,7 +34,6 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
     /// <param name="service">Its service time, not negative.</param>
     public SimTime Enter(SimDuration service)
     {
-        // Pick the server that is free first.
         var server = 0;
         for (var i = 1; i < _freeAt.Length; i++)
         {
@@ -51,11 +46,8 @@ public sealed class FifoServer(Simulator simulator, int servers = 1, Cause name 
         var start = SimTime.Max(_freeAt[server], simulator.Now);
         if (simulator.Causes is { } causes)
         {
-            // To test a suspected cause of a delay, a run may be repeated with this station's service times scaled.
             service = causes.Changed(name, service);
 
-            // Record why the job ends when it does. If it must wait, its start is caused by the preceding job. Expect
-            // adds the job's future end to the chain of causes and returns that step.
             var mustWait = start > simulator.Now;
             var causeOfStart = mustWait ? _lastJob[server]! : causes.Current;
             _lastJob[server] = causes.Expect(since: causeOfStart, end: start + service, name);
