@@ -2,9 +2,8 @@ namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>The audit of how the blocks of lower chains are anchored in an upper chain.</summary>
 /// <remarks>
-/// The lower chains are the local chains of the cells, and the upper chain is the global one. An anchor is a
-/// transaction of the upper chain that holds a lower block's digest. The blocks of a lower chain must be anchored in
-/// order of height and at most once. A block that is never anchored must be reported lost.
+/// The lower chains are the local chains of the cells, and the upper chain is the global one. The blocks of a lower
+/// chain must be anchored in order of height and at most once. A block that is never anchored must be reported lost.
 /// </remarks>
 /// <param name="lower">
 /// The lower chains, by the number of their cell's MEC node. That node sends the anchors of the chain's blocks.
@@ -23,7 +22,6 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
     /// </summary>
     public string? Check(Block block)
     {
-        // The anchors are the transactions of the kind RelayedBlock.
         foreach (var anchor in block.Transactions.Where(entry => entry.Kind == TransactionKind.RelayedBlock))
         {
             if (!lower.TryGetValue(anchor.Sender, out var chain))

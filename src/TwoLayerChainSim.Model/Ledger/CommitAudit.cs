@@ -2,9 +2,9 @@ namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>The checks on a block when it is appended to a chain.</summary>
 /// <remarks>
-/// An entry is a transaction. "Relayed" means submitted: a node passed the entry to the chain for recording in this
-/// block. There are three checks: the committee's certificate must be valid, the Merkle proof of one entry must hold,
-/// and the block must record each relayed entry exactly once.
+/// "Relayed" means submitted: a node passed the entry to the chain for recording in this block. There are three checks:
+/// the committee's certificate must be valid, the Merkle proof of one entry must hold, and the block must record each
+/// relayed entry exactly once.
 /// </remarks>
 internal static class CommitAudit
 {

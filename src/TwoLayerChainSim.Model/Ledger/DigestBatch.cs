@@ -9,12 +9,9 @@ namespace TwoLayerChainSim.Model.Ledger;
 /// per SIMD lane.
 /// </summary>
 /// <remarks>
-/// <para>
 /// This class exists for speed. .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead. A Merkle tree
 /// of a million ledger entries needs two million hashes. Without this class, a run of topologies/million.yaml with
 /// FLchain takes 1.9 times as much processor time.
-/// </para>
-/// <para>Here a block is a 64-byte piece of a padded message, not a block of a ledger.</para>
 /// </remarks>
 internal static class DigestBatch
 {
@@ -55,7 +52,7 @@ internal static class DigestBatch
                 var first = group * Lanes;
                 Hash(digests.AsSpan(first, Math.Min(Lanes, messages - first)), first, bytes, write);
             },
-            threads: messages > MaxSequentialMessages ? -1 : 1); // -1 uses all processors.
+            threads: messages > MaxSequentialMessages ? -1 : 1);
         return digests;
     }
 

@@ -26,7 +26,6 @@ public sealed class KeyRing(ulong seed)
     /// <summary>Signs one content as each of the nodes, in a batch, and returns the signature values.</summary>
     public Digest[] SignAll(ImmutableArray<int> nodes, Digest content)
     {
-        // DigestBatch hashes many inputs at once; the callback writes the i-th input.
         var secrets =
             DigestBatch.Compute(nodes.Length, SecretInputBytes, (bytes, i) => WriteSecretInput(nodes[i], bytes));
         return DigestBatch.Compute(

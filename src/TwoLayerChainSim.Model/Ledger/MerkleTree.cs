@@ -46,7 +46,6 @@ internal static class MerkleTree
     }
 
     /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
-    /// <remarks>They are hashed in parallel only if there are more than <c>MaxSequentialSubtrees</c>.</remarks>
     private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
         (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
         subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: MaxSequentialSubtrees);
