@@ -25,10 +25,7 @@ public interface IReplicaContext
     /// <summary>Number of timers of a replica.</summary>
     const int Timers = 4;
 
-    /// <summary>
-    /// Sends to one replica, or to the client. The client is an optional node outside the committee that requests a
-    /// decision and waits for the replies.
-    /// </summary>
+    /// <summary>Sends to one replica, or to the client.</summary>
     /// <param name="receiver">Index of the receiver. With n replicas, the client has the index n.</param>
     void Send(int receiver, in ConsensusMessage message);
 

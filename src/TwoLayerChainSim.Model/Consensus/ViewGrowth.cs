@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Consensus;
 
-/// <summary>The growth of the view timeout (the time that a leader gets) with the number of failed views.</summary>
+/// <summary>The growth of the view timeout with the number of failed views.</summary>
 public enum ViewGrowth
 {
     /// <summary>Exponential growth.</summary>
@@ -13,8 +13,6 @@ public enum ViewGrowth
     Linear,
 
     /// <summary>Slow exponential growth up to a maximum.</summary>
-    // The timeout stops growing after the sixth failed view. The source is the component of the Aptos blockchain that
-    // times its views, called the pacemaker.
     [Choice("Grows 1.2-fold with each failed view, up to the sixth", "Pacemaker of Aptos")]
     Capped,
 }

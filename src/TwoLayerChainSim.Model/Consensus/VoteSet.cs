@@ -58,7 +58,6 @@ public sealed class VoteSet(int replicas)
     /// <summary>Returns the votes for <paramref name="value"/> as a certificate.</summary>
     public VoteCertificate ToCertificate(VotePhase phase, int height, int view, in Digest value)
     {
-        // _choices stores the index of a value plus 1.
         var choice = IndexOf(value) + 1;
         var count = Count(value);
         var signers = ImmutableArray.CreateBuilder<int>(count);

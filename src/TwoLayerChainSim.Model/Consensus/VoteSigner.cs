@@ -58,7 +58,6 @@ public sealed class VoteSigner
         var secrets = new ulong[nodes.Count];
         for (var i = 0; i < secrets.Length; i++)
         {
-            // Prefix is the first 64 bits of a digest.
             secrets[i] = keys.GetSecret(nodes[i]).Prefix;
         }
 
@@ -117,7 +116,7 @@ public sealed class VoteSigner
         Restate(message, message with { Value = value });
 
     /// <summary>Returns this replica's proposal with another body, signed again if the original was signed.</summary>
-    /// <param name="body">The new body. Its <c>Vote</c> is the digest that replicas vote for.</param>
+    /// <param name="body">The new body.</param>
     public ConsensusMessage Restate(in ConsensusMessage message, IProposalBody body) =>
         Restate(message, message with { Value = body.Vote, Body = body });
 

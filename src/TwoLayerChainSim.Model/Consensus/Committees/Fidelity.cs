@@ -7,7 +7,6 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <summary>
 /// A former choice of the simulation's level of detail, kept for compatibility. Every message is now simulated.
 /// </summary>
-/// <remarks>The source tag "[P]" marks a choice of this project rather than of a paper.</remarks>
 public enum Fidelity
 {
     [Choice("No effect", "[P]")]
@@ -53,7 +52,7 @@ public static class PbftRound
         var application = new Application(proposal);
         var members =
             Enumerable.Range(0, request.Replicas).Select(replica => new CommitteeMember(replica, application));
-        var keys = new KeyRing(seed: 0); // The replicas' signing keys. Any seed will do.
+        var keys = new KeyRing(seed: 0);
         var wiring = new CommitteeWiring([.. members], new DelayTransport(request.Delays), keys)
         {
             Protocol = new CommitteeProtocol(

@@ -6,9 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// </summary>
 /// <remarks>
 /// The arrivals are sorted and only the next one is on the event calendar, so a broadcast to n replicas adds one
-/// calendar entry instead of n.
-/// An event token is the number that <c>Handle</c> receives. It comes from the calendar, or from a transport that
-/// schedules its own events and reports each delivery or loss.
+/// calendar entry instead of n. An event token comes from the calendar, or from a transport that schedules its own
+/// events and reports each delivery or loss.
 /// </remarks>
 internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHandler
 {
@@ -33,19 +32,13 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     /// </summary>
     private long[] _arrivals = [];
 
-    /// <summary>
-    /// The verdict for each receiver. Here a verdict is a network fault's decision to pass, hold, duplicate or drop the
-    /// message.
-    /// </summary>
+    /// <summary>The network faults' verdict for each receiver.</summary>
     private MessageVerdict[]? _verdicts;
 
     private ConsensusMessage _message;
     private SimTime _sentAt;
 
-    /// <summary>
-    /// The step of the causal trace at which the message was sent; null if no trace is recorded. The causal trace
-    /// records which event led to which, to explain delays.
-    /// </summary>
+    /// <summary>The step of the causal trace at which the message was sent; null if no trace is recorded.</summary>
     private CausalStep? _sendingStep;
 
     private bool _hasVerdicts;
@@ -128,7 +121,6 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
             var receiver = (int)(_arrivals[_nextArrivalIndex++] & ReceiverMask);
             ScheduleNext();
 
-            // Label the time since the sending as travel time in the causal trace.
             simulator.Causes?.Ended(_sendingStep!, CreateTravelCause(receiver));
             Arrive(token: receiver);
             return;
@@ -136,7 +128,6 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
 
         if ((token & LateArrivalFlag) != 0)
         {
-            // The trace replaces {n0} with the name of the sending node.
             simulator.Causes?.Ended(new Cause("a fault held a message of {n0} back", host.GetNode(_message.From)));
         }
 

@@ -48,7 +48,6 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _causes = simulator.Causes is { } causes ? new ReplicaCauses(causes, member.Node) : null;
         var ingredients = new ReplicaParts(protocol, settings, this, member.Application, simulator);
 
-        // Build creates the protocol's correct state machine from the ingredients. A fault wraps or replaces it.
         _protocol = member.Fault?.Build(ingredients) ?? ingredients.Build();
     }
 
@@ -72,7 +71,6 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _queue.Enqueue(flight);
         if (_sharedProcessor is not null)
         {
-            // Enter queues the job behind those of other committees and returns the time at which it ends.
             var serviceEnd = _sharedProcessor.Enter(_processingTime);
             _simulator.After(serviceEnd - _simulator.Now, this, ServiceEnd);
         }
@@ -153,8 +151,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
 
     private void Receive(Flight flight)
     {
-        // StartValidation returns the time left to validate a proposal: zero for other messages, and also when the
-        // delayed proposal returns here.
+        // The time left is zero when the delayed proposal returns here.
         var validationTime = _host.StartValidation(_index, flight.Message);
         if (validationTime > SimDuration.Zero)
         {
@@ -162,7 +159,6 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
             return;
         }
 
-        // Take returns the message and counts its delivery to this replica as complete.
         var message = flight.Take();
         _causes?.Received(message.Kind, _host.GetNode(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);

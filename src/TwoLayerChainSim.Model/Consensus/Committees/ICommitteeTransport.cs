@@ -24,7 +24,6 @@ public interface ICommitteeTransport
 /// <summary>A message on its way from one sender to one or more receivers.</summary>
 public readonly ref struct Transmission
 {
-    /// <summary>The message in transit. This object schedules its arrivals.</summary>
     private readonly Flight _flight;
 
     internal Transmission(Flight flight, int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits)
@@ -36,10 +35,7 @@ public readonly ref struct Transmission
         Receivers = receivers;
     }
 
-    /// <summary>
-    /// Replica index of the sender. With n replicas, the index n means the client: an optional extra node that sends
-    /// the request and collects the replies.
-    /// </summary>
+    /// <summary>Replica index of the sender. With n replicas, the index n means the client.</summary>
     public int From { get; }
 
     /// <summary>Replica indices of the receivers, ascending.</summary>

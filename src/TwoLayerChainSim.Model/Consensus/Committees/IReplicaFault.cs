@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 
 /// <summary>
 /// A misbehaviour of a replica. It decorates the replica's state machine, its context, or both, so that protocols need
-/// no code for faults. Through the context, a replica sends messages, sets timers and announces decisions.
+/// no code for faults.
 /// </summary>
 public interface IReplicaFault
 {

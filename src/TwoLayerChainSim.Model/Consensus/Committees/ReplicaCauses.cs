@@ -3,15 +3,12 @@ namespace TwoLayerChainSim.Model.Consensus.Committees;
 /// <summary>
 /// The recorder of one replica's delays in the causal trace, which explains where the time of a run went.
 /// </summary>
-/// <remarks>
-/// A cause is the label of a period in the trace. In its text, {n0} and {n1} are placeholders for its first and second
-/// node number. Its <c>With</c> text names the resource that was used.
-/// </remarks>
+/// <remarks>In the text of a cause, {n0} and {n1} are placeholders for its first and second node number.</remarks>
 internal sealed class ReplicaCauses(CauseRecorder causes, int node)
 {
     /// <summary>
-    /// The node number that stands for the client, which requests a decision but is no replica. It differs from the
-    /// numbers of real nodes and from -1, which is <c>Cause.Any</c> (no number given).
+    /// The node number that stands for the client. It differs from the numbers of real nodes and from -1, which is
+    /// <c>Cause.Any</c>.
     /// </summary>
     public const int Client = -2;
 
@@ -31,10 +28,7 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     public static Cause Travel(int from, int to) =>
         new("a message travelled from {n0} to {n1}", from, to, "the way from {n0} to {n1}");
 
-    /// <summary>
-    /// Returns the processing time per message. To explain a delay, a run can be repeated with one resource made faster
-    /// or slower. If that resource is this replica's processor, the time is scaled accordingly.
-    /// </summary>
+    /// <summary>Returns the processing time per message after the what-if changes.</summary>
     public SimDuration AdjustProcessingTime(SimDuration processingTime) => causes.Changed(_processing, processingTime);
 
     /// <summary>Labels the time that led up to the current event as message processing.</summary>
@@ -53,12 +47,10 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     {
         var note = new Cause(ReceiptTexts[(int)kind], sender);
 
-        // Attach the label to the current step of the trace as a remark.
         causes.Note(note);
 
         if (_lastReceipts[(int)kind] is { } previous)
         {
-            // Record the previous message as the runner-up: the second to last message that this event waited for.
             causes.Second(previous.Cause, previous.At);
         }
 

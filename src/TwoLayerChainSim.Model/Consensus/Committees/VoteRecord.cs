@@ -58,8 +58,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     public void AssignBlame(
         CommitteeProtocol protocol, ImmutableArray<int> voters, int firstLeader, SimTime latestProposal)
     {
-        // A missing vote proves something only if the member receives all votes and the voter had time to vote. The
-        // comparison is false if the value was never proposed, because _proposed is then null.
+        // A missing vote proves something only if the member receives all votes and the voter had time to vote.
         var hasSeenAllVotes = protocol.VotesGoToAll && _proposed <= latestProposal;
         Blamed = voters.Contains(member) ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];
 
@@ -78,18 +77,15 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
                 return;
             }
 
-            // body.Vote is the digest that votes for this proposal will carry.
             _supportingDigests.Add(body.Vote);
             _proposed ??= now;
             _supporters.Add(message.From);
             return;
         }
 
-        // Kind.Vote() returns the voting phase of a message, or null if the message is not a vote.
         var isSupportingVote = message.Kind.Vote() is not null && _supportingDigests.Contains(message.Value);
 
-        // AppendEntries is the message in which a Raft leader sends its entries. Raft does not validate them, so the
-        // sender counts as a supporter whatever the entries contain.
+        // Raft does not validate entries, so their sender counts as a supporter whatever they contain.
         if (isSupportingVote || message.Kind == MessageKind.AppendEntries)
         {
             _supporters.Add(message.From);

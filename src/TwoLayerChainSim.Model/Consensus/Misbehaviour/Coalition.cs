@@ -5,8 +5,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The shared state of the colluding Byzantine replicas of one committee.</summary>
 /// <remarks>
 /// To equivocate, the coalition assigns the other replicas alternately, in index order, to two halves. It records which
-/// value it proposed to each half, so that all its members can vote consistently with each half. A value is the digest
-/// of a proposed block.
+/// value it proposed to each half, so that all its members can vote consistently with each half.
 /// </remarks>
 public sealed class Coalition
 {

@@ -2,8 +2,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>
 /// The misbehaviour "collude": validators follow the protocol, but propose and accept only their coalition's poisoned
-/// value. That value is a block of malicious updates, or the honest aggregate multiplied by -strength. The strength is
-/// a field of the fault in the scenario.
+/// value. That value is a block of malicious updates, or the honest aggregate multiplied by -strength.
 /// </summary>
 internal static class Collusion
 {
@@ -14,13 +13,9 @@ internal static class Collusion
         "[P] committee capture")
     {
         Apply = ApplyFault,
-        // The optional parameters in a scenario.
         Takes = ["strength"],
-        // The validators send false messages, which a protocol that tolerates only crashes cannot withstand.
         Lies = true,
-        // A fault of strength 0 is skipped.
         Strength = fault => fault.Strength,
-        // The name of this misbehaviour in the command "stress".
         Verb = "collude",
     };
 
@@ -30,7 +25,6 @@ internal static class Collusion
     /// </summary>
     private static void ApplyFault(FaultScene scene)
     {
-        // The factory is null if the committee has nothing to poison.
         var createPoisonedApplication = scene.Committee.Poisoned;
         if (createPoisonedApplication is not null && scene.Fault.Window.Contains(scene.Committee.Now))
         {

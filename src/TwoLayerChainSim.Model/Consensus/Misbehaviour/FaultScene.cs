@@ -25,9 +25,7 @@ public sealed class FaultScene(
     /// <summary>Number of members of the committee.</summary>
     public int Members => _members.Length;
 
-    /// <summary>
-    /// The ledger, episode and time of the consensus run, which is the committee's attempt at one decision.
-    /// </summary>
+    /// <summary>The ledger, episode and time of the consensus run.</summary>
     public CommitteeScene Committee { get; } = committee;
 
     /// <summary>The Byzantine replicas of the committee.</summary>
@@ -36,7 +34,6 @@ public sealed class FaultScene(
     /// <summary>Applies the fault and returns the changed committee.</summary>
     public CommitteeWiring Play()
     {
-        // The catalogue entry's action changes _members and _rules through the methods below.
         Fault.Kind.Apply(this);
         return wiring with { Members = _members, Rules = _rules };
     }
@@ -137,9 +134,7 @@ public sealed class FaultScene(
     }
 }
 
-/// <summary>
-/// The circumstances that faults depend on in a consensus run, a committee's attempt at one decision.
-/// </summary>
+/// <summary>The circumstances that faults depend on in a consensus run.</summary>
 /// <param name="Ledger">The name of the committee's chain.</param>
 /// <param name="Layer">The chain's layer; a single chain counts as global.</param>
 /// <param name="Now">The start time of the consensus run.</param>
@@ -148,9 +143,8 @@ public sealed record CommitteeScene(
     string Ledger, ChainLayers Layer, int Episode, SimTime EpisodeStart, SimTime Now, SimTime LatestEnd)
 {
     /// <summary>
-    /// The function that derives a second proposal from the first, for a leader that equivocates (sends conflicting
-    /// proposals). It should return a valid proposal. If it is not set, the second proposal is a corrupted one that no
-    /// replica accepts.
+    /// The function that derives a second proposal from the first, for a leader that equivocates. It should return a
+    /// valid proposal. If it is not set, the second proposal is a corrupted one that no replica accepts.
     /// </summary>
     public Func<Proposal, Proposal> Variant { get; init; } = WrongProposal.Corrupt;
 
@@ -171,9 +165,7 @@ public sealed record CommitteeScene(
 
 /// <summary>The random draws of a network fault: every ordered pair of nodes has its own stream.</summary>
 /// <param name="purpose">Name of the streams; each fault of a scenario has another one.</param>
-/// <param name="nodes">
-/// Stable numbers of the nodes by replica index. A client, who requests a block but is no replica, has number -1.
-/// </param>
+/// <param name="nodes">Stable numbers of the nodes by replica index. A client has number -1.</param>
 /// <param name="part">A number, such as the episode, that selects an independent set of draws.</param>
 public sealed class LinkDraws(RandomStreams streams, string purpose, IReadOnlyList<int> nodes, long part = 0)
 {

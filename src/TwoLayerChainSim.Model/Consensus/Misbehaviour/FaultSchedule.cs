@@ -16,11 +16,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly ImmutableArray<bool[]> _victimFlags =
         [.. plan.Faults.Select(fault => fault.On switch
         {
-            // Choose takes the number of candidates, their stable ids, and the random draw for an id. MEC nodes have
-            // negative ids, as in GetStableId.
             FaultTarget.Devices =>
-                fault.Select.Choose(deviceIds.Count, device => deviceIds[device], CreateDraw(streams, fault)),
-            FaultTarget.MecNodes => fault.Select.Choose(mecNodes, mec => -1 - mec, CreateDraw(streams, fault)),
+                fault.Select.Choose(deviceIds.Count, idOf: device => deviceIds[device], CreateDraw(streams, fault)),
+            // MEC nodes have negative ids, as in GetStableId.
+            FaultTarget.MecNodes => fault.Select.Choose(mecNodes, idOf: mec => -1 - mec, CreateDraw(streams, fault)),
             _ => [],
         })];
 
@@ -42,18 +41,16 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         UnplannedOutages.IsDown(mec, start) || GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
 
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
-    /// <param name="wiring">The committee: its members, their network and their signing keys.</param>
     /// <param name="scene">The circumstances of the committee's run, such as its chain, episode and time.</param>
     public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
     {
-        // The coalition is the state that the Byzantine replicas of this committee share in order to collude.
         var coalition = new Coalition();
         for (var i = 0; i < _victimFlags.Length; i++)
         {
             var fault = plan.Faults[i];
 
-            // MayBeOn tests whether the fault's window overlaps a period. For a fault that lasts whole episodes, only
-            // the episode's start counts; for any other fault, the whole duration of the committee's run.
+            // For a fault that lasts whole episodes, only the episode's start counts; for any other fault, the whole
+            // duration of the committee's run.
             var isActive = fault.Kind.LastsEpisodes
                 ? fault.MayBeOn(scene.Episode, scene.EpisodeStart, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
@@ -65,7 +62,6 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             var replicas = ChooseVictims(fault, _victimFlags[i], wiring, scene);
             if (!replicas.IsEmpty || fault.On == FaultTarget.Links)
             {
-                // Play applies the fault and returns the changed committee.
                 wiring = new FaultScene(fault, replicas, scene, coalition, wiring, streams).Play();
             }
         }
@@ -116,10 +112,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             FaultTarget.Validators => fault.Select.Choose(
                 members.Count, replica => GetStableId(members[replica].Node), CreateDraw(streams, fault, ledgerKey)),
 
-            // Choose takes the candidates with the lowest draws and breaks ties by id. The next two targets use no
-            // random numbers. For BestReputed, the draw is the negated reputation, so the highest comes first.
+            // The draw is the negated reputation, so the highest comes first.
             FaultTarget.BestReputed =>
-                fault.Select.Choose(members.Count, replica => replica, replica => -members[(int)replica].Reputation),
+                fault.Select.Choose(
+                    members.Count, idOf: replica => replica, draw: replica => -members[(int)replica].Reputation),
 
             // All draws are 0 and the id is the replica's turn as leader, so the earliest leaders come first.
             FaultTarget.Leaders => fault.Select.Choose(members.Count, idOf: GetLeaderTurn, draw: _ => 0),

@@ -1,10 +1,6 @@
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>One fault of a scenario: its kind, victims, time and strength.</summary>
-/// <remarks>
-/// A setting's arguments are its meaning, its source and its range. The source tag "[P]" marks a choice of this
-/// project. In a duration, "t" is the scenario's time unit.
-/// </remarks>
 public sealed record FaultSpec
 {
     [Setting("Name that seeds the fault's random draws; defaults to its kind, numbered if repeated", "[P]")]
@@ -45,11 +41,10 @@ public sealed record FaultSpec
     [Setting("How many times slower a device is", "[P]", 1, 1_000_000)]
     public double Factor { get; init; } = 1;
 
-    // A coalition is the group of colluding Byzantine replicas of one committee.
     [Setting("How strongly a coalition poisons an aggregate", "[P]", 0, 1_000_000)]
     public double Strength { get; init; } = 1;
 
-    // Each kind defines its own forms; "mutant", for example, has eight. They are unrelated to a study's variants.
+    // Each kind defines its own forms; "mutant", for example, has eight.
     [Setting("Which form of the misbehaviour, if the kind has several", "[P]", 0, 7)]
     public int Variant { get; init; }
 
@@ -73,9 +68,6 @@ public sealed record FaultSpec
     public int AfterOutputs { get; init; }
 
     /// <summary>True if the fault has no effect, because it has no victims, no duration or zero strength.</summary>
-    /// <remarks>
-    /// <c>Kind.Strength</c> reads the setting that measures this kind of fault, such as its probability or its delay.
-    /// </remarks>
     public bool IsNothing =>
         Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 

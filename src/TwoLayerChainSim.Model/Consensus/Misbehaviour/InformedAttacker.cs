@@ -7,7 +7,7 @@ public sealed record KnownUpdate(int Device, int Samples, float[] Parameters);
 
 /// <summary>A sample that an attacker trains on.</summary>
 /// <param name="Features">The pixels, from 0 to 1; empty if a user's program keeps the data.</param>
-/// <param name="Label">The label after any poisoning of labels (the key <c>attacks.label-attack</c>).</param>
+/// <param name="Label">The label after <c>attacks.label-attack</c>.</param>
 public sealed record KnownSample(float[] Features, int Label);
 
 /// <summary>
@@ -27,10 +27,6 @@ public sealed record InformedAttacker(
     /// <summary>
     /// The function that returns the reference update, or null if the learning task has no clean samples.
     /// </summary>
-    /// <remarks>
-    /// The node that checks the device's update, called the validator, trains the reference on clean samples. It then
-    /// compares the device's update with the reference.
-    /// </remarks>
     public Func<float[]?> GetReference { get; init; } = () => null;
 
     /// <summary>The minimum cosine similarity to the reference that the validator accepts.</summary>

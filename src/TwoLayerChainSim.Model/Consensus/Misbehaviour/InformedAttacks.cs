@@ -5,11 +5,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>The built-in attacks that use knowledge of other devices' updates or of the defence.</summary>
 /// <remarks>
-/// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters.
-/// If no honest update is known, the attackers' own updates take their place.
-/// <c>AttackerKnowledge.Observed</c> holds the updates from which μ and σ are computed.
-/// The accomplices are all colluding attackers, including the one that crafts the update.
-/// The reference check is the defence that compares each update with a reference update trained on clean samples.
+/// Below, μ is the mean of the known honest updates and σ the standard deviation of each of their parameters. If no
+/// honest update is known, the attackers' own updates take their place.
 /// </remarks>
 internal static class InformedAttacks
 {

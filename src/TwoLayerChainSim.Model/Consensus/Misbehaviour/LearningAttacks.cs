@@ -7,9 +7,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="Source">The paper, or "[P]" for a choice of this project.</param>
 public sealed record LearningAttack(string Name, string Meaning, string Source) : ICatalogueEntry
 {
-    /// <summary>
-    /// The attack that changes nothing. It shows the results without the effect of an attack (an ablation).
-    /// </summary>
+    /// <summary>The attack that changes nothing.</summary>
     public static LearningAttack None { get; } = new("none", "Nothing", "[P] ablation")
     {
         Label = label => label.Value,
@@ -46,7 +44,7 @@ public readonly record struct TrueLabel(int Value, int Classes, AttackOptions Op
 
 /// <summary>The input of an attack on an update.</summary>
 /// <param name="Parameters">Local minus global parameters; empty if training is only timed, not performed.</param>
-/// <param name="Previous">The device's update of the previous episode (learning round); null if there is none.</param>
+/// <param name="Previous">The device's update of the previous episode; null if there is none.</param>
 /// <param name="Heard">An update that another device of the cell sent before; null when there is none.</param>
 /// <param name="Strength">Strength of the attack, above 0.</param>
 /// <param name="Stream">The stream of the device and the episode.</param>

@@ -13,14 +13,12 @@ internal static class MecOutage
     {
         Apply = ApplyFault,
         Targets = [FaultTarget.MecNodes],
-        // The fault covers the whole of each episode that begins within its window.
         LastsEpisodes = true,
     };
 
     /// <summary>
     /// Crashes the victims for the whole of a committee's consensus, and stops waiting for their decisions.
     /// </summary>
-    /// <param name="scene">One committee under this fault. Its <c>Replicas</c> are only the victims.</param>
     private static void ApplyFault(FaultScene scene)
     {
         scene.Behave(new CrashedReplica(FaultWindow.Always));

@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// The catalogue entry of one kind of fault or attack in a committee. Each entry is declared next to its
 /// implementation.
 /// </summary>
-/// <remarks>A validator is a replica of a committee. The victims of a fault are the validators that have it.</remarks>
 /// <param name="Meaning">A one-sentence description for users.</param>
 /// <param name="Source">The publication that describes it; "[P]" marks a choice of this project.</param>
 /// <param name="Behaviour">
@@ -77,10 +76,8 @@ public sealed record MisbehaviourEntry(
         {
             Apply = scene =>
             {
-                // Each directed link has its own random stream.
                 var linkStreams = scene.Draws();
 
-                // Add a network rule that passes, holds, duplicates or drops each message.
                 scene.Judge((from, receiver) => judge(scene.Fault, linkStreams.Of(from, receiver)));
             },
             Targets = [FaultTarget.Links, .. AnyValidators],

@@ -14,7 +14,6 @@ internal static class SlowDevice
             member => member with { ProcessingFactor = member.ProcessingFactor * scene.Fault.Factor }),
         Targets = [FaultTarget.Devices],
         Needs = ["factor"],
-        // The fault covers the whole of each episode that begins within its window.
         LastsEpisodes = true,
         // A factor of 1 gives strength 0, for which the fault is skipped.
         Strength = fault => fault.Factor - 1,

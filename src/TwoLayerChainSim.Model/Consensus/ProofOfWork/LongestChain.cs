@@ -93,7 +93,6 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     {
         if (token < _tips.Length)
         {
-            // Ended labels the time that led up to this event in the causal trace, if one is recorded.
             simulator.Causes?.Ended(PowRace.CreateMiningCause((int)token));
             MineBlock((int)token);
         }
@@ -101,7 +100,6 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         {
             var slot = (int)(token - _tips.Length);
 
-            // The trace replaces {0} with the second argument, the receiver.
             simulator.Causes?.Ended(new Cause("a block reached miner {0}", _deliveries[slot].Receiver));
             Arrive(slot);
         }
@@ -186,8 +184,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// </summary>
     private void ScheduleNextBlock(int miner, SimTime from)
     {
-        // The work is an exponential random number with mean 1. Dividing it by the miner's rate, in blocks per second,
-        // gives the time. A miner with a rate of 0 draws too, so starting always takes one number from each stream.
+        // A miner with a rate of 0 draws too, so starting always takes one number from each stream.
         var work = miners.Streams[miner].NextExponential();
         if (miners.RatesHz[miner] > 0)
         {

@@ -31,10 +31,6 @@ internal sealed record PowAttempt(int Winner, SimTime Found, ImmutableArray<int>
 internal sealed class PowRace(Simulator simulator, PowMiners miners)
 {
     /// <summary>Returns the label under which a miner's search time appears in explanations of delays.</summary>
-    /// <remarks>
-    /// Both texts are templates, in which {0} stands for the miner's index. The first describes the activity. The
-    /// second, <c>With</c>, names the resource that the activity uses.
-    /// </remarks>
     public static Cause CreateMiningCause(int miner) => new("miner {0} found a block", miner, With: "miner {0}");
 
     /// <summary>Runs one race, given each miner's start time. Several races may run concurrently.</summary>

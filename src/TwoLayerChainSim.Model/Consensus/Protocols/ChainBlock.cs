@@ -35,7 +35,7 @@ internal sealed class ChainBlock : IProposalBody
     /// <summary>The view in which the block is proposed.</summary>
     public int View { get; }
 
-    /// <summary>Number of ancestors, which is also the index of the decision that the block's value is for.</summary>
+    /// <summary>Number of ancestors.</summary>
     public int Height { get; }
 
     /// <summary>The parent block and its quorum certificate; null for the first block.</summary>

@@ -16,8 +16,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// has a single leader. A decision needs four consecutive correct leaders, and with rotation alone a few silent
 /// replicas could prevent that forever (Giridharan et al., "BeeGees", 2023).
 /// </para>
-/// ChainedHotStuffViews.cs has the view change and its fields, such as the current view (<c>_view</c>) and the latest
-/// view known of each replica (<c>_latestViews</c>). The virtual members let variants and tests replace single rules.
+/// ChainedHotStuffViews.cs has the view change. The virtual members let variants and tests replace single rules.
 /// </remarks>
 internal partial class ChainedHotStuff : IConsensusProtocol
 {
@@ -145,7 +144,6 @@ internal partial class ChainedHotStuff : IConsensusProtocol
             return;
         }
 
-        // A block's Vote is its digest, for which replicas vote.
         var matchesHeader = block.View == message.View && block.Height == message.Height && block.Vote == message.Value;
         if (!matchesHeader || message.From != GetLeader(block.View, block.Height) || !IsSigned(message))
         {
@@ -212,12 +210,11 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     /// <summary>Votes for a block and sends the vote to the leader of the next block.</summary>
     private void Accept(ChainBlock block)
     {
-        // The view is open, i.e. in normal operation, once it has its first block.
         _isOpen = true;
         _lastAccepted = block;
         _voted = block;
         _votes.Clear();
-        _deferred.MarkDue(); // Messages that arrived too early may be usable now, so have them replayed.
+        _deferred.MarkDue();
         SetTimer();
         var vote = new ConsensusMessage(MessageKind.Prepare, block.Height, block.View, block.Vote, Sign(block));
         var nextLeader = GetLeader(block.View, block.Height + 1);
@@ -276,8 +273,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         }
 
         // Walk from the certified block towards its ancestors, and stop at the first certificate that decides a block.
-        // Right after a view change, only an ancestor's certificate can do so. The search ends below _startView, the
-        // view of the latest known decision.
+        // Right after a view change, only an ancestor's certificate can do so. The search ends below the view of the
+        // latest known decision.
         for (var tip = certified; tip is not null && tip.Block.View >= _startView; tip = tip.Block.Parent)
         {
             if (GetDecidedBlock(tip) is { } decided)

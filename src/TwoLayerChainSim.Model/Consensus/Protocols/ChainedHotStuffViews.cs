@@ -35,14 +35,12 @@ internal partial class ChainedHotStuff
         _lastAccepted = null;
         _sawQuorumOfViewChanges = false;
 
-        // Discard the old view's votes, and request the replay of the messages that were deferred for the new view.
         _votes.Clear();
         _deferred.MarkDue();
         SetTimer();
         _latestViews[_settings.Index] = view;
 
-        // This is the paper's NEW-VIEW message. It reports the number of decided heights and the highest certified
-        // block known. A block's Vote is its digest, for which replicas vote.
+        // This is the paper's NEW-VIEW message.
         var highestDigest = _highest?.Block.Vote ?? default;
         _context.Broadcast(
             new ConsensusMessage(MessageKind.ViewChange, _decisions.Height, view, highestDigest, Body: _highest));
@@ -53,7 +51,6 @@ internal partial class ChainedHotStuff
     {
         if (message.Body is CertifiedBlock highest && highest.IsValid(_settings))
         {
-            // Update the highest certificate and the lock, and decide any blocks that the certificate completes.
             ProcessCertificate(highest);
         }
         else if (message.Body is not null)
@@ -62,7 +59,7 @@ internal partial class ChainedHotStuff
             return;
         }
 
-        // If the sender has decided fewer heights, send it _proof, the certified block that proves the latest decision.
+        // If the sender has decided fewer heights, send it the proof of the latest decision.
         if (message.Height < _decisions.Height)
         {
             _context.Send(message.From, new ConsensusMessage(

@@ -7,9 +7,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// replica broadcasts the digest of all its decisions.
 /// </summary>
 /// <remarks>
-/// Matching votes of a quorum make a checkpoint stable. Matching votes of f+1 replicas, where f faults are tolerated,
-/// show a replica that it has fallen behind; it then fetches the missing decisions. Unlike in the paper, a stable
-/// checkpoint triggers no garbage collection, because replicas keep all decisions.
+/// Matching votes of a quorum make a checkpoint stable. Matching votes of f+1 replicas show a replica that it has
+/// fallen behind; it then fetches the missing decisions. Unlike in the paper, a stable checkpoint triggers no garbage
+/// collection, because replicas keep all decisions.
 /// </remarks>
 internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext context)
 {
@@ -56,14 +56,13 @@ internal sealed class Checkpoints(ReplicaSettings settings, IReplicaContext cont
         }
 
         var votes = RecordVote(message.From, message.Height, message.Value, message.Signature);
-        // Faults is f. Among more than f matching votes, at least one is from a correct replica.
+        // Among more than f matching votes, at least one is from a correct replica.
         var isBehind = votes > settings.Faults && message.Height >= height + settings.CheckpointInterval;
         if (isBehind && message.Height > _lastFetchedHeight)
         {
             _lastFetchedHeight = message.Height;
 
-            // Ask every replica that voted for this checkpoint to send the decisions from this replica's height on. The
-            // request refers to no value, so its digest stays empty.
+            // Ask every replica that voted for this checkpoint to send the decisions from this replica's height on.
             for (var replica = 0; replica < settings.Replicas; replica++)
             {
                 if (_latest[replica].Height == message.Height && _latest[replica].State == message.Value)

@@ -44,8 +44,7 @@ internal class DecisionFollower : IConsensusProtocol
     {
         _fetchAttempts++;
 
-        // A follower has no view of its own, so the view field carries the number of the attempt. A fetch refers to no
-        // value, so that field stays empty.
+        // A follower has no view of its own, so the view field carries the number of the attempt.
         _context.Multicast(
             _committee,
             new ConsensusMessage(MessageKind.Fetch, _decisions.Height, View: _fetchAttempts, Value: default));
@@ -59,7 +58,6 @@ internal class DecisionFollower : IConsensusProtocol
     {
         if (message.Kind == MessageKind.Request)
         {
-            // Forward the client's request to the committee's first leader.
             _context.Send(_settings.LeaderOf(view: 0), message);
         }
         else if (message.Kind == MessageKind.Decision && message.Height > _decisions.Height)
@@ -69,7 +67,7 @@ internal class DecisionFollower : IConsensusProtocol
         else if (!_decisions.IsDone && VerifyDecision(message) is { } decision)
         {
             _decisions.Add(decision);
-            _deferred.MarkDue(); // The height has advanced, so Receive replays the deferred decisions.
+            _deferred.MarkDue();
             _fetchAttempts = 0;
             UpdateTimer();
         }
@@ -83,7 +81,6 @@ internal class DecisionFollower : IConsensusProtocol
         }
         else
         {
-            // The timeout grows with each unanswered attempt.
             _context.SetTimer(FetchTimer, _settings.Timeout(_fetchAttempts));
         }
     }

@@ -25,7 +25,7 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
         {
             var reply =
                 new ConsensusMessage(MessageKind.Reply, decision.Height, decision.View, decision.Proposal.Value);
-            context.Send(receiver: settings.Replicas, reply); // The client's index follows those of the replicas.
+            context.Send(receiver: settings.Replicas, reply);
         }
 
         context.Commit(decision);

@@ -34,7 +34,6 @@ internal static class Dpos
     public static IConsensusProtocol Create(
         ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     {
-        // In these settings only the top-ranked replicas vote and lead, so the possible leaders are the delegates.
         var committeeSettings = settings.ForCommittee(Delegates(settings.Replicas));
         var delegates = committeeSettings.Leaders;
         if (!delegates.Contains(settings.Index))
@@ -42,7 +41,6 @@ internal static class Dpos
             return new DecisionFollower(committeeSettings, context);
         }
 
-        // This context confines broadcasts to the delegates. In IBFT, the leader rotates with each height and view.
         var committeeContext = new CommitteeContext(
             context, committeeSettings, getLeaderTurn: decision => (long)decision.Height + decision.View);
         return new Ibft(committeeSettings, committeeContext, application);

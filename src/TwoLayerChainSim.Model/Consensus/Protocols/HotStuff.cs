@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// which broadcasts a quorum certificate. The commit certificate decides. The leader rotates with each height.
 /// </summary>
 /// <remarks>
-/// Each height (decision) begins at view 0. From the second height on, the leader first waits for the paper's NEW-VIEW
-/// messages from a quorum; here they are sent as view-change messages. Deviations from the paper:
+/// Each height begins at view 0. From the second height on, the leader first waits for the paper's NEW-VIEW messages
+/// from a quorum; here they are sent as view-change messages. Deviations from the paper:
 /// <list type="bullet">
 /// <item>Views change as in <see cref="ViewReplica"/>: after a failed view, NEW-VIEW goes to all replicas.</item>
 /// <item>A certificate is a list of signatures rather than a threshold signature.</item>
@@ -90,7 +90,6 @@ internal class HotStuff : ViewReplica
             return;
         }
 
-        // IsDue is true for a message of the current view. It defers a message whose view has not yet begun.
         if (!IsDue(message))
         {
             return;
@@ -102,7 +101,7 @@ internal class HotStuff : ViewReplica
             return;
         }
 
-        var votePhase = message.Kind.Vote(); // Null if the message is not a vote.
+        var votePhase = message.Kind.Vote();
         if (FindRound(votePhase) is { } round && IsSigned(round.Phase, message))
         {
             CountVote(round, message.From, message);

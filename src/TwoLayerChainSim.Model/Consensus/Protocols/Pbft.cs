@@ -3,13 +3,13 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// <summary>
 /// A replica of PBFT (Castro and Liskov, OSDI 1999) with the phases pre-prepare, prepare and commit. After a timeout or
 /// an invalid proposal the view changes. If a value may already be decided, the new leader must propose it again.
-/// Heights (decisions) are sequential, and the view carries over to the next height.
+/// Heights are sequential, and the view carries over to the next height.
 /// </summary>
 /// <remarks>
 /// With quorum size Q, a replica is prepared once it has the leader's pre-prepare and Q-1 prepare votes of distinct
-/// backups (non-leaders). It decides once it is prepared and has Q commit votes. Its own votes count. A lagging replica
-/// receives the decisions that it missed, with their commit certificates, in reply to its view change or its fetch
-/// request. It sends that request when a checkpoint shows that it is behind.
+/// backups. It decides once it is prepared and has Q commit votes. Its own votes count. A lagging replica receives the
+/// decisions that it missed, with their commit certificates, in reply to its view change or its fetch request. It sends
+/// that request when a checkpoint shows that it is behind.
 /// </remarks>
 internal class Pbft : ViewReplica
 {
@@ -67,8 +67,7 @@ internal class Pbft : ViewReplica
     }
 
     /// <summary>
-    /// Proposes if this replica leads. The committee may have a client, a user who requests the first block. The leader
-    /// then waits for that request before it proposes at the first height.
+    /// Proposes if this replica leads. At the first height, it waits for the request of the client, if any.
     /// </summary>
     protected override void BeginHeight() => ProposeIfAsked();
 
@@ -98,7 +97,6 @@ internal class Pbft : ViewReplica
             return;
         }
 
-        // IsDue is true for a message of the current view. It defers a message whose view has not yet begun.
         switch (message.Kind)
         {
             case MessageKind.PrePrepare when IsDue(message):
@@ -137,7 +135,7 @@ internal class Pbft : ViewReplica
     private void OnNewView(in ConsensusMessage message)
     {
         var isForLaterView = message.View > View;
-        var isAwaited = message.View == View && !IsOpen; // This replica still waits for the view's first proposal.
+        var isAwaited = message.View == View && !IsOpen;
         if (!(isForLaterView || isAwaited) || message.From != LeaderOf(message.View))
         {
             return;

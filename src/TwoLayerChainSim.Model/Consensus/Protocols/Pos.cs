@@ -30,7 +30,6 @@ internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IRe
         var hash = StableHash.Combine(StableHash.Combine(settings.Seed, (ulong)height), (ulong)view);
         var uniform = StableHash.ToUniform(hash);
 
-        // An empty list of stakes means that all replicas have the same stake.
         double GetStake(int offset) =>
             settings.Stakes.IsEmpty ? 1 : settings.Stakes[(settings.FirstLeader + offset) % settings.Replicas];
 

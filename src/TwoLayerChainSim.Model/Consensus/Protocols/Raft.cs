@@ -34,10 +34,7 @@ internal partial class Raft : IConsensusProtocol
     private readonly RaftLog _log = new();
     private readonly List<ConsensusMessage> _outOfOrder = [];
 
-    /// <summary>
-    /// True once the client's request has arrived, or from the start if there is no client. The client is an optional
-    /// node outside the committee that asks for a decision.
-    /// </summary>
+    /// <summary>True once the client's request has arrived, or from the start if there is no client.</summary>
     private bool _hasRequest;
 
     /// <summary>True once this replica's log is known to match that of the current term's leader.</summary>
@@ -51,7 +48,6 @@ internal partial class Raft : IConsensusProtocol
         _hasRequest = !settings.HasClient;
         _decisions = new DecisionLog(settings, context);
 
-        // These fields belong to replication and election, and are described in those files.
         _acknowledgements = new VoteSet(settings.Replicas);
         _matchIndex = new int[settings.Replicas];
         _sentIndex = new int[settings.Replicas];
@@ -111,7 +107,6 @@ internal partial class Raft : IConsensusProtocol
                 OnVote(message);
                 break;
 
-            // Proved returns the message's decision if it is the next one and its certificate is valid.
             case MessageKind.Decision when _decisions.Proved(message) is { } decision:
                 Decide(decision);
                 break;
@@ -211,7 +206,6 @@ internal partial class Raft : IConsensusProtocol
     /// <param name="matchIndex">The index up to which the log is known to match the leader's.</param>
     private void AdoptDecision(Decision decision, int matchIndex)
     {
-        // Log indices start at 1. IndexOf returns 0 if the log has no value for the height.
         var index = _log.IndexOf(decision.Height);
         var hasEntry = index > 0 && index <= matchIndex;
         if (hasEntry && _decisions.Proved(DecisionLog.Message(decision)) is not null)
@@ -246,7 +240,6 @@ internal partial class Raft : IConsensusProtocol
     /// <param name="leaderHeight">The number of heights that the leader has decided.</param>
     private void SendAppendReply(int leader, int index, bool isMatch, int leaderHeight)
     {
-        // Without a pending value the reply carries no vote: its signature is 0 and its value is empty.
         var pending = isMatch ? FindPendingValue(index) : null;
         var signature = pending is null ? 0 : SignVote(pending);
         var reply = new AppendReply(index, isMatch, LagsBehind: Height < leaderHeight);
@@ -273,7 +266,6 @@ internal partial class Raft : IConsensusProtocol
     {
         _decisions.Add(decision);
 
-        // Election timeouts grow with the number of terms since the term of the last decision.
         _startTerm = decision.View;
         if (_decisions.IsDone)
         {

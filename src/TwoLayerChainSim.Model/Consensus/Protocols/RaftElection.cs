@@ -12,10 +12,7 @@ internal partial class Raft
     /// <summary>The term of the last decision.</summary>
     private int _startTerm;
 
-    /// <summary>
-    /// True if the running election timer was shortened. A replica shortens it after it rejects a candidate whose log
-    /// is behind its own, because it is then more likely to win than that candidate.
-    /// </summary>
+    /// <summary>True if the running election timer was shortened.</summary>
     private bool _isTimerShortened;
 
     /// <summary>
@@ -40,7 +37,6 @@ internal partial class Raft
         Term = term;
         _votedFor = null;
 
-        // This replica's log is not yet known to match that of the new leader.
         _followsLog = false;
         Array.Clear(_supporters);
         if (IsLeader)
@@ -84,7 +80,6 @@ internal partial class Raft
         _supporters[_settings.Index] = true;
         ResetElectionTimer();
 
-        // Election messages concern no proposed value, so Value is the default (all-zero) digest.
         _context.Broadcast(new ConsensusMessage(
             MessageKind.RequestVote, Height, Term, Value: default,
             Body: new VoteRequest(_log.LastIndex, _log.LastTerm)));

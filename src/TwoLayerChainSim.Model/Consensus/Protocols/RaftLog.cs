@@ -3,8 +3,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// The Raft log of one replica. Indices begin at 1. A height is the index of a decision. It differs from the log index
-/// because the log also holds no-op entries, which have no value.
+/// The Raft log of one replica. Indices begin at 1. A height differs from the log index because the log also holds
+/// no-op entries, which have no value.
 /// </summary>
 internal sealed class RaftLog
 {

@@ -1,10 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>
-/// The leader's side of Raft's log replication (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2). A term is Raft's
-/// name for a view. A height numbers a decision. It differs from a log index, because the log also holds no-op entries.
-/// The pending value is the log's value for the next height to decide. <c>FindPendingValue(index)</c> returns it if it
-/// is at or before that log index, and null otherwise.
+/// The leader's side of Raft's log replication (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2). The pending value
+/// is the log's value for the next height to decide.
 /// </content>
 internal partial class Raft
 {
@@ -57,7 +55,7 @@ internal partial class Raft
     {
         IsLeader = true;
         _heartbeats = 0;
-        Array.Clear(_supporters); // Forget the votes of the election.
+        Array.Clear(_supporters);
         Array.Clear(_matchIndex);
         Array.Clear(_hasReplied);
         Array.Fill(_sentIndex, _log.LastIndex);
@@ -129,7 +127,6 @@ internal partial class Raft
             Array.Clear(_hasReplied);
 
             // If the client's request has still not arrived, it was lost. Act as if the client had repeated it.
-            // OnRequest does nothing if the request has arrived.
             OnRequest();
         }
 
@@ -157,7 +154,6 @@ internal partial class Raft
 
         Array.Fill(_sentIndex, _log.LastIndex);
 
-        // Allow ProbeFrom to try every index again.
         Array.Fill(_probedIndex, int.MaxValue);
         SetHeartbeat();
     }
@@ -166,16 +162,12 @@ internal partial class Raft
     {
         if (!_decisions.IsDone)
         {
-            // A replica has a single timer. A leader uses it for heartbeats, and the others use it for elections.
             _context.SetTimer(Timer, Timeout.Scale(HeartbeatShare));
         }
     }
 
     private ConsensusMessage CreateAppendEntries(int previous, bool isHeartbeat)
     {
-        // The message carries the digest of the pending value and the leader's signed vote for it. Without a pending
-        // value, the digest is empty and the signature is 0.
-        // The leader's last decision takes the place of Raft's commit index: it tells the followers what is committed.
         var pending = FindPendingValue(_log.LastIndex);
         return new ConsensusMessage(
             MessageKind.AppendEntries, Height, Term, pending?.Value ?? default, pending is null ? 0 : SignVote(pending),
@@ -201,7 +193,6 @@ internal partial class Raft
 
         _matchIndex[message.From] = Math.Max(_matchIndex[message.From], index);
 
-        // A reply without a vote has the signature 0.
         var hasVoteForHeight = message.Height == Height && message.Signature != 0;
         if (hasVoteForHeight && _settings.Signer.Verifies(
             message.From, VoteSigner.Statement(VotePhase.Commit, Height, Term, message.Value), message.Signature))

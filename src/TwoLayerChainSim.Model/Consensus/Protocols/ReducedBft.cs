@@ -31,15 +31,12 @@ internal static class ReducedBft
     {
         var committeeSettings = settings.ForCommittee(CommitteeSize(settings.Replicas));
 
-        // The committee's members take turns as leader, so the list of leaders is the committee.
         var members = committeeSettings.Leaders;
         if (!members.Contains(settings.Index))
         {
             return new DecisionFollower(committeeSettings, context);
         }
 
-        // This context confines broadcasts to the committee. It must know which leader sends a decision to the other
-        // replicas. In PBFT, the position in the leader rotation (the turn) is the view.
         var committeeContext =
             new CommitteeContext(context, committeeSettings, getLeaderTurn: decision => decision.View);
         return new Pbft(committeeSettings, committeeContext, application);

@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// instance 0, decides. If the master is too slow, all instances change their leaders.
 /// </summary>
 /// <remarks>
-/// A replica broadcasts a PROPAGATE message when it is ready for the next height (decision). A leader proposes only
-/// after f+1 replicas, counting itself, have done so. Unlike in the paper, that message carries no value, the client
-/// contacts only one replica, and the master's view change replaces the INSTANCE-CHANGE message.
+/// A replica broadcasts a PROPAGATE message when it is ready for the next height. A leader proposes only after f+1
+/// replicas, counting itself, have done so. Unlike in the paper, that message carries no value, the client contacts
+/// only one replica, and the master's view change replaces the INSTANCE-CHANGE message.
 /// </remarks>
 internal class RedundantBft : IConsensusProtocol
 {
@@ -126,7 +126,6 @@ internal class RedundantBft : IConsensusProtocol
     {
         _propagated[_settings.Index] = height;
 
-        // A PROPAGATE message only signals readiness, so its value is empty.
         _context.Broadcast(new ConsensusMessage(MessageKind.Propagate, height, view, Value: default));
         ProposePending();
     }
@@ -198,7 +197,6 @@ internal class RedundantBft : IConsensusProtocol
         {
             if (view > View)
             {
-                // Broadcast the view change to all replicas, not only to the new leader.
                 MoveTo(view, tellAll: true);
             }
         }

@@ -3,15 +3,15 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <summary>
-/// The base class of protocols with one leader per view. It manages heights (consecutive decisions), the views within a
-/// height, the view timer, view changes, and the catch-up of lagging replicas.
+/// The base class of protocols with one leader per view. It manages heights, the views within a height, the view timer,
+/// view changes, and the catch-up of lagging replicas.
 /// </summary>
 /// <remarks>
 /// A replica that abandons a view broadcasts a view change. It joins a later view once more than f replicas have moved
-/// on, where f faults are tolerated. It restarts the view timer once a quorum has sent view changes for its view
-/// (Castro and Liskov, OSDI 1999, sections 4.4 and 4.5.2). That code is in ViewReplicaChange.cs.
-/// If the committee has a client, the first leader waits for the client's request before it proposes. The leader of a
-/// later view does not wait, because the client would have repeated the request by then.
+/// on. It restarts the view timer once a quorum has sent view changes for its view (Castro and Liskov, OSDI 1999,
+/// sections 4.4 and 4.5.2). That code is in ViewReplicaChange.cs. If the committee has a client, the first leader waits
+/// for the client's request before it proposes. The leader of a later view does not wait, because the client would have
+/// repeated the request by then.
 /// </remarks>
 public abstract partial class ViewReplica : IConsensusProtocol
 {
@@ -71,8 +71,7 @@ public abstract partial class ViewReplica : IConsensusProtocol
     protected bool IsOpen { get; private set; }
 
     /// <summary>
-    /// The value of this height that was prepared in the highest view so far, as far as this replica knows. A value is
-    /// prepared once a quorum has voted for it in the prepare phase.
+    /// The value of this height that was prepared in the highest view so far, as far as this replica knows.
     /// </summary>
     protected PreparedValue? HighestPrepared { get; set; }
 
@@ -99,7 +98,6 @@ public abstract partial class ViewReplica : IConsensusProtocol
     /// <inheritdoc/>
     public void TimerExpired(int timer)
     {
-        // IsDone is true once all heights are decided.
         if (!_decisions.IsDone)
         {
             OnViewTimer();

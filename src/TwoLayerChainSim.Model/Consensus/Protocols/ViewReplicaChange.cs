@@ -1,10 +1,6 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
-/// <content>
-/// The replacement of a failed leader. A view change is the signed message with which a replica announces that it has
-/// moved to a later view. A height is the index of a decision, and f is the number of tolerated faults. A view is open
-/// once its leader has proposed.
-/// </content>
+/// <content>The replacement of a failed leader.</content>
 public abstract partial class ViewReplica
 {
     /// <summary>Moves to the next view and broadcasts the view change.</summary>
@@ -39,8 +35,7 @@ public abstract partial class ViewReplica
     /// <summary>Abandons the view after a timeout, unless other replicas first need time to catch up.</summary>
     private void OnViewTimer()
     {
-        // CountBelow counts the replicas that lag behind: their latest view change is for an earlier view. At most f
-        // (Settings.Faults) replicas are faulty, so among more than f lagging replicas one is correct.
+        // At most f replicas are faulty, so among more than f lagging replicas one is correct.
         var isAheadOfCorrectReplica = !IsOpen && _viewChanges.CountBelow(View) > Settings.Faults;
         if (RepeatsViewChange && isAheadOfCorrectReplica && !_hasRepeatedViewChange)
         {
@@ -60,7 +55,7 @@ public abstract partial class ViewReplica
     private void RepeatViewChange()
     {
         _hasRepeatedViewChange = true;
-        var failedViews = View - StartView; // StartView is the view in which this height began.
+        var failedViews = View - StartView;
         Context.SetTimer(ViewTimer, Settings.Timeout(failedViews + 1));
         Context.Broadcast(ToMessage(_viewChanges.GetLatest(Settings.Index)!));
     }

@@ -88,7 +88,6 @@ public sealed class PbftRound
         var hashSeconds = _options.BlockBits(edgeServers) / HashBitsPerSecond;
         var leaderWork = SimDuration.FromSeconds(verifySeconds + aggregateSeconds + hashSeconds);
 
-        // Enter queues a job and returns the time at which it ends.
         ScheduleAt(_processors[Leader].Enter(leaderWork), () =>
         {
             _progress[Leader].HasBlock = true;
@@ -96,8 +95,7 @@ public sealed class PbftRound
         });
         _simulator.Run();
 
-        // The requestor of the learning task accepts the block when f+1 replies have arrived. In the sorted list, reply
-        // number f+1 has the index f.
+        // The requestor of the learning task accepts the block when f+1 replies have arrived.
         _replies.Sort();
         var commits = _progress.Select(replica => replica.CommittedAt ?? SimTime.MaxValue).ToArray();
         return new PbftTimes(
@@ -156,7 +154,6 @@ public sealed class PbftRound
         {
             progress.CommittedAt = _simulator.Now;
 
-            // The replica sends its reply to the requestor.
             _messages++;
             _replies.Add(_simulator.Now + SendingTime(_options.VoteSizeBits)
                 + SimDuration.FromSeconds(_options.PropagationSeconds));

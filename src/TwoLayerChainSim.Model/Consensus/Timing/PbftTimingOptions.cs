@@ -11,15 +11,13 @@ public enum PbftTimingMode
     [Choice("All nodes run on one host with one queue", "Hu 2021, Fig. 6 (a laptop)")]
     SingleHost,
 
-    // This mode is like SingleHost, but every vote also contains the whole block. The source "[P] naive code" means
-    // that this project added the mode to model an unoptimized implementation.
     [Choice("As single-host, and every vote carries the block", "[P] naive code")]
     SingleHostFullVotes,
 }
 
 /// <summary>
 /// Sizes and speeds of the PBFT round that agrees on a global model (Hu et al. 2021, Fig. 6). The paper gives no
-/// absolute times; the source "[P]" marks a value chosen by this project.
+/// absolute times.
 /// </summary>
 public sealed record PbftTimingOptions
 {

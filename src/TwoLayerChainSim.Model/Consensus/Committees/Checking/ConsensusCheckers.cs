@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;
 
 /// <summary>An observer that checks the safety properties of a committee run after every event.</summary>
 /// <remarks>
-/// It uses only the messages and decisions that it observes, never the internal state of a replica. A height is the
-/// index of a decision; a view is one leader's attempt to reach it. The checked properties are:
+/// It uses only the messages and decisions that it observes, never the internal state of a replica. The checked
+/// properties are:
 /// <list type="bullet">
 /// <item>Agreement: all correct replicas decide the same value at a height.</item>
 /// <item>Validity: a decided value was proposed and is acceptable.</item>
@@ -74,8 +74,7 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
         SentCount++;
         CheckTime(now);
 
-        // Replicas are numbered from 0, and the committee's client has the next number after them. Redundant BFT runs
-        // several protocol instances in parallel, of which only instance 0 decides. Other protocols use only 0.
+        // The client has the index after the last replica.
         var isFromReplica = message.From < replicas;
         var isFromDecidingInstance = message.Instance == 0;
         if (isFromReplica && isFromDecidingInstance && !RepeatsLastMessage(message))
@@ -150,7 +149,6 @@ public sealed class ConsensusCheckers(int replicas, int quorum, Func<int, bool> 
             _prepares.RecordProposal(message);
         }
 
-        // Raft proposes its values as log entries.
         if (message.Body is AppendEntries append)
         {
             _proposed.UnionWith(append.Values);

@@ -29,7 +29,6 @@ internal sealed class Promises
     {
         MessageKind.AppendEntries when !TryRecord(_leaders, message.View, message.From) =>
             ("election", "two correct replicas lead one term"),
-        // Two correct replicas announce different state digests for one checkpoint.
         MessageKind.Checkpoint when !TryRecord(_states, message.Height, message.Value) =>
             ("checkpoint", "correct replicas tell two states at one height"),
         _ when IsVote(message) && !TryRecord(_votesSeen, VoteKey(message), message.Value) =>
@@ -43,7 +42,6 @@ internal sealed class Promises
         where TValue : IEquatable<TValue> =>
         statements.TryAdd(key, value) || statements[key].Equals(value);
 
-    // Kind.Vote() returns the voting phase of a message kind, or null if that kind is not a vote.
     private static bool IsVote(in ConsensusMessage message) => message.Kind.Vote() is not null;
 
     /// <summary>Returns a hash of the voter, message kind, height and view.</summary>

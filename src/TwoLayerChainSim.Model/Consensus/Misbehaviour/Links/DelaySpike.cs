@@ -9,6 +9,5 @@ internal static class DelaySpike
         name: "delay-spike",
         meaning: "Adds the given delay to consensus messages",
         needs: ["delay"],
-        // The verdict for each message: Hold delivers it late by the fault's delay.
         judge: (fault, _) => new MessageVerdict(MessageFate.Hold, fault.Delay));
 }

@@ -12,6 +12,5 @@ internal static class MessageDuplication
         name: "duplication",
         meaning: "Duplicates consensus messages with the given probability; the copy arrives up to delay later",
         needs: ["probability", "delay"],
-        // With the fault's probability, duplicate the message and draw the copy's delay uniformly.
         judge: (fault, stream) => MessageReordering.Draw(MessageFate.Duplicate, fault, stream));
 }

@@ -5,10 +5,6 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>The network fault "reordering", which randomly delays messages so that later ones overtake them.</summary>
 internal static class MessageReordering
 {
-    /// <summary>
-    /// The fault's entry in the catalogue. A user must give the two parameters in <c>needs</c>: the probability that a
-    /// message is held back, and the longest extra delay. <c>judge</c> decides the fate of each message.
-    /// </summary>
     public static MisbehaviourEntry Entry { get; } = MisbehaviourEntry.CreateLinkFault(
         name: "reordering",
         meaning: "Holds consensus messages for up to delay with the given probability, so that others overtake them",

@@ -14,16 +14,13 @@ internal static class NetworkPartition
         "[P] network partition that heals")
     {
         Apply = ApplyFault,
-        // The optional parameters in a scenario.
         Takes = ["one-way"],
     };
 
     private static void ApplyFault(FaultScene scene)
     {
-        // The victims are the replicas that the fault names. scene.Members is the size of the whole committee.
         var victims = scene.Replicas;
 
-        // Add a network rule that decides on each message while the fault is active.
         scene.Judge((from, receiver) =>
         {
             var crossesPartition = victims.Contains(from) != victims.Contains(receiver);

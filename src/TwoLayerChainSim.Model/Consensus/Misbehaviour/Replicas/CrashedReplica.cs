@@ -30,14 +30,10 @@ public sealed class CrashedReplica(FaultWindow window, bool pauses = false) : IR
     {
         Apply = scene =>
         {
-            // Give each replica that the fault targets a CrashedReplica as its behaviour.
             scene.Behave();
 
-            // Stop waiting for the decisions of these replicas from the start of the fault's window.
             scene.GiveUp(scene.Replicas, scene.Fault.Window.Start);
         },
-
-        // The optional parameters of the fault.
         Takes = ["pause"],
     };
 

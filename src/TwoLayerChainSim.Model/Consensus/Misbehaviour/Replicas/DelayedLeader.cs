@@ -13,11 +13,9 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
         "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
         scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window))
     {
-        // The scene is the committee to which the fault is applied. Behave makes the affected replicas delay their
-        // proposals. Unlike Byzantine replicas, they still count as correct.
+        // Unlike Byzantine replicas, the victims still count as correct.
         Apply = scene => scene.Behave(),
-        Needs = ["delay"], // The parameters that this fault requires in a scenario.
-        // A fault of strength 0 is skipped.
+        Needs = ["delay"],
         Strength = fault => fault.Delay.TotalSeconds,
     };
 
@@ -28,7 +26,6 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
     {
         if (!everything && message.Body is not IProposalBody)
         {
-            // Pass sends the message unchanged.
             outbox.Pass(receiver, message);
             return;
         }

@@ -16,7 +16,6 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
         "double-voting", "Votes for two different values", MisbehaviourEntry.Byzantine,
         scene => new DoubleVotingReplica(scene.Coalition, scene.Fault.Window))
     {
-        // The replica sends false messages. A scenario gets a warning if its protocol tolerates only crashes.
         Lies = true,
     };
 
@@ -36,7 +35,6 @@ internal sealed class DoubleVotingReplica(Coalition coalition, FaultWindow windo
 
         var (first, second) = GetConflictingValues(message.Value);
 
-        // outbox.Each expands a broadcast into its receivers. Restate signs the vote again for another value.
         foreach (var recipient in outbox.Each(receiver))
         {
             var (sooner, later) = coalition.IsInSecondHalf(recipient) ? (second, first) : (first, second);

@@ -19,13 +19,9 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
         "equivocating-leader",
         "As leader, proposes a different valid block to each half; its accomplices vote for both",
         MisbehaviourEntry.Byzantine,
-        // The scene describes the fault and its committee. Committee.Variant is the function that derives a second
-        // valid proposal from the original one; it is unrelated to the variants of a study.
         scene => new EquivocatingReplica(scene.Coalition, scene.Committee.Variant, scene.Fault.Window))
     {
-        // The replica sends false messages, which a protocol that tolerates only crashes cannot withstand.
         Lies = true,
-        // The name of this misbehaviour in the command "stress".
         Verb = "equivocate",
     };
 
@@ -41,7 +37,6 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
     {
         var (first, second) = CreateVersions(outbox, message);
 
-        // outbox.Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
             outbox.Pass(recipient, coalition.IsInSecondHalf(recipient) ? second : first);
@@ -58,11 +53,9 @@ public sealed class EquivocatingReplica(Coalition coalition, Func<Proposal, Prop
             // Record the two digests that the halves will vote for.
             coalition.Remember(first: message.Value, second: secondBody.Vote);
 
-            // Restate signs the message again with the new body.
             return (message, outbox.Signer.Restate(message, secondBody));
         }
 
-        // For a vote on a value that the coalition equivocated on, Halves returns the value that each half received.
         return outbox.IsVote(message) && coalition.Halves(message.Value) is { } halves
             ? (outbox.Signer.Restate(message, halves.First), outbox.Signer.Restate(message, halves.Second))
             : (message, message);

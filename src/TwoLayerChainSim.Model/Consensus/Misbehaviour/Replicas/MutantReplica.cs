@@ -20,12 +20,9 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
     public static MisbehaviourEntry Entry { get; } = new(
         "mutant", "Runs changed code: variants 0 to 3 count or wait wrongly, 4 to 7 ignore what was prepared",
         Source: MisbehaviourEntry.Byzantine,
-        // This function creates the replica from the fault that the scenario specifies.
         Behaviour: scene => new MutantReplica(scene.Fault.Window, scene.Fault.Variant))
     {
-        // The fault has one optional parameter, "variant".
         Takes = ["variant"],
-        // The replica sends false messages, which a protocol that tolerates only crashes cannot handle.
         Lies = true,
     };
 
@@ -62,7 +59,6 @@ internal sealed class MutantReplica(FaultWindow window, int variant) : Tampering
         }
         else if (changesMessages && message.Body is IProposalBody body && message.View > 0)
         {
-            // Restate signs the message again with the replaced proposal.
             var ownProposal = outbox.Parts.Application.Propose(message.Height);
             outbox.Pass(receiver, outbox.Signer.Restate(message, body.Replace(ownProposal)));
         }

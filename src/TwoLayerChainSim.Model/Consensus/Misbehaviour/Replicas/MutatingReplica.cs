@@ -12,14 +12,11 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
         "mutate", "Corrupts one message in four: a view or height off by one, another value or kind, or no body",
         MisbehaviourEntry.Byzantine, scene => new MutatingReplica(scene.Fault.Window, scene.Seed))
     {
-        // The replica sends false messages, which a crash-fault-tolerant protocol does not tolerate.
         Lies = true,
     };
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // outbox.Each expands a broadcast into its receivers. Draw returns a new pseudorandom number on each call. Pass
-        // sends a message without further tampering.
         foreach (var recipient in outbox.Each(receiver))
         {
             var draw = outbox.Draw(seed);
@@ -44,7 +41,6 @@ internal sealed class MutatingReplica(FaultWindow window, ulong seed) : Tamperin
         {
             0 => message with { View = Math.Max(0, message.View + step) },
             1 => message with { Height = Math.Max(0, message.Height + step) },
-            // Corrupt derives a digest that nobody proposed.
             2 => message with { Value = WrongProposal.Corrupt(new Proposal(message.Value, SizeBits: 0)).Value },
             3 => message with { Kind = message.Kind == MessageKind.Prepare ? MessageKind.Commit : MessageKind.Prepare },
             _ => message with { Body = null },

@@ -5,8 +5,6 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choosesPerMessage)
     : TamperingReplica(window)
 {
-    // "variant" is an optional parameter of this fault (see Takes), not a variant of a study. It is a number: an even
-    // one keeps the same half, and an odd one chooses a new half for each message.
     public static MisbehaviourEntry Entry { get; } = new(
         "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",
         MisbehaviourEntry.Byzantine,
@@ -17,10 +15,8 @@ internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choo
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // outbox.Each expands a broadcast into its receivers.
         foreach (var recipient in outbox.Each(receiver))
         {
-            // Draw gives a new pseudorandom number on every call; the hash is always the same for one recipient.
             var choice = choosesPerMessage ? outbox.Draw(seed) : StableHash.Combine(seed, (ulong)recipient);
             if (choice % 2 == 0)
             {

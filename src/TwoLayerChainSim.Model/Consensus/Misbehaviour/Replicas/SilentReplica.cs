@@ -8,7 +8,6 @@ public sealed class SilentReplica(FaultWindow window) : TamperingReplica(window)
         "silent", "Listens but sends no consensus messages", Source: MisbehaviourEntry.Byzantine,
         Behaviour: scene => new SilentReplica(scene.Fault.Window))
     {
-        // The name of this misbehaviour in the command "stress".
         Verb = "silent",
     };
 

@@ -20,8 +20,7 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
     protected abstract void Tamper(Outbox outbox, int receiver, in ConsensusMessage message);
 
     /// <summary>
-    /// The faulty replica's context: the interface through which the correct protocol sends messages and sets timers.
-    /// While the fault is active, it diverts the messages to <see cref="Tamper"/>.
+    /// The faulty replica's context. While the fault is active, it diverts the messages to <see cref="Tamper"/>.
     /// </summary>
     protected sealed class Outbox(TamperingReplica replica, ReplicaParts parts, FaultWindow window)
         : ReplicaContextDecorator(parts.Context)
@@ -86,8 +85,7 @@ public abstract class TamperingReplica(FaultWindow window) : IReplicaFault
                 return false;
             }
 
-            // The phase is null if this replica did not sign the message as a vote. A view change is signed like a
-            // vote, but it asks for a new leader instead of supporting a value.
+            // A view change is signed like a vote, but it asks for a new leader instead of supporting a value.
             var phase = Signer.PhaseOf(message);
             return phase is not null && phase != VotePhase.ViewChange;
         }

@@ -17,14 +17,12 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
         "twin", "Runs two correct validators under one identity; the variant sets who talks to whom",
         "Bano et al. 2021: Twins",
         scene => new TwinReplica(
-            // Fault.Variant is the fault's parameter "variant": a number that selects who talks to whom.
             links: new HalvedTwinLinks(scene.Fault.Variant, scene.Seed),
-            // Committee.Variant is unrelated to that number. It is a function that derives a second valid proposal.
             variant: scene.Committee.Variant,
             post: scene.Coalition.Twins))
     {
-        Takes = ["variant"], // The fault's optional parameters.
-        Lies = true, // It sends false messages, which a protocol for crash faults does not tolerate.
+        Takes = ["variant"],
+        Lies = true,
     };
 
     /// <inheritdoc/>

@@ -15,7 +15,6 @@ internal sealed class WithholdingReplica(FaultWindow window) : TamperingReplica(
     {
         if (message.Body is not Decision && !outbox.IsVote(message))
         {
-            // Send the message unchanged. A message that is not passed on is dropped.
             outbox.Pass(receiver, message);
         }
     }

@@ -9,7 +9,6 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
         "wrong-aggregate", "As leader, proposes a block with a wrong result", "Feng 2022: malfunctioning MEC nodes",
         scene => new WrongProposal(scene.Fault.Window))
     {
-        // The replica sends false messages, which a protocol that tolerates only crashes cannot withstand.
         Lies = true,
     };
 
@@ -24,7 +23,6 @@ internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(windo
 
     protected override void Tamper(Outbox outbox, int receiver, in ConsensusMessage message)
     {
-        // Restate signs the message again with the corrupted proposal.
         var sent = message.Body is IProposalBody body
             ? outbox.Signer.Restate(message, body.Replace(Corrupt(body.Proposal)))
             : message;

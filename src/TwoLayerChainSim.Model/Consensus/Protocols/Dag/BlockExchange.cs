@@ -6,8 +6,6 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// The auxiliary messages of one replica in a DAG protocol: echoes, and the recovery of missing blocks.
 /// </summary>
 /// <remarks>
-/// In each round, a replica may add a block to a directed acyclic graph (DAG); the replica is that block's author.
-/// A leader block is the block of a round's leader. <c>BlockGraph.Held</c> lists all blocks that this replica has.
 /// An echo is a signed acknowledgement of a block; enough echoes certify the block. To recover blocks, a replica sends
 /// an <see cref="Inventory"/> of the blocks that it has, and the receiver relays the missing blocks and echoes.
 /// </remarks>
@@ -56,7 +54,6 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
         else if (block.Round > 1 || block.VotesFor == default)
         {
             // A block beyond round 1, or one that votes for no leader, shows that the first leader may have failed.
-            // VotesFor is the id of the leader block voted for, and the default digest means no vote.
             ReleaseEchoes();
         }
     }
@@ -77,7 +74,6 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
     /// <param name="view">The number for the message's field <c>View</c>; the caller derives it from its round.</param>
     public void AskForParents(int view)
     {
-        // Orphans are blocks whose parents are missing. Their authors are listed newest first, without this replica.
         int[] authors = [.. _graph.Orphans.Select(vertex => vertex.Block.Author).Reverse().Except([_signer.Replica])];
         if (authors.Length > 0)
         {
@@ -139,7 +135,6 @@ internal sealed class BlockExchange(DagRules rules, IReplicaContext context, int
             var block = vertex.Block;
             var relay = new ConsensusMessage(MessageKind.Relay, height, block.Round, Value: default);
 
-            // The inventory maps the id of each block that the requester has to whether it is certified there.
             var requesterHasBlock = inventory.Blocks.TryGetValue(block.Id, out var requesterHasCertificate);
             if (!requesterHasBlock)
             {

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// <summary>A block in one replica's graph (DAG), with the replica's local state for it.</summary>
 /// <remarks>
 /// Each replica creates one block per round of the protocol. The block of the round's leader is the leader block, and
-/// only it proposes a value. An echo is a replica's signed acknowledgement of a block.
+/// only it proposes a value.
 /// </remarks>
 /// <param name="message">The author's signed message, kept for relaying.</param>
 internal sealed class Vertex(DagBlock block, ConsensusMessage message)
@@ -25,7 +25,6 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
     /// The previous round's leader block if this block votes for it; otherwise null. A vote is always the last
     /// reference, so this is valid only once <see cref="Parents"/> is complete.
     /// </summary>
-    /// <remarks>A block that votes for no leader has the default (all-zero) digest in <c>VotesFor</c>.</remarks>
     public Vertex? Vote => block.VotesFor == default ? null : Parents[^1];
 
     /// <summary>
@@ -56,7 +55,7 @@ internal sealed class Vertex(DagBlock block, ConsensusMessage message)
 
 /// <summary>
 /// One replica's directed acyclic graph of blocks. A received block is admitted once all its ancestors are admitted and
-/// it is certified, i.e. has enough echoes (signed acknowledgements).
+/// it is certified by enough echoes.
 /// </summary>
 /// <param name="echoes">
 /// Number of echoes that certify a block, including its author's; 1 in a protocol without echoes.
@@ -123,8 +122,7 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
     public bool IsCertified(Vertex vertex) => echoes == 1 || vertex.Echoes!.Count(vertex.Block.Id) >= echoes;
 
     /// <summary>
-    /// Combines the echoes of a block into a certificate. It gets the height of the author's signed vote, which
-    /// <c>block.Certificate</c> holds.
+    /// Combines the echoes of a block into a certificate. It gets the height of the author's signed vote.
     /// </summary>
     public VoteCertificate CreateEchoCertificate(DagBlock block) =>
         GetEchoes(block.Round, block.Id)
@@ -143,7 +141,6 @@ internal sealed class BlockGraph(ReplicaSettings settings, int echoes)
         GetVotes(block.Round, block.VotesFor).Add(block.Author, block.VotesFor, voteSignature);
         if (echoes > 1 || block is LeaderBlock)
         {
-            // The author's signature is the first echo.
             vertex.Echoes = GetEchoes(block.Round, block.Id);
             vertex.Echoes.Add(block.Author, block.Id, message.Signature);
         }

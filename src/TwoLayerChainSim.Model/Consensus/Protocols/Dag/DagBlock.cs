@@ -132,7 +132,7 @@ internal sealed record RelayedBlock(ConsensusMessage Original) : IMessageBody
 
 /// <summary>
 /// The body of a request for missing blocks. It lists the ids of the blocks that the requester already has. An id's
-/// flag is true if the block is certified, that is, if enough replicas have acknowledged it with their signatures.
+/// flag is true if the block is certified.
 /// </summary>
 internal sealed record Inventory(IReadOnlyDictionary<Digest, bool> Blocks) : IMessageBody
 {

@@ -6,11 +6,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// One replica's state machine for one graph of a DAG protocol. It creates a block per round and reports the committed
 /// leader blocks in order.
 /// </summary>
-/// <remarks>
-/// The leader rotates each round, and a block votes for the previous round's leader by referencing its block.
-/// A received block is <em>admitted</em> to the graph once it has the required echoes (acknowledgements) and all its
-/// parents are admitted. <see cref="DagRules"/> supplies the protocol-specific rules.
-/// </remarks>
+/// <remarks>The leader rotates each round. <see cref="DagRules"/> supplies the protocol-specific rules.</remarks>
 /// <param name="height">The index of the decision, which identifies the graph in messages and signatures.</param>
 /// <param name="commits">
 /// Number of commits after which the node stops creating blocks. It still answers requests for missing blocks.
@@ -30,10 +26,7 @@ internal sealed class DagNode(
     private readonly ReplicaSettings _settings = rules.Settings;
     private readonly BlockGraph _graph = rules.Graph;
 
-    /// <summary>
-    /// The sender of echoes and of requests for missing blocks. If only one commit is wanted, it holds back the echoes
-    /// of blocks after round 0, because a correct first leader does not need them.
-    /// </summary>
+    /// <summary>The sender of echoes and of requests for missing blocks.</summary>
     private readonly BlockExchange _exchange = new(rules, context, height, isForOneCommit: commits == 1);
 
     /// <summary>Admitted blocks that none of this replica's blocks references yet.</summary>
@@ -67,7 +60,7 @@ internal sealed class DagNode(
     {
         get
         {
-            // In one period, every replica leads once, and the last leader gets the three rounds (a wave) to commit.
+            // In one period, every replica leads once, and the last leader gets a wave to commit.
             var roundsPerPeriod = _settings.Replicas + Mysticeti.Wave;
             var periodsWithoutCommit = (_round - _firstUncommittedRound) / roundsPerPeriod;
             return _settings.Timeout(_stalls + periodsWithoutCommit);
@@ -102,8 +95,8 @@ internal sealed class DagNode(
         }
 
         // The simulator gives up once the view number in a message exceeds a limit. A DAG message normally reports its
-        // round as the view, but the round does not grow during a stall. Each stall therefore adds three rounds (a
-        // wave) to the reported view, so that endless stalls also reach the limit.
+        // round as the view, but the round does not grow during a stall. Each stall therefore adds a wave to the
+        // reported view, so that endless stalls also reach the limit.
         var reportedView = _round + (_stalls * Mysticeti.Wave);
         if (timer != RoundTimer)
         {

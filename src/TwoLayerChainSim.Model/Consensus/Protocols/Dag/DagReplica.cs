@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 /// <summary>
-/// A replica that decides values with a DAG protocol, in which blocks form a directed acyclic graph. Every replica adds
-/// one block per round, and the block of the round's leader is the leader block. Each height (decision) has its own
-/// graph. The first leader block that is committed in it supplies the decided value.
+/// A replica that decides values with a DAG protocol. Each height has its own graph. The first leader block that is
+/// committed in it supplies the decided value.
 /// </summary>
 internal sealed class DagReplica(
     ReplicaSettings settings, IReplicaContext context, IReplicaApplication application,
@@ -27,7 +26,7 @@ internal sealed class DagReplica(
             BftQuorum.Size,
             messages)
         {
-            // A commit takes three rounds (a wave), so three rounds count as one view when a run's length is limited.
+            // A commit takes a wave, so a wave counts as one view when a run's length is limited.
             RoundsPerView = Mysticeti.Wave,
 
             // Votes are in fact broadcast. This flag is false because it also decides who is blamed for a failed
@@ -41,7 +40,7 @@ internal sealed class DagReplica(
         if (settings.HasClient && settings.LeaderOf(0) == settings.Index)
         {
             // The first leader waits for the client's request, but for at most one timeout: the client would have
-            // repeated a lost request by then. The argument 0 is the number that identifies the timer.
+            // repeated a lost request by then.
             context.SetTimer(timer: 0, settings.BaseTimeout);
         }
         else
@@ -61,7 +60,6 @@ internal sealed class DagReplica(
             Handle(message);
         }
 
-        // Replay does nothing unless a new height has begun since the last replay.
         _deferred.Replay(Handle);
     }
 
@@ -107,7 +105,6 @@ internal sealed class DagReplica(
             _graphs.Add(new DagNode(rules, context, application, _decisions.Height, commits: 1, Decide));
             _graphs[^1].Start();
 
-            // Request the replay of the messages that were deferred for this height.
             _deferred.MarkDue();
         }
     }

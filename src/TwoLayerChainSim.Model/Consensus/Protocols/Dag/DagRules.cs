@@ -4,11 +4,6 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// The rules that distinguish DAG protocols: when a block enters the graph, when a round ends, and which leader blocks
 /// are committed.
 /// </summary>
-/// <remarks>
-/// Each replica creates one block per round, and each round has one leader. A block votes for the previous round's
-/// leader by referencing that leader's block. An echo is a signed acknowledgement of a block. A <c>Vertex</c> is a
-/// block in one replica's graph, with that replica's state for it.
-/// </remarks>
 /// <param name="echoes">
 /// Number of echoes that a block needs to enter the graph, including its author's; 1 in a protocol without echoes.
 /// </param>

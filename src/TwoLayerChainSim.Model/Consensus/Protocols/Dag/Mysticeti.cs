@@ -5,10 +5,6 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 /// Blocks of round r+1 vote for the leader of round r. A block of round r+2 supports that leader if it references a
 /// quorum of these votes. A quorum of supporters commits the leader directly, and a quorum of blocks without a vote
 /// skips it. Any other leader is decided indirectly by its anchor: the first committed leader from round r+3 on.
-/// <para>
-/// An echo is a signed acknowledgement of a block. Mysticeti sends none: <c>echoes: 1</c> means that the author's own
-/// signature admits a block to the graph.
-/// </para>
 /// </remarks>
 internal class Mysticeti(ReplicaSettings settings) : DagRules(settings, echoes: 1)
 {

@@ -2,9 +2,9 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols.Dag;
 
 /// <summary>The commit rules of the DAG protocol Sailfish (Shrestha et al., IEEE S&amp;P 2025).</summary>
 /// <remarks>
-/// A block enters the graph once a quorum has echoed (acknowledged) it, so no author has two blocks in one round. A
-/// leader is committed by the votes in a quorum of the next round's blocks, even if those blocks still lack their
-/// echoes. Unlike in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
+/// A block enters the graph once a quorum has echoed it, so no author has two blocks in one round. A leader is
+/// committed by the votes in a quorum of the next round's blocks, even if those blocks still lack their echoes. Unlike
+/// in the paper, a replica abandons a leader on its own timeout, without a timeout certificate.
 /// </remarks>
 /// <param name="echoes">The number of echoes that a block needs to enter the graph, including its author's.</param>
 internal class Sailfish(ReplicaSettings settings, int echoes) : DagRules(settings, echoes)
