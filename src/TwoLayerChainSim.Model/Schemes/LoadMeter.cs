@@ -46,8 +46,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         if (_warmedUpTasks == tasks)
         {
             _delays.Add(world.Simulator.Now - episode.StartedAt);
-            _updates += episode.Counts.Aggregated; // The updates that went into the aggregate.
-            _submittedModels += episode.Counts.Parts; // Parts counts the models that were submitted for blocks.
+            _updates += episode.Counts.Aggregated;
+            _submittedModels += episode.Counts.Parts;
             _crossingBits += episode.Traffic.CrossingBits;
         }
         else if (episode.Number == _warmUpEpisodes)
@@ -76,7 +76,6 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         var end = TakeSnapshot();
         var length = end.At - (start?.At ?? SimTime.Zero);
 
-        // A resource's utilisation is its busy time during the measurement divided by the measurement's length.
         double ComputeUtilisation(int kind, int resource)
         {
             var busyTime = end.Busy[kind][resource] - (start?.Busy[kind][resource] ?? SimDuration.Zero);
@@ -101,8 +100,6 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
                 ? end.Transactions.Subtract(start?.Transactions ?? default)
                 : null,
             ChainCount = nodes.Chains.Count,
-
-            // For each kind of resource, the utilisation of the busiest one.
             Busy = [.. utilisationsByKind.Select(utilisations => utilisations.DefaultIfEmpty().Max())],
 
             // The sum of the chains' utilisations is the mean number of busy chains.

@@ -2,13 +2,7 @@ using System.Collections.Concurrent;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// The metrics of runs in which tasks share MEC nodes. Each has a name, a unit ("1" for none), a description and a
-/// function that computes it.
-/// </summary>
-/// <remarks>
-/// In this file, a "part" is one task's submission to one chain. It is unrelated to the parts of a study.
-/// </remarks>
+/// <summary>The metrics of runs in which tasks share MEC nodes.</summary>
 public static class LoadMetrics
 {
     private const string PercentilePrefix = "load_delay_p";
@@ -87,7 +81,6 @@ public static class LoadMetrics
     [
         .. Enumerable.Range(1, 4).Select(byzantine => new Metric<LoadReport>(
             $"capture_probability_{byzantine}", "1",
-            // The description covers the two cases of the remarks above: disjoint shards, and chains that share nodes.
             $"With {byzantine} Byzantine MEC nodes some shard (where chains share nodes: a given chain) has more than "
             + "it tolerates with this probability.",
             report => report.CaptureProbabilities[byzantine - 1])),
@@ -117,17 +110,13 @@ public static class LoadMetrics
 
     private static string GetName(StationKind kind) => kind.ToString().ToLowerInvariant();
 
-    /// <summary>
-    /// Lists the kinds of shared resource with their codes: "0 cell, 1 port, ...". Queueing theory calls such a
-    /// resource a station.
-    /// </summary>
+    /// <summary>Lists the kinds of shared resource with their codes: "0 cell, 1 port, ...".</summary>
     private static string ListStationCodes() =>
         string.Join(", ", Enum.GetValues<StationKind>().Select(kind => $"{(int)kind} {GetName(kind)}"));
 
     /// <summary>The metrics that every run with shared MEC nodes reports.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
-        // The warm-up is the beginning of the run, which is not measured.
         new("load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
             report => report.Delays.IsEmpty ? double.NaN : report.Delays.Average(delay => delay.TotalSeconds)),
         DelayOfHalf,

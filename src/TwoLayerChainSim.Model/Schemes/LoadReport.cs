@@ -47,8 +47,8 @@ public sealed record LoadReport
     public required ChainUse Chains { get; init; }
 
     /// <summary>
-    /// The outcomes of background transactions, summed over all chains. These transactions come from users outside the
-    /// learning tasks. Null if the scenario has none, or has them arrive in batches instead of one by one.
+    /// The outcomes of background transactions, summed over all chains. Null if the scenario has none, or has them
+    /// arrive in batches instead of one by one.
     /// </summary>
     internal TransactionCounts? Transactions { get; init; }
 

@@ -2,13 +2,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The metrics that all schemes report.</summary>
 /// <remarks>
-/// Each has a name, a unit ("1" for none), a description, and a function that reads it from an episode's report. A
-/// metric has its own property if other code refers to it; the others appear only in the lists. In names, "lmuc" stands
-/// for the local chains and "gmuc" for the global chain.
-/// <para>
-/// <c>IsShare</c> marks values in [0, 1]. <c>HasMean</c> adds the mean over a run's episodes to the result files.
-/// <c>Stage</c> is the display name of the stage of an episode whose duration the metric measures.
-/// </para>
+/// A metric has its own property if other code refers to it; the others appear only in the lists. In names, "lmuc"
+/// stands for the local chains and "gmuc" for the global chain.
 /// </remarks>
 public static class Metrics
 {
@@ -182,8 +177,6 @@ public static class Metrics
         DefineDecisionLatency(
             "decided_last", "The last member of this chain decided this long after the proposal of its last block.",
             times => times.Last),
-
-        // A client is a user of the chain who requests a block and waits for replies from the members.
         new("client_wait", "s", "Time from a client's request to the last reply that it needs.",
             report => report.Counts.Decided?.Client?.TotalSeconds) { HasMean = true },
         Aggregated,
@@ -193,16 +186,12 @@ public static class Metrics
             report => report.Counts.HonestUsed) { HasMean = true, IsShare = true },
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
-
-        // These metrics show whose updates are used when an episode does not wait for all devices.
         .. CollectionMetrics.All,
         BackdoorSuccess,
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
             $"recall_{label}", "1",
             $"The global model classifies this share of the test images of class {label} correctly.",
             report => GetRecall(report, label)) { IsShare = true }),
-
-        // The privacy loss is the ε of differential privacy.
         new("epsilon", "1", "Largest privacy loss of a device so far.",
             report => report.Privacy?.Largest),
         new("epsilon_mean", "1", "Mean privacy loss of a device so far.",
@@ -213,8 +202,6 @@ public static class Metrics
         new("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
             report => report.Counts.Refetches),
         new("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
-
-        // A block is captured if malicious validators or miners chose its content.
         new("captured", "1", "Blocks that a coalition of validators forced through.",
             report => report.Counts.Captured),
         new("handovers", "1", "Handovers between base stations.",

@@ -19,7 +19,6 @@ public sealed record SchemeEntry(
     string Name, string Description, string Source, Func<SchemeContext, IEnumerable<IScheme>> Create) : ICatalogueEntry
 {
     /// <summary>The label, colour, dash pattern and marker in figures.</summary>
-    /// <remarks>The default is a dashed purple line with outlined diamonds.</remarks>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
 
     /// <summary>The former name of <see cref="Style"/>.</summary>

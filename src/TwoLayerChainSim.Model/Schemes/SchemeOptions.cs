@@ -19,8 +19,8 @@ public sealed record SchemeOptions
     public BlockFlOptions BlockFl { get; init; } = new();
 
     /// <summary>
-    /// The consensus protocol of blockfl-bft. That form of BlockFL replaces mining by a vote of all devices. The key,
-    /// <c>blockfl.consensus</c>, shares a section with the settings above.
+    /// The consensus protocol of blockfl-bft. The key, <c>blockfl.consensus</c>, shares a section with the settings
+    /// above.
     /// </summary>
     [Section("blockfl")]
     [ConsensusSetting(

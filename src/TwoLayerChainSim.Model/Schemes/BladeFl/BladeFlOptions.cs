@@ -17,8 +17,7 @@ public sealed record BladeFlOptions
         1000)]
     public int Peers { get; init; } = 4;
 
-    // In a mining race, all clients try to find the next block. The race forks if a second client finds one before the
-    // first block has reached it. The paper's symbol for the block time is t_B.
+    // The race forks if a second client finds a block before the first block has reached it.
     [Setting(
         "Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
         "Ma 2022, Sec. IV-A: t_B = 2", "0.001 s", "1 h")]

@@ -1,19 +1,11 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The results of an episode that only the BLADE-FL scheme reports.</summary>
-/// <remarks>
-/// In BLADE-FL, a smart contract pays the clients (devices) from a deposit of the task's publisher. A client stakes
-/// tokens in each episode and forfeits them if its update is rejected.
-/// </remarks>
 /// <param name="DepositLeft">Tokens that the contract holds after the episode, including forfeited stakes.</param>
 /// <param name="IsMinerMalicious">True if a malicious client mined the block.</param>
 internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
 {
-    /// <summary>
-    /// The scheme's metrics: name, unit ("1" for none), description and value of each. <c>Shown</c> lists those on the
-    /// screen, and <c>Others</c> those only in result files. An episode's report holds this record in
-    /// <see cref="EpisodeReport.Own"/>.
-    /// </summary>
+    /// <summary>The scheme's metrics, read from this record in <see cref="EpisodeReport.Own"/>.</summary>
     public static SchemeMetrics Rows { get; } = new(
         Title: "Contract and mining",
         Shown:

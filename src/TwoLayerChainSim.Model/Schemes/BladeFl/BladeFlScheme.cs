@@ -19,8 +19,6 @@ public sealed class BladeFlScheme : IScheme
         context => context.Tasks.Select(task => new BladeFlScheme(context.World, task, context.Options.BladeFl)))
     {
         Style = new(Label: "BLADE-FL", PlotStyle.Vermillion, Dash: "8 2 1.5 2", Marker.Diamond, IsOpen: true),
-
-        // The cost is the estimated number of simulation events per episode.
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         Metrics = BladeFlReport.Rows,
     };
@@ -66,7 +64,6 @@ public sealed class BladeFlScheme : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        // Select the clients and let them train and exchange their updates.
         var previousModel = Model;
         var selected = SelectClients(episode);
         var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
@@ -75,20 +72,18 @@ public sealed class BladeFlScheme : IScheme
         var validatingCell = _task.Cells[0];
         episode.Attacks.ValidatingCell = validatingCell;
 
-        // OfRace returns the processor cycles that one miner spends until a block is found. Every client mines for one
-        // block time on average, as long as a lone miner with the block rate of the whole network would.
+        // Every client mines for one block time on average, as long as a lone miner with the block rate of the whole
+        // network would.
         var updates = episode.ComputeUpdates(
             Model,
             selected,
             consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1),
             check: _world.Options.Aggregation.Check);
 
-        // A client is out if it abstains, is late or drops out.
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
 
-        // A client has missed the collection if its update did not arrive in time.
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
@@ -100,7 +95,6 @@ public sealed class BladeFlScheme : IScheme
             await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
             episode.Rewards.AddRange(_contract.Settle(selected, episode.Work.Refused, aggregate.Used, winner));
 
-            // Own holds the measurements that only this scheme reports.
             episode.Own = new BladeFlReport(
                 DepositLeft: _contract.Deposit.InTokens, IsMinerMalicious: _world.IsMalicious[winner]);
             block = ProposeBlock(episode, winner, pool, aggregate.Model);
@@ -119,8 +113,7 @@ public sealed class BladeFlScheme : IScheme
         episode.Clock.Finish(Stage.GlobalChain);
 
         // The clients already hold the model. Other devices get it from their base station, which relayed the block.
-        // Rejoin attaches the devices that come back online, so that they receive it too.
-        // NextSample holds the devices that are drawn to take part in the next episode.
+        // Devices that come back online rejoin first, so that they receive it too.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel,
@@ -151,7 +144,6 @@ public sealed class BladeFlScheme : IScheme
     {
         var operations = 2.0 * _task.Learning.ParameterCount * updateCount;
 
-        // Judge waits while a client performs the operations, and counts their energy.
         return _world.ForEach(verifiers, async client => await episode.Judge(client, operations));
     }
 
@@ -214,7 +206,6 @@ public sealed class BladeFlScheme : IScheme
     private PowMiners DescribeMiners(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
         // The rates are proportional to hash power and add up to one block per block time.
-        // The mining share is 1, unless a malicious device divides its power among several false (sybil) identities.
         double[] hashPowers =
             [.. miners.Select(client => GetHashPower(episode, client) * _world.GetMiningShare(client))];
         var ratePerHashPower = 1 / (_options.BlockTime.TotalSeconds * hashPowers.Sum());

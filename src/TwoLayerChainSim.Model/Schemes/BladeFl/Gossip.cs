@@ -2,10 +2,10 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The peer-to-peer spreading of model updates among the clients of a BLADE-FL episode.</summary>
 /// <remarks>
-/// A client is a device that takes part. An update is identified by the client that computed it. A client offers each
-/// update that it holds to each of its peers: it sends the update, unless the peer has it or is about to receive it.
-/// It uploads one message at a time, to the peer with the fewest offers so far. A message travels up to a base station,
-/// over the backbone and down to the peer.
+/// An update is identified by the client that computed it. A client offers each update that it holds to each of its
+/// peers: it sends the update, unless the peer has it or is about to receive it. It uploads one message at a time, to
+/// the peer with the fewest offers so far. A message travels up to a base station, over the backbone and down to the
+/// peer.
 /// </remarks>
 internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph graph)
 {
@@ -117,7 +117,6 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     {
         var cell = world.CellOf(client);
 
-        // Forwarding[cell] tells how the cell's MEC node treats the messages that pass through it in this episode.
         return episode.Forwarding[cell].Malfunctions
             ? world.Neighbours(cell).FirstOrDefault(other => !episode.Forwarding[other].Malfunctions, cell)
             : cell;

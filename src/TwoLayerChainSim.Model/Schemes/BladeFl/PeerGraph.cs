@@ -1,9 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
-/// <summary>
-/// The random, connected graph of peers among the clients of a BLADE-FL episode. A client is a device that both trains
-/// and mines.
-/// </summary>
+/// <summary>The random, connected graph of peers among the clients of a BLADE-FL episode.</summary>
 internal sealed class PeerGraph
 {
     private readonly SimulatedWorld _world;
@@ -59,8 +56,6 @@ internal sealed class PeerGraph
         var airtime =
             SimDuration.FromSeconds((sizeBits / radio.UplinkBandwidthHz) + (sizeBits / radio.DownlinkBandwidthHz));
         var stream = _world.Streams.Stream("block-to-peers", GetStableId(finder), _episode);
-
-        // Search the graph breadth first, starting at the miner.
         var holders = new Queue<int>([finder]);
         while (holders.TryDequeue(out var from))
         {

@@ -23,9 +23,8 @@ internal sealed class TaskContract
     private readonly Whitewashing _whitewashing;
 
     /// <summary>
-    /// The index of the first transfer that the next block must record. It refers to <c>_books.Journal</c>, the list of
-    /// all token transfers. Earlier transfers are already in a block, or are the initial minting, which no block
-    /// records.
+    /// The index of the first transfer that the next block must record. Earlier transfers are already in a block, or
+    /// are the initial minting, which no block records.
     /// </summary>
     private int _firstUnrecorded;
 
@@ -38,7 +37,6 @@ internal sealed class TaskContract
         _whitewashing = new Whitewashing(world);
         _stake = Tokens.FromTokens(options.Stake);
 
-        // The accounts call the task's publisher its requestor.
         var publisher = new Account(AccountOwner.Requestor, task.Index);
         var deposit = Tokens.FromTokens(options.Deposit);
         _books.Mint(publisher, deposit);
@@ -75,7 +73,6 @@ internal sealed class TaskContract
             .OrderByDescending(device => _world.FrequencyHz(device) / GetSampleCost(device))
             .ThenBy(device => device);
 
-        // The option Clients is the number of bidders to select; null selects all.
         ImmutableArray<int> clients = [.. ranked.Take(_options.Clients ?? bidders.Length).Order()];
         Refund(bidders.Except(clients));
         return clients;
@@ -139,7 +136,6 @@ internal sealed class TaskContract
         return entries;
     }
 
-    /// <summary>Compares a device's balance with the stake, both in whole micro-tokens.</summary>
     private bool CanAffordStake(int device) => _books.Balance(GetAccount(device)).Micro >= _stake.Micro;
 
     private static Account GetAccount(int device) => new(AccountOwner.Device, device);

@@ -19,14 +19,12 @@ public sealed class BlockFlBft : IScheme
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
         context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)))
     {
-        // Figures show a green dash-dot-dot line with outlined triangles.
         Style = new("BlockFL (BFT)", PlotStyle.Green, Dash: "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
-        TrainsAll = true, // Every device trains in every episode.
+        TrainsAll = true,
         Committees =
         [
             new CommitteeOf(ChainLayers.Global, "blockfl.consensus", FaultTarget.Devices)
             {
-                // There is one committee per task, and all devices of the task are its members.
                 Sizes = plan => (plan.World.Tasks, plan.Devices / plan.World.Tasks),
                 IsRelayed = true,
             },
@@ -60,15 +58,12 @@ public sealed class BlockFlBft : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        // OfMessages estimates the processor cycles that a device will spend on consensus messages.
         episode.ComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        // Each MEC node sends all updates to its devices, which check them against their digests. If the copy is
-        // corrupt, they download it again from another base station.
         await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
             cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, firstStage: Stage.CrossChain,
             retryStage: Stage.Recovery));
@@ -97,8 +92,7 @@ public sealed class BlockFlBft : IScheme
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
-            // "relayed" lists the entries that were submitted for the lost block; there are none.
-            _chain.RecordLoss(episode, relayed: []);
+            _chain.RecordLoss(episode, submitted: []);
             return null;
         }
 
@@ -108,7 +102,7 @@ public sealed class BlockFlBft : IScheme
         if (isNetworkDown)
         {
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
-            _chain.RecordLoss(episode, relayed: []);
+            _chain.RecordLoss(episode, submitted: []);
             return null;
         }
 
@@ -127,7 +121,7 @@ public sealed class BlockFlBft : IScheme
                 ? new OneCopyTransport(_world, devices, episode.Traffic)
                 : new RelayTransport(_world, devices, episode.Traffic),
             Poisoned = _ => Propose(episode, devices[leader], malicious),
-            Relayed = _chain.ListSubmitted(updates), // The audit compares the decided block with these entries.
+            Submitted = _chain.ListSubmitted(updates),
         });
         if (block is null)
         {

@@ -1,10 +1,7 @@
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
 /// <summary>The settings of BlockFL with proof of work (Kim et al. 2020). The miners are the MEC nodes.</summary>
-/// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. An attempt is one
-/// pass of training, upload and mining; a fork starts another one.
-/// </remarks>
+/// <remarks>An attempt is one pass of training, upload and mining; a fork starts another one.</remarks>
 public sealed record BlockFlOptions
 {
     [Setting(
@@ -16,7 +13,6 @@ public sealed record BlockFlOptions
         "Kim 2020, Sec. IV (50 ms for updates of 5 kbit); [P] longer for updates of 814 kbit", "0 s", "1 h")]
     public SimDuration Wait { get; init; } = SimDuration.FromSeconds(1);
 
-    // "On the longest chain" means that forks are resolved by the longest-chain rule instead of by a new attempt.
     [Setting(
         "One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest "
         + "chain it mines in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]

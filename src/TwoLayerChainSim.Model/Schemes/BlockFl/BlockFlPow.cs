@@ -13,8 +13,8 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// verify only the training time, not the quality of an update. Unlike in the paper, a device keeps its own MEC node as
 /// its miner instead of drawing one in every episode.
 /// <para>
-/// In a measured environment (<c>IsMeasured</c>), the scheme uses the network and the miners' power as a real
-/// implementation would, instead of following the paper's model.
+/// In a measured environment, the scheme uses the network and the miners' power as a real implementation would,
+/// instead of following the paper's model.
 /// </para>
 /// </remarks>
 public sealed class BlockFlPow : IScheme
@@ -24,13 +24,8 @@ public sealed class BlockFlPow : IScheme
         "blockfl-pow", "BlockFL: miners verify, race by proof of work, restart on a fork", "Kim 2020",
         context => context.Tasks.Select(task => new BlockFlPow(context.World, task, context.Options.BlockFl)))
     {
-        // Figures draw this scheme with a dash-dotted line and filled triangles.
         Style = new("BlockFL (PoW)", PlotStyle.Green, Dash: "6 2 1.5 2", Marker.Triangle, IsOpen: false),
-
-        // Every device trains from the global model in every episode.
         TrainsAll = true,
-
-        // The estimated number of simulation events per episode.
         Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
     };
 
@@ -67,8 +62,7 @@ public sealed class BlockFlPow : IScheme
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
         if (outcome.Winner is { } miner && IsMalicious(miner))
         {
-            // The malicious miner cannot forge signed updates, but it omits the honest ones. Captured counts the blocks
-            // whose content an attacker chose.
+            // The malicious miner cannot forge signed updates, but it omits the honest ones.
             collected = [.. collected.Where(update => _world.IsMalicious[update.Device])];
             episode.Counts = episode.Counts with { Captured = 1 };
         }
@@ -78,7 +72,6 @@ public sealed class BlockFlPow : IScheme
                 SimulatedWorld.NodeOfMec(_task.Cells[winner]), _chain.CreateUpdateEntries(collected, episode))
             : null;
 
-        // AppendMined returns null if the miners gave up. The list of submitted updates is kept for the ledger's audit.
         if (await _chain.AppendMined(episode, block, _chain.ListSubmitted(collected)) is not null)
         {
             // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
@@ -126,7 +119,6 @@ public sealed class BlockFlPow : IScheme
             // The minimum wait before mining counts from the beginning of the attempt (Kim et al. 2020, Sec. II-B).
             var endOfWait = _world.Simulator.Now + _options.Wait;
 
-            // No other traffic shares the uplinks while the devices upload.
             collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
             var miningStart = SimTime.Max(endOfWait, _world.Simulator.Now);
 

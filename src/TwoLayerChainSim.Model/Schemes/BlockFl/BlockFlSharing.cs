@@ -7,8 +7,8 @@ internal static class BlockFlSharing
 {
     /// <summary>Lets devices train and upload. Each MEC node then sends its updates to every other one.</summary>
     /// <remarks>
-    /// In an environment with measured values (<c>IsMeasured</c>), a MEC node broadcasts each update on arrival, as an
-    /// implementation would. Otherwise it sends all of them at the end of the collection.
+    /// In a measured environment, a MEC node broadcasts each update on arrival, as an implementation would. Otherwise
+    /// it sends all of them at the end of the collection.
     /// </remarks>
     /// <param name="uplinksAreIdle">
     /// True if no other traffic uses the uplinks during the collection. The cells may then be simulated separately.
@@ -23,14 +23,12 @@ internal static class BlockFlSharing
                 cell => cell, cell => new UpdateBroadcast(episode, cell, episode.Task.Cells))
             : null;
 
-        // Offer starts to send one update to the other MEC nodes.
         collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
         await world.ForEach(Enumerable.Range(0, held.Length), async cell =>
         {
             var uploaded = await collection.At(cell);
 
-            // A malfunctioning MEC node corrupts the updates that it forwards.
             held[cell] = episode.Forwarding[cell].Forward([.. uploaded]);
         });
 
@@ -47,11 +45,9 @@ internal static class BlockFlSharing
         }
         else
         {
-            // Finish sends the bits that have not been offered yet, and waits until all receivers have everything.
             await world.ForEach(episode.Task.Cells, cell => broadcasts[cell].Finish(GetBits(cell)));
         }
 
-        // CrossChain is the stage under which the exchange between MEC nodes is reported.
         episode.Clock.Finish(Stage.CrossChain);
         return [.. held.SelectMany(updates => updates)];
     }

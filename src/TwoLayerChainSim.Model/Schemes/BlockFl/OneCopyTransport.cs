@@ -8,10 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// A transport for consensus messages between devices, relayed by MEC nodes without duplicate copies. A message is
 /// uploaded once, sent once to each other MEC node that has receivers, and distributed there.
 /// </summary>
-/// <remarks>
-/// Each MEC node processes a message once, first in, first out. An <see cref="Arrival"/> is the handle with which the
-/// delivery or loss of a message at one receiver is reported.
-/// </remarks>
+/// <remarks>Each MEC node processes a message once, first in, first out.</remarks>
 internal sealed class OneCopyTransport : ICommitteeTransport
 {
     private readonly SimulatedWorld _world;
@@ -28,8 +25,6 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         _devices = devices;
         _traffic = traffic;
 
-        // ProcessingUnits is the time to process a consensus message, in multiples of the time unit t. A MEC node needs
-        // RelayProcessing times as long to relay a message. Units converts the product to a duration.
         _serviceTime = world.Units(world.Options.Chain.ProcessingUnits * world.Options.Chain.RelayProcessing);
         _relays = RelayTransport.CreateRelays(world);
     }
@@ -50,7 +45,6 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         var sourceCell = _world.CellOf(from);
         _traffic.UplinkBits += sizeBits;
 
-        // The token is a number that is passed back to the handler. The handlers in this class do not need it.
         var onUploaded = new CallbackHandler(() => Serve(sourceCell, ForwardToAllCells));
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
@@ -71,7 +65,6 @@ internal sealed class OneCopyTransport : ICommitteeTransport
         }
         else if (cell == CellularNetwork.Nowhere)
         {
-            // These receivers are attached to no base station.
             Lose(arrivals.Values);
         }
         else

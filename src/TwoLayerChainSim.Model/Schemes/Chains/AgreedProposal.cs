@@ -17,14 +17,11 @@ internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : 
     {
         onReceived?.Invoke();
 
-        // A proposal's value is the digest of its block's header.
         if (proposal.Value == own.Value)
         {
             return true;
         }
 
-        // The digests differ. Accept the block if the proposed digest matches its header, and that header differs from
-        // this replica's header only in the time stamp.
         return proposal.Content is Block block && own.Content is Block ownBlock
             && block.Header.ComputeDigest() == proposal.Value
             && block.Header with { Time = ownBlock.Header.Time } == ownBlock.Header;

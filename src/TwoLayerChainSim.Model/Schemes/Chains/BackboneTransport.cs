@@ -24,9 +24,6 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
         for (var sent = 0; sent < count; sent++)
         {
             var i = (first + sent) % count;
-
-            // On arrival, the simulator calls the handler (Sink) with the token, a number that identifies this
-            // delivery.
             var arrival = transmission.ArrivalAt(i);
             Send(transmission.From, transmission.Receivers[i], transmission.SizeBits, arrival.Sink, arrival.Token);
         }

@@ -82,10 +82,7 @@ internal sealed class BlockCutter(WorldOptions options)
 /// A request for room in a block. It holds a learning task's model, or one transaction of another user of the chain.
 /// </summary>
 /// <param name="PayloadBits">The size that the request adds to a block.</param>
-/// <param name="Part">
-/// One task's share of the block: its next model and the transactions to record with it. It is null for another
-/// user's transaction.
-/// </param>
+/// <param name="Part">The task's share of the block; null for another user's transaction.</param>
 internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part);
 
 /// <summary>The requests that go into one block, in order of their arrival.</summary>

@@ -4,10 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
 /// Feeds a chain's blocks to a chained (pipelined) consensus protocol such as chained HotStuff. Such a protocol decides
-/// many blocks in one long execution (<see cref="ChainedRun"/>). In this file, "run" means such an execution, not a
-/// whole simulation. A block joins the current run only if both have the same faulty members and the same number of
-/// network faults, and the block's timeout is not much longer than the run's. Otherwise the block waits for that run
-/// to end and starts another.
+/// many blocks in one long run (<see cref="ChainedRun"/>). A block joins the current run only if both have the
+/// same faulty members and the same number of network faults, and the block's timeout is not much longer than the
+/// run's. Otherwise the block waits for that run to end and starts another.
 /// </summary>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
@@ -67,7 +66,7 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
             return outcome;
         }
 
-        // Start a new run. When it ends, the chain may propose the blocks that have queued up meanwhile.
+        // When the new run ends, the chain may propose the blocks that have queued up meanwhile.
         _isReserved = false;
         var run = new ChainedRun(simulator, options, wiring, AskForBlock);
         _run = run;

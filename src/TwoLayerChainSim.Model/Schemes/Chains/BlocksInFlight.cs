@@ -25,17 +25,19 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     public int Count => _blocks.Count;
 
     /// <summary>The number of blocks in flight at which the chain is fully busy.</summary>
-    public int Full => full;
+    public int BlocksAtFullLoad => full;
 
     public bool HasRoom => _blocks.Count < window;
 
     /// <summary>
-    /// The chain's busy time so far, weighted by its load: a second in which half of <see cref="Full"/> blocks are in
-    /// flight counts as half a second.
+    /// The chain's busy time so far, weighted by its load: a second in which half of <see cref="BlocksAtFullLoad"/>
+    /// blocks are in flight counts as half a second.
     /// </summary>
     public SimDuration BusyTime => new(BlockSeconds.Nanoseconds / full);
 
-    /// <summary>The integral over time of the number of blocks in flight, capped at <see cref="Full"/>.</summary>
+    /// <summary>
+    /// The integral over time of the number of blocks in flight, capped at <see cref="BlocksAtFullLoad"/>.
+    /// </summary>
     private SimDuration BlockSeconds =>
         _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count));
 

@@ -64,7 +64,7 @@ internal sealed record DecisionRequest
     /// <summary>
     /// The entries that nodes submitted for this block. The audit compares the decided block with them.
     /// </summary>
-    public required ImmutableArray<RelayedEntry> Relayed { get; init; }
+    public required ImmutableArray<RelayedEntry> Submitted { get; init; }
 
     /// <summary>
     /// The MEC nodes that store the block. If tasks share such a node, the block waits there behind other blocks. By
@@ -110,17 +110,13 @@ internal class Chain(SimulatedWorld world, string name)
     /// </returns>
     public async Task<Block?> Decide(Episode episode, DecisionRequest request)
     {
-        // If the scenario models the time to check a block's entries, add that work to each member.
         if (world.Checkers.AreUsed)
         {
             request = AddEntryChecks(request);
         }
 
-        // Give the members their stakes, which proof of stake needs. Then run the consensus with the scenario's faults.
         var members = world.Options.Chain.WithStakes(request.Members);
         var wiring = ApplyFaults(episode, request, members);
-
-        // One execution of the protocol may decide several blocks. heightInRun is this block's index among them.
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
         if (request.IsChargedToEpisode)
         {
@@ -149,7 +145,6 @@ internal class Chain(SimulatedWorld world, string name)
             };
         }
 
-        // Store the block, and append it after all earlier ones.
         await episode.Store(request.StoredAt);
         if (!await WaitForEarlierBlocks(request))
         {
@@ -158,7 +153,7 @@ internal class Chain(SimulatedWorld world, string name)
 
         var block = (Block)outcome.Decisions[0].Proposal.Content!;
         var certified = block with { Certificate = committeeRun.Certify(heightInRun) };
-        return Append(certified, committeeRun.Committee, request.Relayed, request.FurtherCheck);
+        return Append(certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
     }
 
     /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>
@@ -174,7 +169,6 @@ internal class Chain(SimulatedWorld world, string name)
     {
         CommitteeMember[] members = [.. request.Members];
 
-        // The block as the first member would propose it. An application knows only this one block, as height 0.
         var block = (Block)members[0].Application.Propose(height: 0).Content!;
 
         // A slower member is modelled as one that has proportionally more entries to check.
@@ -200,9 +194,6 @@ internal class Chain(SimulatedWorld world, string name)
         Episode episode, DecisionRequest request, ImmutableArray<CommitteeMember> members)
     {
         var now = world.Simulator.Now;
-
-        // The scene tells the faults when and on which chain they act. It also builds the blocks of Byzantine members:
-        // Variant gives a conflicting block for equivocation, and Poisoned a block with a poisoned model.
         var scene = new CommitteeScene(
             name, request.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + request.Options.LongestWait)
         {
@@ -214,8 +205,6 @@ internal class Chain(SimulatedWorld world, string name)
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene);
 
-        // The wiring's rules are the network faults. A member also counts as faulty if the committee does not wait for
-        // its decision.
         var hasNetworkFaults = wiring.Rules.Count > 0;
         var hasFaultyMembers = wiring.Members.Any(member => member.Fault is not null || !member.IsAwaited);
         return hasNetworkFaults || hasFaultyMembers
@@ -244,8 +233,6 @@ internal class Chain(SimulatedWorld world, string name)
         episode.Traffic.AddMessages(request.Layer, outcome.Messages);
 
         // The processing time is divided between devices and MEC nodes by their shares of the committee.
-        // ProcessingUnits is a MEC node's time per message, in the time unit t. A device takes DeviceProcessing times
-        // as long.
         var deviceCount = wiring.Members.Count(member => member.Node >= world.Options.MecNodes);
         var deviceShare = deviceCount / (double)wiring.Members.Count;
         var processingSeconds = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
@@ -277,7 +264,7 @@ internal class Chain(SimulatedWorld world, string name)
             latestProposal: world.Simulator.Now - request.Options.BaseTimeout.Scale(0.5));
         if (request.IsChargedToEpisode)
         {
-            RecordLoss(episode, request.Relayed, outcome, isOutvoted: hasMaliciousVoters);
+            RecordLoss(episode, request.Submitted, outcome, isOutvoted: hasMaliciousVoters);
         }
         else
         {
@@ -297,32 +284,30 @@ internal class Chain(SimulatedWorld world, string name)
 
     /// <summary>Stores and appends a block that was decided by proof of work.</summary>
     /// <param name="block">The block, or null if the miners gave up.</param>
-    /// <param name="relayed">The entries submitted for this block.</param>
+    /// <param name="submitted">The entries submitted for this block.</param>
     /// <returns>The appended block, or null if there is none.</returns>
-    public async Task<Block?> AppendMined(Episode episode, Block? block, ImmutableArray<RelayedEntry> relayed)
+    public async Task<Block?> AppendMined(Episode episode, Block? block, ImmutableArray<RelayedEntry> submitted)
     {
         if (block is null)
         {
-            // Tell the audit whether the miners gave up because of repeated forks.
             _audit.KeptForking = episode.Counts.Forks > 0 && world.Options.Chain.ForkPolicy == ForkPolicy.Restart;
-            return RecordLoss(episode, relayed);
+            return RecordLoss(episode, submitted);
         }
 
-        // No storing MEC nodes are named, so storing takes its time without any queue.
         await episode.Store();
-        return Append(block, committee: null, relayed);
+        return Append(block, committee: null, submitted);
     }
 
     /// <summary>Records that a block was due but not decided.</summary>
-    /// <param name="relayed">The entries submitted for the block, which are lost.</param>
+    /// <param name="submitted">The entries submitted for the block, which are lost.</param>
     /// <param name="outcome">The outcome of the consensus; null if no committee ran.</param>
     /// <param name="isOutvoted">True if malicious devices had a vote, and so may have prevented the decision.</param>
     /// <returns>Always null, so that callers can return it in place of the block.</returns>
     public Block? RecordLoss(
-        Episode episode, ImmutableArray<RelayedEntry> relayed, ConsensusOutcome? outcome = null,
+        Episode episode, ImmutableArray<RelayedEntry> submitted, ConsensusOutcome? outcome = null,
         bool isOutvoted = false)
     {
-        _audit.Undecided(_blocks.Blocks.Count, relayed.Length, outcome, isOutvoted);
+        _audit.Undecided(_blocks.Blocks.Count, submitted.Length, outcome, isOutvoted);
         episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
         return null;
     }
@@ -348,18 +333,17 @@ internal class Chain(SimulatedWorld world, string name)
     /// <summary>Returns the node number of the device, or of the MEC node, that sent an update.</summary>
     private int GetSenderNode(LocalUpdate update)
     {
-        // A MEC node may send the mean of its cell's updates; only such an update lists devices in MeanOf.
         var isCellMean = !update.MeanOf.IsDefault;
         return isCellMean ? SimulatedWorld.NodeOfMec(world.CellOf(update)) : world.NodeOfDevice(update.Device);
     }
 
     private Block Append(
-        Block block, Committee? committee, ImmutableArray<RelayedEntry> relayed,
+        Block block, Committee? committee, ImmutableArray<RelayedEntry> submitted,
         Func<Block, string?>? furtherCheck = null)
     {
         _blocks.Append(block);
         _committees.Add(committee);
-        var problem = CommitAudit.Check(block, committee, world.Keys, relayed) ?? furtherCheck?.Invoke(block);
+        var problem = CommitAudit.Check(block, committee, world.Keys, submitted) ?? furtherCheck?.Invoke(block);
         _audit.Committed(world.Simulator.Now, block.Header.Height, problem);
         return block;
     }

@@ -36,9 +36,8 @@ internal sealed class ChainCapacity(
         var broadcastSeconds =
             members > 1 ? _chain.BlockHeaderBits / world.Backbone.BroadcastRate(_backboneNodes[0], _backboneNodes) : 0;
 
-        // ChainedBlocks is the number of blocks in flight in a chained (pipelined) protocol, and 0 in any other.
-        // Pipelining also needs a window above 1. The leader then always rotates, and a block needs two messages for
-        // each other member: the proposal and a vote.
+        // Pipelining needs a window above 1. The leader then always rotates, and a block needs two messages for each
+        // other member: the proposal and a vote.
         var isChained = protocol.ChainedBlocks > 0 && window > 1;
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
         var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
@@ -59,14 +58,12 @@ internal sealed class ChainCapacity(
         var senders = rotatesLeader ? members : 1;
         var portSeconds = world.Options.Backbone.Port == PortSharing.Shared ? broadcastSeconds / senders : 0;
 
-        // An entry is a transaction in a block. The smallest block has one entry for each of a task's cells on this
-        // chain, and one for the model. If the MEC nodes are split into areas with one chain each, a task may have a
-        // single cell on this chain.
+        // The smallest block has one entry for each of a task's cells on this chain, and one for the model. If the MEC
+        // nodes are split into areas with one chain each, a task may have a single cell on this chain.
         var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
         var minCellsOnChain = hasSeveralAreas ? 1 : world.Options.CellsPerTask;
         var entries = minCellsOnChain + 1;
 
-        // Messages to the user name the bottleneck with these phrases; "its" refers to the chain.
         (string Resource, double SecondsPerBlock)[] limits =
         [
             ("the time of a decision", MeasureDecisionSeconds() / window),
@@ -103,13 +100,9 @@ internal sealed class ChainCapacity(
         {
             var leader = turn % nodes.Length;
             var started = world.Simulator.Now;
-
-            // The block belongs to a throwaway chain named "capacity", and has no parent and no entries.
             var emptyBlock = Ledger.Block.Propose(
                 "capacity", previous: null, SimulatedWorld.NodeOfMec(nodes[leader]), started, transactions: []);
             var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
-
-            // Every member would propose this same block (AgreedProposal). WithStakes gives each member its stake.
             var members = _chain.WithStakes(
                 nodes.Select(
                     node => new CommitteeMember(SimulatedWorld.NodeOfMec(node), new AgreedProposal(proposal))));
@@ -117,7 +110,6 @@ internal sealed class ChainCapacity(
             var consensus = CommitteeRun.Start(world.Simulator, options with { FirstLeader = leader }, wiring);
             world.Simulator.Run();
 
-            // A failed consensus has no decision. Last is the time at which the last member decided.
             seconds.AddRange(consensus.Outcome.Decisions.Select(decision => (decision.Last - started).TotalSeconds));
         }
 

@@ -16,8 +16,6 @@ internal static class ChainTransports
     {
         ImmutableArray<int> backboneNodes = [.. mecNodes.Select(world.BackboneNode)];
         var transactions = world.Options.Transactions;
-
-        // HasSingleTransactions is true if background transactions arrive one by one instead of in batches.
         var hasBatches = transactions.Rate != 0 && !world.HasSingleTransactions;
         if (!hasBatches)
         {
@@ -33,8 +31,7 @@ internal static class ChainTransports
         };
         load.Start();
 
-        // Announce registers the expected load with the workers that check transactions and with the links, so that an
-        // overload can be reported before the run. It sends nothing.
+        // Announcing the expected load lets an overload be reported before the run.
         world.Checkers.Announce(mecNodes);
         var (interval, bits) = transactions.GetBatching(backboneNodes.Length);
         var bitsPerSecond = bits / interval.TotalSeconds;
@@ -61,8 +58,6 @@ internal static class ChainTransports
         SimulatedWorld world, ImmutableArray<int> mecNodes, int turn, CommitteeOptions options)
     {
         var backbone = world.Options.Backbone;
-
-        // world.Shared is not null if tasks share the MEC nodes' processors and stores.
         var hasQueues = options.ProcessingTime != SimDuration.Zero
             || !world.Topology.Backbone.IsFullMesh
             || world.Shared is not null

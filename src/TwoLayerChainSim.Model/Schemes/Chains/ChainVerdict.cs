@@ -65,9 +65,6 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
     };
 
     /// <summary>Verifies a finished ledger and combines the result with the ledger's audit.</summary>
-    /// <param name="chain">
-    /// The ledger with its committees and its audit. The audit lists the safety violations and stalls seen in the run.
-    /// </param>
     public static ChainVerdict Of(CertifiedChain chain, KeyRing keys)
     {
         var verifier = new LedgerVerifier(chain.Chain.Name, keys, header => chain.Committees[(int)header.Height]);
@@ -88,8 +85,6 @@ public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         return new ChainVerdict(chain.Chain.Name, chain.Chain.Blocks.Count, kind)
         {
             DivergedAt = height,
-
-            // A race is one attempt of the miners to find a block; they give up after too many forks.
             Reason = kind == VerdictKind.NoProgress && chain.Audit.KeptForking
                 ? "every race forked, as blocks are found faster than they spread (mine more slowly)"
                 : reason,

@@ -15,7 +15,6 @@ internal sealed record BlockOutcome(CommitteeRun Run, int Height, ConsensusOutco
 /// proposes the next waiting block, or an empty one, until no block is undecided.
 /// </summary>
 /// <remarks>
-/// In this class, "run" means one execution of the consensus protocol, not a whole simulation.
 /// A height keeps its block, so after a view change the new leader proposes the same blocks in the same order.
 /// </remarks>
 /// <param name="options">The protocol and timeouts of the first block, which apply to the whole run.</param>
@@ -50,7 +49,7 @@ internal sealed class ChainedRun(
 
     /// <summary>
     /// Checks whether a block can join this run. It must need a similar timeout, and have the same faulty members and
-    /// the same number of network faults. The wiring's <c>Rules</c> are the network faults.
+    /// the same number of network faults.
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
         blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
@@ -69,7 +68,6 @@ internal sealed class ChainedRun(
             Start();
         }
 
-        // Patience is the time limit for one block; zero means none.
         if (options.Patience > SimDuration.Zero)
         {
             simulator.After(options.Patience, () => StopIfUndecided(slot));

@@ -17,8 +17,7 @@ public static class ExpectedWork
         var chain = world.Options.Chain;
         var messagesPerMember = (double)ConsensusCatalog.FindCommittee(protocol).Messages(members) / members;
 
-        // The member is a device. ProcessingUnits is the base time per message, in time units t. A device takes
-        // DeviceProcessing times as long.
+        // The member is a device.
         var secondsPerMessage = world.Units(chain.ProcessingUnits * chain.DeviceProcessing).TotalSeconds;
         return messagesPerMember * secondsPerMessage * world.Options.Devices.ReferenceFrequencyHz;
     }

@@ -28,7 +28,6 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
     {
         if (world.Options.Chain.ForkPolicy == ForkPolicy.Restart)
         {
-            // A race is one attempt to mine the block. A round repeats the race until one ends without a fork.
             var round = await new PowRound(new PowRace(world.Simulator, miners)).Run(prepare, maxAttempts);
             return new MiningOutcome(round.IsDecided ? round.Winner : null, round.Forks);
         }
@@ -42,7 +41,6 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
         // The episode's updates are one transaction, number 0, which must get into a confirmed block.
         chain.Submit(item: 0);
 
-        // Mine until that transaction is confirmed. The result is its block, or null if the limit was reached first.
         var settled = await chain.Settle(startTimes, confirmations, maxAttempts);
         return new MiningOutcome(settled?.Miner, chain.Count().Stale);
     }

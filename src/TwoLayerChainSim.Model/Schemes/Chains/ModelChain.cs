@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>
-/// A "part" (<see cref="ModelPart"/>) is one task's share of a block: its next model and the accompanying entries.
-/// Parts wait in a <see cref="BlockCutter"/>, which groups them into blocks. The committee then decides on each block.
+/// Each task's <see cref="ModelPart"/> waits in a <see cref="BlockCutter"/>, which groups the parts into blocks. The
+/// committee then decides on each block.
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
@@ -55,9 +55,8 @@ internal sealed class ModelChain : Chain, ISharedChain
         _protocol = protocol;
         _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
-        // Pipelining is used only if tasks share MEC nodes (world.Shared), as a single task never has two blocks ready.
-        // Gmuc.Window limits the blocks in flight: 1 turns pipelining off, and null leaves the limit to the protocol.
-        // A chained protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
+        // Pipelining is used only if tasks share MEC nodes, as a single task never has two blocks ready. A chained
+        // protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
@@ -172,8 +171,6 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         var cut = _cutter.Cut();
         var parts = cut.Parts;
-
-        // Add the block and its parts' waiting times to the usage counters, which ignore blocks without parts.
         var use = parts.IsEmpty
             ? default
             : ChainUse.CountBlock(parts.Select(part => part.QueuedAt), World.Simulator.Now);
@@ -183,7 +180,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         var episode = parts.IsEmpty ? _backgroundEpisode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
         var block = await Decide(episode, BeginTurn(cut, inFlight));
-        var isOrphaned = !await inFlight.WaitForTurn(); // Waits until all earlier blocks are appended or lost.
+        var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
             foreach (var (part, entries) in SplitEntries(block, parts))
@@ -192,8 +189,8 @@ internal sealed class ModelChain : Chain, ISharedChain
             }
         }
 
-        _blocksInFlight.End(inFlight); // Frees the block's place in the window.
-        inFlight.End(block); // Records the result and lets the following block proceed.
+        _blocksInFlight.End(inFlight);
+        inFlight.End(block);
         if (_awaitedByNextLeader == inFlight)
         {
             _awaitedByNextLeader = null;
@@ -279,19 +276,14 @@ internal sealed class ModelChain : Chain, ISharedChain
             Options = options,
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
-
-            // This transport is faster to simulate. It is used if no member or link has a fault.
             FaultlessTransport = ChainTransports.CreateWithoutQueues(World, Nodes, turn, options),
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
                 leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
-
-            // The entries that nodes submitted. The audit compares the decided block with them.
-            Relayed = Concatenate([.. parts.Select(part => part.Content.Relayed)]),
+            Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
             StoredAt = Nodes,
         };
 
-        // Builds a node's block from all requests; getModel chooses the correct or a wrong model for each part.
         Proposal CreateProposal(int mecNode, Func<ModelPart, GlobalModel> getModel)
         {
             var proposer = SimulatedWorld.NodeOfMec(mecNode);
@@ -300,8 +292,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             return ProposeAfter(inFlight.Parent, proposer, [.. allEntries]).ToProposal(cut.SizeBits);
         }
 
-        // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model. The
-        // part remembers each wrong model (RegisterAlternative), in case the committee decides on it.
+        // Every MEC node recomputes the model before it votes, so a malfunctioning one proposes a corrupt model.
         CommitteeMember CreateMember(int node)
         {
             var computesWrongly =
@@ -368,7 +359,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     {
         if (_pipeline is not null)
         {
-            return _blocksInFlight.Full; // The number of blocks in flight at full load.
+            return _blocksInFlight.BlocksAtFullLoad;
         }
 
         // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.
@@ -390,7 +381,6 @@ internal sealed class ModelChain : Chain, ISharedChain
             return null;
         }
 
-        // If chain.Replies is 0, the client waits for f + 1 replies, where f is the number of tolerated faults.
         var clientNode = World.Topology.Backbone.Find(chain.Client)!.Value;
         var delays = World.Streams.Stream("client", Nodes[0], turn);
         return new ChainClient(

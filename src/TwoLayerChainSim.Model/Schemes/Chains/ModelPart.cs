@@ -5,14 +5,14 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The content that a task wants recorded in a block along with its new global model.</summary>
 /// <param name="Entries">The entries that precede the model's entry.</param>
 /// <param name="SizeBits">The size of a block with only this content, including the header.</param>
-/// <param name="Relayed">The entries as their senders submitted them; the audit compares the block with them.</param>
+/// <param name="Submitted">The entries as their senders submitted them; the audit compares the block with them.</param>
 /// <param name="FurtherCheck">An additional audit of the decided block, which returns a problem or null.</param>
 /// <param name="IsRecomputed">
 /// True if the nodes compute the model themselves, so that a malfunctioning node arrives at a wrong one. False if the
 /// block records a given model, such as the initial one.
 /// </param>
 internal sealed record ModelBlock(
-    ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Relayed,
+    ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Submitted,
     Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true);
 
 /// <summary>
@@ -42,15 +42,12 @@ internal sealed record ModelPart(
     public ImmutableArray<Transaction> CreateEntries(GlobalModel model, int proposer) =>
         [
             .. Content.Entries,
-
-            // The model's entry holds only its digest. RecordBits is the size of such a short entry.
             new Transaction(TransactionKind.Aggregate, proposer, Transaction.RecordBits, model.Digest),
         ];
 
     /// <summary>
     /// Returns the next model as a MEC node computes it; the model is corrupt if that node malfunctions.
     /// </summary>
-    /// <remarks><c>Forwarding</c> holds each MEC node's behaviour in the episode, honest or malfunctioning.</remarks>
     /// <param name="node">The index of the MEC node.</param>
     public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
 

@@ -21,8 +21,6 @@ internal static class Registration
         // An announcement and a registration each consist of a signature and a payload of the size of a digest.
         var messageBits = Transaction.RecordBits + world.Options.Chain.SignatureSizeBits;
 
-        // Announce the task to all MEC nodes. Its devices hear of it and answer with a registration. Clock.Finish
-        // records the end of a stage, so that the episode's delay can be broken down by stage.
         await world.ForEach(Enumerable.Range(0, world.Options.MecNodes), async cell =>
         {
             await episode.SendBetweenMecNodes(episode.Task.Cells[0], cell, messageBits);
@@ -32,8 +30,6 @@ internal static class Registration
             episode.Clock.Finish(Stage.Upload);
         });
 
-        // Send the registrations to each chain's leader and decide on the first block. The stage CrossChain covers
-        // transfers between MEC nodes.
         await world.ForEach(chains, async chainAndCells =>
         {
             await world.ForEach(chainAndCells.Cells, cell => episode.SendBetweenMecNodes(
@@ -54,8 +50,7 @@ internal static class Registration
         var world = episode.World;
         var publisher = SimulatedWorld.NodeOfMec(episode.Task.Cells[0]);
 
-        // Each device registers by signing the initial model's digest. A node number identifies a device or a MEC node
-        // in keys and transactions.
+        // Each device registers by signing the initial model's digest.
         ImmutableArray<int> nodes = [.. cells.SelectMany(cell => episode.DevicesIn(cell)).Select(world.NodeOfDevice)];
         var signatures = world.Keys.SignAll(nodes, initialModel.Digest);
         Transaction[] registrations = [.. nodes.Zip(signatures, (node, signature) => new Transaction(
@@ -63,12 +58,10 @@ internal static class Registration
         var publication =
             new Transaction(TransactionKind.TaskPublished, publisher, episode.ModelBits, initialModel.Digest);
 
-        // Relayed lists the registrations as the devices submitted them; the audit checks that the decided block
-        // contains them. The block has no aggregate, so voters recompute nothing.
         return new ModelBlock(
             Entries: [publication, .. registrations],
             SizeBits: world.Options.Chain.BlockHeaderBits + episode.ModelBits + (registrations.Length * messageBits),
-            Relayed: [.. registrations.Select(entry => new RelayedEntry(entry.Sender, entry.PayloadDigest))],
+            Submitted: [.. registrations.Select(entry => new RelayedEntry(entry.Sender, entry.PayloadDigest))],
             IsRecomputed: false);
     }
 }

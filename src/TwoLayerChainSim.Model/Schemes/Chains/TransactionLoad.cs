@@ -59,7 +59,7 @@ public sealed class TransactionLoad(
         // Send the copies in the base class's order. Each must wait for the batches that the leader has and its
         // receiver lacks.
         var count = transmission.Receivers.Length;
-        var first = FirstPlace(transmission); // The position in Receivers of the receiver that is served first.
+        var first = FirstPlace(transmission);
         for (var sent = 0; sent < count; sent++)
         {
             var i = (first + sent) % count;
@@ -67,8 +67,6 @@ public sealed class TransactionLoad(
             long[] missing = [.. _pendingBatches[receiver].Except(_pendingBatches[transmission.From])];
             var proposal = new ProposalInTransit(this, receiver, missing, transmission.ArrivalAt(i));
 
-            // On arrival, the network calls proposal.Handle with the token, a number that the sender may choose freely.
-            // A proposal needs none.
             Send(transmission.From, receiver, transmission.SizeBits, proposal, token: 0);
         }
     }
@@ -114,7 +112,7 @@ public sealed class TransactionLoad(
         foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
         {
             _pendingBatches[other].Add(batch);
-            var token = (batch * Members) + other; // Handle gets it when the batch arrives.
+            var token = (batch * Members) + other;
             Send(member, other, _batch.Bits, this, token);
         }
 

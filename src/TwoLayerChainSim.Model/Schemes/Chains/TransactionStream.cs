@@ -6,10 +6,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// The source of one chain's background transactions, which are other users' transactions unrelated to learning. It
 /// generates their arrivals one by one and counts the outcome of each. It is not used if they arrive in batches.
 /// </summary>
-/// <remarks>
-/// They arrive at the chain's block cutter, a queue that is cut into blocks as in Hyperledger Fabric. A block is due
-/// when it is full or when its oldest request has waited for the <em>batch time</em>.
-/// </remarks>
 /// <param name="chainName">The chain's name, which selects the random stream and appears in errors.</param>
 /// <param name="cutter">The chain's queue. This class only reads it, to detect an overload.</param>
 /// <param name="submit">Queues a transaction at the chain.</param>
@@ -104,7 +100,6 @@ internal sealed class TransactionStream(
             return;
         }
 
-        // Part holds a learning task's contribution to a block. It is null for a background transaction.
         submit(new ChainRequest(world.Simulator.Now, _options.SizeBits, Part: null));
     }
 }

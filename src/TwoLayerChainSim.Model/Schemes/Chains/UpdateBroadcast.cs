@@ -98,7 +98,6 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
         await episode.SendBetweenMecNodes(_receivers[index], others, pieceBits);
         if (episode.Forwarding[_receivers[index]].Malfunctions)
         {
-            // Wait for the repeated transfer, and give the failed verification as its cause in explanations of delays.
             await episode.World.Simulator.Because(
                 EpisodeCauses.NotVerified(_receivers[index]), episode.SendBetweenMecNodes(source, others, pieceBits));
         }

@@ -1,16 +1,9 @@
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
-/// <summary>
-/// The metrics that only the crowdsensing scheme reports. In that scheme edge servers buy sensing data from devices and
-/// train on them, a leader aggregates the servers' updates, and the requestor (the task's customer) pays. Leader and
-/// requestor play a repeated payment game, in which one may withhold the model and the other the payment.
-/// </summary>
+/// <summary>The metrics that only the crowdsensing scheme reports.</summary>
 internal static class CrowdsensingMetrics
 {
-    /// <summary>
-    /// The metrics, each with its name, unit ("1" for none), description and value. Tables show the list <c>Shown</c>.
-    /// The list <c>Others</c> appears only in the result files.
-    /// </summary>
+    /// <summary>The metrics of sensing data and payments.</summary>
     public static SchemeMetrics All { get; } = new(
         Title: "Data and payments",
         Shown:
@@ -22,17 +15,14 @@ internal static class CrowdsensingMetrics
                 Stage = "Collecting data",
             },
             Define("negotiations", "1", "Negotiations about sensing data that began.", report => report.Negotiations),
-
-            // The number of negotiations in which the offer was late or missing, or meant a loss for the device.
             Define("negotiations_refused", "1",
                 "This number of negotiations ended without an offer in time, or with one by which the device "
                     + "would have lost.",
                 report => report.Refusals),
             Define("data_submitted", "1", "Items of sensing data submitted.", report => report.DataSubmitted),
             Define("samples_held", "1", "Samples that the edge servers hold.", report => report.SamplesHeld),
-            Metrics.Aggregated, // Common to all schemes: the number of updates in the aggregate.
+            Metrics.Aggregated,
 
-            // The number of updates that were forged, were signed for another round, or repeated a sender.
             Define("updates_invalid", "1",
                 "The leader refused this number of submitted updates: bad signature, another round, or second "
                     + "of a sender.",
@@ -41,11 +31,9 @@ internal static class CrowdsensingMetrics
                 report => report.SensingPayment.InTokens),
             DefineForSettlement(
                 "payment_billed", "token", "Amount due for the round.", settlement => settlement.Billed.InTokens),
-            Metrics.Payment, // Common to all schemes: the total payment.
+            Metrics.Payment,
             DefineForSettlement("models_delivered", "1", "Models that the leader delivered to the requestor.",
                 settlement => settlement.IsDelivered ? 1 : 0),
-
-            // The probability that the requestor pays in full in a round after the leader delivered the model.
             DefineForSettlement("requestor_cooperation", "1",
                 "The requestor pays in full with this probability after the leader published the model.",
                 settlement => settlement.Mix.AfterCooperation),

@@ -22,9 +22,7 @@ public enum SubmissionSolution
 /// The settings of the crowdsensing scheme (Hu et al. 2021), in which edge servers buy sensing data from devices and
 /// train on them.
 /// </summary>
-/// <remarks>
-/// The paper gives no sizes or times, so this project chose them. In a setting's range, t is the scenario's time unit.
-/// </remarks>
+/// <remarks>The paper gives no sizes or times, so this project chose them.</remarks>
 public sealed record CrowdsensingOptions
 {
     /// <summary>
@@ -47,7 +45,6 @@ public sealed record CrowdsensingOptions
     [Setting("Transmitted size of a rule or an offer", "[P] two numbers and a signature", "0 bit", "1 MB")]
     public long MessageSizeBits { get; init; } = 128 * 8;
 
-    // "[P] length" means that the paper describes the timeout, but this project chose its duration.
     [Setting("How long a device waits for an offer before giving up", "Hu 2021, Sec. IV-B; [P] length", "0 t",
         "10000 t")]
     public SimDuration ReplyTimeout { get; init; } = SimDuration.FromSeconds(1);
@@ -81,7 +78,7 @@ public sealed record CrowdsensingOptions
     [Setting("Tokens an edge server starts with to pay for data", "[P]", 0, 1e6)]
     public double ServerCapital { get; init; } = 1_000;
 
-    /// <summary>The rules by which the requestor, the task's customer, pays for the work.</summary>
+    /// <summary>The rules by which the requestor pays for the work.</summary>
     [Section("payment-game")]
     public SettlementOptions Settlement { get; init; } = new();
 }

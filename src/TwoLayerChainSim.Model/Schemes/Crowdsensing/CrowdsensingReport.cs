@@ -46,7 +46,7 @@ public sealed record CrowdsensingReport
     public SettlementReport? Settlement { get; init; }
 }
 
-/// <summary>The settlement of one round between its leader and the requestor, the task's customer.</summary>
+/// <summary>The settlement of one round between its leader and the requestor.</summary>
 /// <remarks>The two play a repeated game: the leader may withhold the model, and the requestor the payment.</remarks>
 /// <param name="Billed">The amount due for the round, W in Hu et al. 2021.</param>
 /// <param name="Paid">The part of that amount that the requestor paid.</param>
@@ -67,10 +67,7 @@ public sealed record SettlementReport(
     public bool IsDelivered => Game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Cd;
 }
 
-/// <summary>
-/// Typed access to the crowdsensing report. An episode stores the results that are specific to its scheme as a plain
-/// object in the property <c>Own</c>.
-/// </summary>
+/// <summary>Typed access to the crowdsensing report, which an episode stores in <c>Own</c>.</summary>
 internal static class CrowdsensingEpisodes
 {
     extension(EpisodeReport report)

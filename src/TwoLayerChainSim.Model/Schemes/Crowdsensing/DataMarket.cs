@@ -62,7 +62,6 @@ internal sealed class DataMarket
     /// </summary>
     public Task Collect(Episode episode, int cell)
     {
-        // The episode's Sample is its selection of devices.
         var selected = episode.Sample.Filter(_world.DevicesIn(cell, episode.Task));
         foreach (var device in selected)
         {
@@ -90,7 +89,6 @@ internal sealed class DataMarket
             var keepsDatum = draws.NextDouble() >= terms.Probability;
             if (keepsDatum)
             {
-                // Free the money that the edge server reserved during the negotiation.
                 _payments.Release(cell, terms.Payment);
                 continue;
             }

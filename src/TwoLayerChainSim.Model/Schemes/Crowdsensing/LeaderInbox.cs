@@ -10,10 +10,6 @@ internal sealed class LeaderInbox(
     Simulator simulator, SubmissionValidator validator, SimDuration verificationTime, int awaited)
 {
     /// <summary>The leader's processor, which verifies one submission at a time.</summary>
-    /// <remarks>
-    /// Its name appears in the explanation of a run's delays. The first text labels the activity, and <c>With</c>
-    /// labels the resource that the activity occupies.
-    /// </remarks>
     private readonly FifoServer _verifier = new(
         simulator, name: new Cause("the leader verified updates", With: "the verifying of updates"));
 
@@ -36,7 +32,6 @@ internal sealed class LeaderInbox(
     {
         simulator.After(deadline, () =>
         {
-            // If the run traces the causes of delays, label the wait that ends here.
             simulator.Causes?.Ended(new Cause("the deadline for submissions passed"));
             Close();
         });
@@ -62,7 +57,6 @@ internal sealed class LeaderInbox(
             await simulator.Until(_verifier.Enter(verificationTime));
         }
 
-        // The validator keeps a valid submission. Once the inbox is closed, it counts every submission as late.
         validator.Take(submission);
     }
 

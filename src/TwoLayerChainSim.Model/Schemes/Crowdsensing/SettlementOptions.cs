@@ -5,10 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
 /// The settings for paying a crowdsensing task (Hu et al. 2021, Sec. IV-D). For each block, its leader and the
-/// requestor (the task's customer) play a round of a repeated game: the leader cooperates by delivering the model, and
-/// the requestor by paying in full.
+/// requestor play a round of a repeated game: the leader cooperates by delivering the model, and the requestor by
+/// paying in full.
 /// </summary>
-/// <remarks>Each setting states its description, source and range; "[P]" marks an assumption of this project.</remarks>
 public sealed record SettlementOptions
 {
     [Setting("How the leader of a block plays against the requestor", "Hu 2021, Sec. IV-D")]
@@ -28,7 +27,6 @@ public sealed record SettlementOptions
     [Setting("Step size of the adaptation", "[P]", 1e-9, 10)]
     public double AdaptationRate { get; init; } = 0.02;
 
-    // Q1 and Q2 are the two probabilities of the requestor's mixed strategy; "First" marks their initial values.
     [Setting("Initial probability that the requestor pays in full after the leader cooperated", "[P]", 0, 1)]
     public double FirstQ1 { get; init; } = 0.5;
 

@@ -28,8 +28,8 @@ public readonly record struct SubmissionTerms(bool IsOffered, bool IsAccepted, d
                 best.IsOffered, best.IsAccepted, best.Probability, Tokens.FromTokens(best.Payment));
         }
 
-        // Published() is the paper's closed-form pair of the datum's value and the device's profit. The server offers
-        // it only if both are within their bounds and the server gains by it.
+        // The server offers the paper's pair only if value and profit are within their bounds and the server gains by
+        // it.
         if (game.Published() is { IsWithinBounds: true } pair && game.ServerUtility(pair.Value, pair.Profit) > 0)
         {
             return new SubmissionTerms(

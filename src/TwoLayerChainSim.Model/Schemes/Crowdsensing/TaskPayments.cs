@@ -6,15 +6,13 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>
 /// The token accounts of one crowdsensing task (Hu et al. 2021, Sec. IV-D). Edge servers pay devices for data from
-/// their own funds; these payments are called advances. Each block then bills the requestor, the task's customer, for
-/// its round. The round's leader is the edge server that aggregates the updates and proposes the block.
+/// their own funds; these payments are called advances. Each block then bills the requestor for its round.
 /// </summary>
 /// <remarks>
 /// The bill is the sum of the advances, a flat rate per valid update, and flat rates for the leader's aggregation and
 /// block. A repeated game between leader and requestor decides whether it is paid. A leader that defects withholds the
 /// model. A requestor that defects pays only <see cref="SettlementOptions.DefectionShare"/> of the bill, and the payees
-/// lose the rest; the paper leaves this case open.
-/// A round is an episode. An edge server is identified by the number of its cell.
+/// lose the rest; the paper leaves this case open. An edge server is identified by the number of its cell.
 /// </remarks>
 internal sealed class TaskPayments
 {
@@ -40,9 +38,8 @@ internal sealed class TaskPayments
     private readonly List<(int Cell, Tokens Payment)> _advanced = [];
 
     /// <summary>
-    /// The index of the first transfer that the next block must record. It points into <c>Journal</c>, the token
-    /// ledger's list of transfers. Earlier ones are already in a block, or are the initial minting, which no block
-    /// records.
+    /// The index of the first transfer that the next block must record. Earlier ones are already in a block, or are the
+    /// initial minting, which no block records.
     /// </summary>
     private int _firstUnrecorded;
 
@@ -53,10 +50,8 @@ internal sealed class TaskPayments
         _task = task.Index;
         _options = options.Settlement;
 
-        // ZeroDeterminant configures a strategy that enforces a linear relation between both players' long-run payoffs.
         _leaderStrategy = _options.Leader.Strategy(Game, _options.ZeroDeterminant);
 
-        // The requestor's mixed strategy: its probabilities of paying after the leader cooperated and defected.
         var initialMix = new RequestorMix(_options.FirstQ1, _options.FirstQ2);
         _contract = new PaymentContract(
             Game, _leaderStrategy, _options.Requestor, initialMix, world.Streams, _options.AdaptationRate);
@@ -77,7 +72,7 @@ internal sealed class TaskPayments
     /// <summary>The escrow account through which the requestor's payment passes to the payees.</summary>
     private Account Contract => new(AccountOwner.Contract, _task);
 
-    /// <summary>Reserves the price of a datum (one item of sensing data) in an edge server's account.</summary>
+    /// <summary>Reserves the price of a datum in an edge server's account.</summary>
     /// <returns>False if the server's unreserved balance is too low.</returns>
     public bool Reserve(int cell, Tokens payment)
     {
@@ -128,8 +123,6 @@ internal sealed class TaskPayments
 
         var before = _contract.StateOf(_task);
         var game = _contract.Play(_task);
-
-        // An outcome names the leader's move, then the requestor's: c for cooperate, d for defect.
         var paysInFull = game.Outcome is PaymentOutcome.Cc or PaymentOutcome.Dc;
         var paid = bill.Part(share: paysInFull ? 1 : _options.DefectionShare);
         if (paid.Total > _books.Balance(Requestor))

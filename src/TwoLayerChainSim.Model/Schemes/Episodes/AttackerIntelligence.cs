@@ -37,8 +37,6 @@ internal sealed class AttackerIntelligence(
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
-
-            // The quality check "reference" accepts an update within these limits, relative to the reference update.
             MinimumCosine = quality.ReferenceThreshold,
             MaximumNormRatio = quality.NormBound,
         };

@@ -5,8 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The aggregation step of schemes that do not validate updates on a chain beforehand.</summary>
 /// <remarks>
-/// The cost of verification and aggregation is counted for all updates that arrived, including rejected ones. A lying
-/// MEC node is one that reports the attackers' updates as valid and all others as invalid.
+/// The cost of verification and aggregation is counted for all updates that arrived, including rejected ones.
 /// </remarks>
 public static class CheckedAggregation
 {
@@ -146,7 +145,6 @@ public static class CheckedAggregation
             var passed = episode.Task.Learning.Judge(check, validator, model, arrived, episode.Number);
             if (holders is not null && world.MaliciousMecNodes.Lies(validator))
             {
-                // A lying node passes the attackers' updates and rejects all others.
                 passed = [.. arrived.Select(update => IsFromAttacker(episode, update))];
             }
 

@@ -54,7 +54,6 @@ internal static class CheckedDistribution
         {
             var download = episode.Distribute(neighbour, devices, sizeBits);
 
-            // Wait for the download, and give the failed verification as its cause in explanations of the delay.
             await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
             episode.Clock.Finish(retryStage);
             if (!episode.Forwarding[neighbour].Malfunctions)

@@ -21,7 +21,7 @@ public sealed record DecisionTimes(
         // If the leader sent no proposal, the times count from the start of the consensus.
         var proposed = outcome.Proposed ?? outcome.Started;
 
-        // The outcome holds one decision. A member's time is null if it did not decide.
+        // The outcome holds one decision.
         SimDuration?[] times = [.. outcome.Decisions[0].CommitTimes.Select(time => time - proposed)];
         SimDuration[] sorted = [.. times.OfType<SimDuration>().Order()];
         return new DecisionTimes(

@@ -95,8 +95,7 @@ internal sealed class DeviceAttacks(
     }
 
     /// <summary>
-    /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits. The input holds
-    /// the honest update, the device's previous update, an overheard update, the attack's strength and a random stream.
+    /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits.
     /// </summary>
     private HonestUpdate CreateInput(
         LearningAttack attack,

@@ -30,7 +30,6 @@ internal sealed class EnergyMeter(WorldOptions options)
 
     /// <summary>
     /// Adds the energy of processing messages or mining. The times are those of a processor at the reference frequency.
-    /// That is <c>ConsensusCpuHz</c> if it is set, and otherwise the devices' mean frequency.
     /// </summary>
     public void Process(double deviceSeconds, double mecSeconds)
     {

@@ -109,7 +109,6 @@ public sealed class Episode
     public long MeanBits => ModelBits + World.Options.Chain.SignatureSizeBits;
 
     /// <summary>Returns the size in bits of an update, which may be a device's or a cell's mean.</summary>
-    /// <remarks>For a single device's update, the array <c>MeanOf</c> is unset (<c>IsDefault</c>).</remarks>
     public long SizeOf(LocalUpdate update) => update.MeanOf.IsDefault ? UpdateBits : MeanBits;
 
     /// <summary>Traffic so far.</summary>
@@ -152,12 +151,10 @@ public sealed class Episode
         Func<int, double>? reputation = null,
         QualityCheck? check = null)
     {
-        // Determine the participants, each with the terms that the incentive has agreed with it.
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
 
-        // To strike means to attack in this episode. In a timing-only run, devices strike only if the scenario gives a
-        // rate at which attacks are detected (StrikesUntrained).
+        // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.
         var isTimingOnly = model.Parameters is null;
         if (!isTimingOnly || World.Options.Attacks.StrikesUntrained)
         {
@@ -275,10 +272,7 @@ public sealed class Episode
         EndTraining(device, World.Simulator.Now);
     }
 
-    /// <summary>
-    /// Counts the energy of a device's training. A lazy attacker uses none: it does not train, but waits to copy the
-    /// updates of others.
-    /// </summary>
+    /// <summary>Counts the energy of a device's training. A lazy attacker uses none.</summary>
     /// <returns>The duration and the label of the delay.</returns>
     internal (SimDuration Time, Cause Cause) BeginTraining(int device)
     {
@@ -299,7 +293,6 @@ public sealed class Episode
         var remainingCycles = CountTrainingAndSigningCycles(device) - (elapsed.TotalSeconds * frequencyHz);
         if (remainingCycles > 0 && Attacks.GetCopyWait(device) is null)
         {
-            // A negative number of cycles subtracts their energy.
             Energy.Compute(-remainingCycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         }
     }
@@ -350,8 +343,7 @@ public sealed class Episode
         var radioAndIdleJoules = transmitWatts * airtime;
         if (World.Cellular.Receptions is { } receptions)
         {
-            // Only measured environments record the time spent receiving. In these environments, the energy includes
-            // the whole power of a phone, not only the radiated part.
+            // In measured environments, the energy includes the whole power of a phone, not only the radiated part.
             var awakeSeconds = Counts.Selected * (World.Simulator.Now - StartedAt).TotalSeconds;
             radioAndIdleJoules = (MeasuredHardware.GetSendingWatts(transmitWatts) * airtime)
                 + (MeasuredHardware.ReceivingWatts * (receptions.SumSeconds(_devices) - _receivingSecondsBefore))

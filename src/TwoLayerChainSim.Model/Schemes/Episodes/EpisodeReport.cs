@@ -50,10 +50,7 @@ public sealed record EpisodeReport
     /// <summary>The handovers between base stations; null if devices neither move nor go offline.</summary>
     public HandoverReport? Handovers { get; init; }
 
-    /// <summary>
-    /// The effects of <c>CollectionOptions</c>, which say which devices are asked for an update and how long the
-    /// episode waits for them. Null if all these settings have their defaults.
-    /// </summary>
+    /// <summary>The effects of <c>CollectionOptions</c>; null if all these settings have their defaults.</summary>
     internal CollectionReport? Collection { get; init; }
 
     /// <summary>

@@ -28,7 +28,7 @@ public static class EpisodeTransfers
     {
         var cellular = episode.World.Cellular;
 
-        // Each upload was counted in full at its start. The network's AbortUploads returns the bits that were not sent.
+        // Each upload was counted in full at its start.
         episode.Traffic.UplinkBits -= cellular.GetCells(devices).Sum(cell => cellular.AbortUploads(cell, devices));
     }
 
@@ -39,20 +39,17 @@ public static class EpisodeTransfers
         var world = episode.World;
         if (world.HasIndependentCells)
         {
-            // Fast path: nothing outside the cell can affect these uploads. Simulate them in advance on a separate
-            // event calendar (RunApart), then wait until the last one ends. LastAt is null if there are no uploads.
+            // Fast path: nothing outside the cell can affect these uploads.
             episode.Traffic.UplinkBits += devices.Length * sizeBits;
             var uploaders =
                 devices.Select((device, i) => new Uploader(i, device, Training: SimDuration.Zero, Sends: true));
             var uploads = new CellUploads(world, cell, [.. uploaders], sizeBits);
 
-            // The argument "parts" is the number of separate calendars. This cell needs one.
             world.Simulator.RunApart(parts: 1, begin: (_, simulator) => uploads.Begin(simulator), threads: 1);
             await world.Simulator.Until(uploads.LastAt ?? world.Simulator.Now);
             return;
         }
 
-        // The countdown ends when every upload has reported to it. It ignores the token.
         var pendingUploads = new Countdown(world.Simulator, devices.Length);
         foreach (var device in devices)
         {

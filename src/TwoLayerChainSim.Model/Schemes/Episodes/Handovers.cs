@@ -31,7 +31,6 @@ internal sealed class Handovers
         _episode = episode;
         _handoversAtStart = HasMobility ? CountHandovers() : 0;
 
-        // Attach connects each device to a base station, and returns the MEC nodes that are running.
         MecNodesUp = world.Attach(task, episode);
     }
 

@@ -45,7 +45,6 @@ public sealed class Participation
         _episode = episode;
         _startedAt = world.Simulator.Now;
 
-        // A deadline of zero means that the scenario sets none.
         var deadline = world.Options.Learning.Deadline;
         _trainingDeadlineSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
     }
@@ -175,9 +174,8 @@ public sealed class Participation
         (_terms.GetValueOrDefault(device)?.ConsensusHz ?? _world.FrequencyHz(device)) / Slowness(device);
 
     /// <summary>
-    /// Returns a device's processing time per consensus message relative to a MEC node's. The scenario sets that ratio
-    /// (<c>DeviceProcessing</c>), and <c>MiningFactor</c> adjusts it to the agreed frequency. Slow-downs by faults are
-    /// not included.
+    /// Returns a device's processing time per consensus message relative to a MEC node's. The scenario sets that ratio,
+    /// which is adjusted to the agreed frequency. Slow-downs by faults are not included.
     /// </summary>
     public double ProcessingFactor(int device) => MiningFactor(device) * _world.Options.Chain.DeviceProcessing;
 

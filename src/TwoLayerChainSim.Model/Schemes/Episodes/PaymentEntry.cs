@@ -26,7 +26,6 @@ internal static class PaymentEntry
 
     private static void WriteAccount(Span<byte> content, Account account)
     {
-        // Owner is the kind of owner, such as a device. Number identifies the owner among its kind.
         BinaryPrimitives.WriteInt32BigEndian(content, (int)account.Owner);
         BinaryPrimitives.WriteInt32BigEndian(content[4..], account.Number);
     }

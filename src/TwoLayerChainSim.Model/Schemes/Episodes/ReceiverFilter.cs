@@ -15,17 +15,11 @@ internal sealed class ReceiverFilter(HashSet<int> addressees, Action<int> onDeli
     /// </summary>
     public bool Listens(int receiver) => addressees.Contains(receiver);
 
-    /// <summary>
-    /// Reports that the device with the number <paramref name="member"/> has the message. Ignores the token, the number
-    /// with which a sender can identify its message.
-    /// </summary>
+    /// <summary>Reports that the device with the number <paramref name="member"/> has the message.</summary>
     public void Received(int member, long token) => onDelivered(member);
 }
 
-/// <summary>
-/// An event handler that calls a delegate. It ignores the token, the number with which other handlers tell their events
-/// apart.
-/// </summary>
+/// <summary>An event handler that calls a delegate and ignores the token.</summary>
 internal sealed class CallbackHandler(Action action) : IEventHandler
 {
     public void Handle(long token) => action();

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal static class SentUpdates
 {
     /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
-    /// <param name="check">The quality check. Only the watermark check, which exposes copies, needs watermarks.</param>
+    /// <param name="check">The quality check. Only the watermark check needs watermarks.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
         SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
     {
@@ -35,9 +35,8 @@ internal static class SentUpdates
                 delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
             }
 
-            // An attack scales its change by the update's root mean square (RMS), which must exclude privacy noise.
-            // The RMS is therefore stored as it is after clipping and before the noise. Factor is the multiplier, at
-            // most 1, by which clipping shrinks the update. If the RMS is null, an attack computes it from the update.
+            // An attack scales its change by the update's root mean square (RMS), which must exclude privacy noise. The
+            // RMS is therefore stored as it is after clipping and before the noise.
             double? clippedRms = privacy.IsActive ? privacy.Factor(original) * RootMeanSquare(original) : null;
             return LocalUpdate.Of(update.Device, update.Samples, delta) with { LearnedRms = clippedRms };
         }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The traffic counters of one episode. D2D stands for device-to-device radio.</summary>
+/// <summary>The traffic counters of one episode.</summary>
 public sealed class TrafficMeter
 {
     private readonly SortedDictionary<int, long> _d2dBits = [];

@@ -158,7 +158,6 @@ public sealed class UpdateCollection : IEventHandler
         var device = _updates[index]!.Device;
         _episode.EndTraining(device, _world.Simulator.Now);
 
-        // A device sends nothing if it gave up training or lost its update while changing cells.
         if (_episode.Handovers.Sends(device))
         {
             _episode.Upload(device, _episode.UpdateBits, this, CreateToken(Step.Uploaded, index, cell));
@@ -256,7 +255,6 @@ public sealed class UpdateCollection : IEventHandler
         }
         else
         {
-            // A malfunctioning MEC node may corrupt the update that it forwards, or drop it (null).
             _updates[index] = _episode.Forwarding[cell].Forward(_updates[index]!);
             _episode.SendBetweenMecNodes(
                 cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
@@ -265,7 +263,6 @@ public sealed class UpdateCollection : IEventHandler
 
     private void OnArrivedAtServer(int index, int cell)
     {
-        // The stage CrossChain covers any exchange between MEC nodes, even in a scheme without a chain.
         _episode.Clock.Finish(Stage.CrossChain);
         Resolve(index, cell, isLost: _updates[index] is null);
     }

@@ -24,10 +24,7 @@ internal sealed class UpdateProcessing(
     /// <summary>The name of the default aggregation rule, which computes the weighted mean.</summary>
     public static readonly string AveragingRule = new AggregationOptions().Rule;
 
-    /// <summary>
-    /// For each MEC node, the time at which its reference is ready: an update trained on clean samples, with which the
-    /// quality check compares the devices' updates.
-    /// </summary>
+    /// <summary>For each MEC node, the time at which its reference is ready.</summary>
     private readonly Dictionary<int, SimTime> _referenceReadyAt = [];
 
     /// <summary>For each MEC node, the end of its last job of validation or aggregation.</summary>
@@ -127,8 +124,6 @@ internal sealed class UpdateProcessing(
         var slowest = (Device: -1, Time: SimDuration.Zero);
         foreach (var device in devices)
         {
-            // A device may validate at a frequency (ConsensusHz) other than its full speed (FrequencyHz). The energy
-            // depends on both.
             var frequencyHz = participation.ConsensusHz(device);
             energy.Compute(cycles, frequencyHz, world.FrequencyHz(device));
             var time = SimDuration.FromSeconds(cycles / frequencyHz);
@@ -152,14 +147,11 @@ internal sealed class UpdateProcessing(
 
     /// <summary>
     /// A MEC node's time to create or verify a signature. It is taken to be the processing time of a consensus message,
-    /// which its signature dominates. The scenario gives that time as a multiple of its time unit t.
+    /// which its signature dominates.
     /// </summary>
     private double SignatureSeconds => world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
 
     /// <summary>The processor cycles for a device to create or verify a signature.</summary>
-    /// <remarks>
-    /// A device that runs at <c>ReferenceFrequencyHz</c> needs <c>DeviceProcessing</c> times as long as a MEC node.
-    /// </remarks>
     private double DeviceSignatureCycles =>
         SignatureSeconds * world.Options.Chain.DeviceProcessing * world.Options.Devices.ReferenceFrequencyHz;
 
@@ -171,11 +163,8 @@ internal sealed class UpdateProcessing(
     {
         var options = world.Options.Aggregation;
         var ruleEntry = AggregationCatalog.Entries.First(entry => entry.Name == (rule ?? options.Rule));
-
-        // A rule's cost is given in passes, each of which is one multiply-add per parameter of every update.
         var passes = ruleEntry.CountPasses(updates.Count);
 
-        // Mixing replaces each update by the mean of its nearest ones. It is counted only for the scenario's rule.
         if (rule is null && options.Mixing != UpdateMixing.None)
         {
             passes += NearestNeighbourMixing.CountPasses(updates.Count, malicious: options.Assumed(updates.Count));

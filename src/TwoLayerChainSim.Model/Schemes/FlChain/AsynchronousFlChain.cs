@@ -11,7 +11,6 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// <remarks>
 /// A device starts to train again, on the latest model, only once its update is in a block. So each device has at most
 /// one update in the queue. If a block holds all devices' updates, the scheme equals the synchronous one.
-/// The base class is named after a channel, which is FLchain's term for the ledger of one task.
 /// </remarks>
 internal sealed class AsynchronousFlChain : FlChainChannel
 {
@@ -31,11 +30,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
     {
         _options = options;
 
-        // The base class's setting for how MEC nodes get the new global model.
         Transfer = options.Transfer;
 
-        // Sample is the share of the devices that is drawn for an episode. BlockShare is the share of the drawn
-        // devices whose updates fill a block.
         var sampledDevices = world.Options.Collection.Sample * world.DevicesOf(task).Length;
         var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * sampledDevices));
         _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
@@ -90,7 +86,6 @@ internal sealed class AsynchronousFlChain : FlChainChannel
     {
         if (isRecorded)
         {
-            // The queue counts the updates that Take returned until they leave it here.
             _queue.Leave(_block);
             _busy.ExceptWith(_block.Select(waiting => waiting.Update.Device));
         }
@@ -110,8 +105,6 @@ internal sealed class AsynchronousFlChain : FlChainChannel
         _currentEpisode!.Clock.Finish(Stage.Train);
         var cell = World.CellOf(update.Device);
 
-        // Sends is false if the device gave up training or lost its update in a handover between base stations.
-        // A device without a base station cannot upload either.
         if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
         {
             _busy.Remove(update.Device);

@@ -21,8 +21,8 @@ public abstract class FlChainChannel : IScheme
         Task = task;
         var nodeCount = world.Options.MecNodes;
 
-        // The members are all MEC nodes. If tasks share them, WithNeighbours lists the task's own nodes first and then
-        // all others. The tasks thus have different leaders, whose proposals leave through different network ports.
+        // If tasks share the MEC nodes, the task's own nodes come first. The tasks thus have different leaders, whose
+        // proposals leave through different network ports.
         _mecNodes = world.Shared is null
             ? [.. Enumerable.Range(0, nodeCount)]
             : task.WithNeighbours(least: nodeCount, nodes: nodeCount);
@@ -71,8 +71,7 @@ public abstract class FlChainChannel : IScheme
 
         episode.Clock.Finish(Stage.GlobalChain);
 
-        // Attach the devices that come back online for the next episode, so that they can receive the new model. Only
-        // the devices that are drawn for that episode (NextSample) download it.
+        // Attach the devices that come back online for the next episode, so that they can receive the new model.
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
@@ -86,8 +85,8 @@ public abstract class FlChainChannel : IScheme
         episode.ComputeUpdates(Model, SelectDevices(episode));
         var collection = episode.Collect();
 
-        // In an environment with measured values, a MEC node broadcasts each update to all members on arrival, as an
-        // implementation would. Otherwise, or if it combines updates, it forwards them after the collection.
+        // In a measured environment, a MEC node broadcasts each update to all members on arrival, as an implementation
+        // would. Otherwise, or if it combines updates, it forwards them after the collection.
         var broadcasts = World.Options.IsMeasured && ForwardsEveryUpdate
             ? episode.MecNodesUp.ToDictionary(cell => cell, cell => new UpdateBroadcast(episode, cell, _mecNodes))
             : null;
@@ -122,18 +121,16 @@ public abstract class FlChainChannel : IScheme
         var (next, used) = await episode.AggregateAt(members, Model, collected);
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
 
-        // SpreadBits is the size of the updates that were broadcast to all members. If that covers all updates, the
-        // proposal needs only their digests, of RecordBits each.
+        // If all updates were broadcast to all members, the proposal needs only their digests.
         var updateBits = collected.Sum(episode.SizeOf);
         var membersHoldUpdates = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
         var payloadBits = (membersHoldUpdates ? (long)collected.Count * Transaction.RecordBits : updateBits)
             + payments.Sum(payment => payment.PayloadBits);
 
-        // Relayed lists the updates as their senders submitted them. The audit compares the block with this list.
         var content = new ModelBlock(
             Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
-            Relayed: _channel.ListSubmitted(collected));
+            Submitted: _channel.ListSubmitted(collected));
         var decided = await _channel.Decide(episode, Model, next, content);
         if (decided is null)
         {

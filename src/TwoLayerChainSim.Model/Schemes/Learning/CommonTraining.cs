@@ -38,8 +38,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
         IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
     {
         // First compute the updates that no other run has begun. Only then wait for those that another run is still
-        // computing. The loop runs on one thread for lists of up to "small" items. That limit is 0 here, because
-        // training is costly enough to run even a short list in parallel.
+        // computing. Training is costly enough to run even a short list in parallel.
         var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
         return [.. updates.Select(update => update.Value)];
 
@@ -54,7 +53,6 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
             }
             else
             {
-                // Another run has computed or is computing the update. Take it, and free its place in the cache.
                 _updates.TryRemove(keys[i], out _);
             }
 
@@ -99,7 +97,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// <param name="IsMalicious">Whether the user's program is told that the device attacks.</param>
 /// <param name="Device">
 /// The device number, which is stored in the update. The stream does not determine it: a device keeps its stream but
-/// may get another number in a run with more devices or with sybil (fake) identities.
+/// may get another number in a run with more devices or with sybil identities.
 /// </param>
 internal readonly record struct TrainingKey(
     int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,

@@ -9,10 +9,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <see cref="RealLearning"/> trains real models. <see cref="TimedLearning"/> has the same sizes and times but no
 /// parameters, for runs that measure only delay.
 /// </summary>
-/// <remarks>
-/// The "reference" is an update trained on a MEC node's clean validation sample. The default quality check compares the
-/// devices' updates with it.
-/// </remarks>
 public interface ILearningTask
 {
     /// <summary>Number of parameters of the transmitted model.</summary>

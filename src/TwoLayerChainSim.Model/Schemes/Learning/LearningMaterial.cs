@@ -7,10 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The model, data and rules that <see cref="RealLearning"/> works with.</summary>
 /// <param name="Model">The built-in model; null if <see cref="Trainer"/> has its own.</param>
-/// <param name="Shards">
-/// Each device's samples and labels (data shards, unrelated to a chain's shards). Those of malicious devices are
-/// already tampered with.
-/// </param>
+/// <param name="Shards">Each device's samples and labels. Those of malicious devices are already tampered with.</param>
 /// <param name="Validation">Each MEC node's clean validation sample, as indices into the training images.</param>
 public sealed record LearningMaterial(
     IModel? Model,

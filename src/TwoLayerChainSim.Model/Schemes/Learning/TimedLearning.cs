@@ -39,10 +39,7 @@ public sealed class TimedLearning(
     public double JudgingOperations(QualityCheck check, int updates) =>
         QualityOptions.Operations(check, updates, model, validationSamples, localEpochs);
 
-    /// <summary>
-    /// Returns the operations that the check spends on its reference: an update trained on clean samples, with which it
-    /// compares the devices' updates.
-    /// </summary>
+    /// <summary>Returns the operations that the check spends on training its reference.</summary>
     public double ReferenceOperations(QualityCheck check) =>
         QualityOptions.ReferenceOperations(check, model, validationSamples, localEpochs);
 
@@ -63,10 +60,8 @@ public sealed class TimedLearning(
     /// <inheritdoc/>
     public IReadOnlyList<LocalUpdate> Train(GlobalModel model, IReadOnlyList<Trainee> trainees, int episode)
     {
-        // Tell the stand-in check which malicious devices behave honestly in this episode.
         Verdicts?.Trained(trainees);
 
-        // Each trainee gets a placeholder update. Samples returns how many of the device's samples it trains on.
         return LocalUpdate.StandIns(
             [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
     }

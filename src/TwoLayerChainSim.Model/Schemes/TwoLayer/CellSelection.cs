@@ -57,7 +57,6 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         bool IsTrusted(int device) => ReachesThreshold(device) && newcomers?.IsOnProbation(device) != true;
 
         // The candidates are all devices that reach the threshold, and those below it whose next chance is due.
-        // The options SelectedDevices and LocalCommittee limit the numbers of trainers and voters; null means no limit.
         int[] ranked =
         [
             .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))

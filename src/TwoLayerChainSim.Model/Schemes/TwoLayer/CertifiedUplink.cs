@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The upload to the MEC node under the setting <c>two-layer.uplink: certified</c>. In that mode the full devices (the
-/// voters of the local chain) decide without their MEC node, so one of them must send it the result.
+/// The upload to the MEC node under the setting <c>two-layer.uplink: certified</c>. In that mode the full devices
+/// decide without their MEC node, so one of them must send it the result.
 /// </summary>
 internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions options)
 {
@@ -46,7 +46,7 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     private async Task Upload(LocalRadio radio, int device, long sizeBits)
     {
         var delivered = new Completion(world.Simulator);
-        radio.SendToAll(device, [LocalRadio.Mec], sizeBits, delivered); // The MEC node is the only receiver.
+        radio.SendToAll(device, [LocalRadio.Mec], sizeBits, delivered);
         await delivered;
     }
 }

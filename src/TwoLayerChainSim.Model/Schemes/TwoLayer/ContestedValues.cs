@@ -34,16 +34,11 @@ internal sealed class ContestedValues(long sizeBits)
     private readonly Proposal _poisoned = new(Digest.Of([3]), sizeBits);
 
     /// <summary>
-    /// The application (the source and validator of proposals) of a correct member: it proposes the correct value and
-    /// accepts both valid ones.
+    /// The application of a correct member: it proposes the correct value and accepts both valid ones.
     /// </summary>
     public IReplicaApplication Correct => new FixedApplication(_correct, [_correct.Value, _alternative.Value]);
 
-    /// <summary>
-    /// The context in which faults are applied to the trial's committee. Its function <c>Variant</c> gives an
-    /// equivocating leader the alternative value. Its function <c>Poisoned</c> gives Byzantine members an application
-    /// that proposes and accepts only the poisoned value.
-    /// </summary>
+    /// <summary>The context in which faults are applied to the trial's committee.</summary>
     /// <remarks>
     /// A trial has no chain name, episode or times, so those are left empty. Its layer is <c>All</c>, so that a fault
     /// of either blockchain layer applies.

@@ -21,7 +21,6 @@ internal sealed class GlobalShards
         _world = world;
         _options = options;
 
-        // world.Shared is null unless tasks share MEC nodes.
         if (world.Shared is not null && options.Chains == ChainMembers.Area)
         {
             var areas = Enumerable.Range(0, world.Options.MecNodes).GroupBy(GetArea);

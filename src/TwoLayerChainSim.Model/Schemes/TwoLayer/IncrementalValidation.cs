@@ -4,13 +4,13 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The time that the full devices (the voters of a local chain) need for validation in a measured environment. They do
-/// not wait for the slowest phone: each starts after its own training and handles every update when it arrives.
+/// The time that the full devices need for validation in a measured environment. They do not wait for the slowest
+/// phone: each starts after its own training and handles every update when it arrives.
 /// </summary>
 /// <remarks>
-/// A device's processor is a queue. The first job prepares the reference, an update trained on clean samples with
-/// which the quality check compares the others. Each update then adds one job: verify the signature, run the check, and
-/// add the update to the cell's mean. The queues are evaluated after the last arrival, from the recorded times.
+/// A device's processor is a queue. The first job prepares the reference. Each update then adds one job: verify the
+/// signature, run the check, and add the update to the cell's mean. The queues are evaluated after the last arrival,
+/// from the recorded times.
 /// </remarks>
 internal sealed class IncrementalValidation(LocalRound round, QualityCheck check)
 {
@@ -45,7 +45,6 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
         var slowest = (Device: -1, DoneAt: _simulator.Now); // The device stays -1 if all have finished by now.
         foreach (var device in round.FullDevices)
         {
-            // ConsensusHz is the frequency at which the device validates. It may differ from its full speed.
             var frequencyHz = episode.Participation.ConsensusHz(device);
             var doneAt = _trainedAtByDevice.GetValueOrDefault(device, episode.StartedAt);
             foreach (var job in jobs)

@@ -38,7 +38,7 @@ internal sealed class LinkChoice
     {
         var radio = world.Options.Radio;
         var d2d = world.GetD2dOptions(cell);
-        var voters = selection.FullDevices; // The selected devices that vote on the local chain.
+        var voters = selection.FullDevices;
         _simulator = world.Simulator;
         _d2dLatency = d2d.Propagation.MeanSeconds;
         _cellularLatency = 2 * (radio.Access?.MeanSeconds ?? 0); // One access delay up and one down.
@@ -60,7 +60,6 @@ internal sealed class LinkChoice
             ? GetDownlinkSecondsPerBit(voters)
             : voters.Sum(voter => GetDownlinkSecondsPerBit([voter]));
 
-        // The schedule numbers devices by their index in its group. A sender's hearers are the devices in its range.
         var group = schedule.Group;
         int[] voterIndices = [.. voters.Select(voter => group.Members.IndexOf(voter))];
         foreach (var device in selection.Selected)

@@ -7,8 +7,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The consensus step of a cell's local chain: the full devices (the selected devices that vote) and, by default, the
-/// MEC node decide on a block with a committee protocol such as PBFT, or with proof of work.
+/// The consensus step of a cell's local chain: the full devices and, by default, the MEC node decide on a block with a
+/// committee protocol such as PBFT, or with proof of work.
 /// </summary>
 internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOptions options)
 {
@@ -54,11 +54,10 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
             Options = CreateCommitteeOptions(round, honest.SizeBits),
             Members = CreateMembers(round, honest),
             Transport = new LocalTransport(round.Radio, [.. round.FullDevices, LocalRadio.Mec]),
-            // The poisoned block does not depend on the argument, which is the strength of the attack.
             Poisoned = _ => ToProposal(proposePoisoned()),
             Votes = votes,
-            Relayed = submitted,
-            StoredAt = [cell], // Only the cell's MEC node stores the block.
+            Submitted = submitted,
+            StoredAt = [cell],
         });
         var blamedIndices = votes?.Blamed ?? [];
         return (block, [.. blamedIndices.Select(index => round.FullDevices[index])]);

@@ -152,7 +152,6 @@ internal sealed class LocalRadio
         var abortCountAtStart = _abortCount;
         var onUploaded = new CallbackHandler(() => SendOverBackbone(senderCell, _cell, sizeBits, OnArrivedAtMecNode));
 
-        // A token is a number that the network hands back to the callback. No callback in this class needs one.
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
         void OnArrivedAtMecNode()

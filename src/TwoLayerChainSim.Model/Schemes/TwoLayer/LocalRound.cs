@@ -9,9 +9,7 @@ internal sealed record LocalRound(Episode Episode, CellSelection Selection, Loca
     /// <summary>The devices that take part. Those whose updates are late are removed before validation.</summary>
     public CellSelection Selection { get; set; } = Selection;
 
-    /// <summary>
-    /// The selected devices that also validate updates and vote. Feng et al. 2022 call them full devices.
-    /// </summary>
+    /// <summary>The selected devices that also validate updates and vote.</summary>
     public ImmutableArray<int> FullDevices => Selection.FullDevices;
 
     /// <summary>

@@ -10,8 +10,6 @@ internal sealed class LocalTransport(LocalRadio radio, ImmutableArray<int> membe
     public void Transmit(in Transmission transmission)
     {
         var receivers = new int[transmission.Receivers.Length];
-
-        // An arrival is the handle with which the delivery at one receiver is reported to the consensus run.
         var arrivals = new Arrival[receivers.Length];
         for (var i = 0; i < receivers.Length; i++)
         {

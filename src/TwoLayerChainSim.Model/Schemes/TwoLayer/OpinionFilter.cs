@@ -1,9 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>
-/// The filter that decides which opinions of MEC nodes count towards reputations. An opinion says whether a device's
-/// update passed the quality check.
-/// </summary>
+/// <summary>The filter that decides which opinions of MEC nodes count towards reputations.</summary>
 /// <remarks>
 /// With <see cref="OpinionSource.Mec"/>, every opinion counts. With <see cref="OpinionSource.Certified"/>, an opinion
 /// that contradicts the certified local block counts only when it is repeated.

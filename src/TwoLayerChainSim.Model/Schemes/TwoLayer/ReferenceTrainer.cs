@@ -4,9 +4,8 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
 /// The party that trains the reference update: an update on the MEC node's clean samples, with which the quality check
-/// compares the devices' updates. A full device is one that votes on the local chain.
+/// compares the devices' updates.
 /// </summary>
-/// <remarks>A choice has a description and a source; "[P]" marks an assumption of this project.</remarks>
 public enum ReferenceTrainer
 {
     [Choice("Every full device, after it has trained its own update", "[P] nobody has to be trusted")]

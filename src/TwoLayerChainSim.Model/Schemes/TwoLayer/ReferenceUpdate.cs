@@ -1,8 +1,7 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The cost of a cell's reference update: an update trained on clean samples, with which the quality check compares the
-/// devices' updates. Either each full device (a voter of the local chain) trains it, or the MEC node does so once.
+/// The cost of a cell's reference update. Either each full device trains it, or the MEC node does so once.
 /// </summary>
 /// <remarks>
 /// Devices test a MEC node's reference before they use it. If it is corrupt, they download a reference from another MEC
@@ -14,8 +13,6 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
     /// <param name="hasReference">True if a MEC node has provided a correct reference.</param>
     public double CountValidationOperations(ILearningTask learning, int updateCount, bool hasReference)
     {
-        // JudgingOperations is the cost of the whole check, including the training of the reference. If the reference
-        // is provided, the cost of testing it replaces the cost of training it.
         var withOwnReference = learning.JudgingOperations(options.QualityCheck, updateCount);
         if (!hasReference || updateCount <= 0)
         {
@@ -79,18 +76,15 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 await WaitForTraining(episode, node);
                 var download = episode.Distribute(node, round.FullDevices, episode.ModelBits);
 
-                // For the command why, the wait is labelled with its reason: the cell's own reference failed the test.
                 await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
             }
 
-            // Forwarding holds each MEC node's behaviour in this episode. An honest node's reference is correct.
             if (!episode.Forwarding[node].Malfunctions)
             {
                 // The test that passes is counted later, as part of the validation.
                 return node;
             }
 
-            // Judge lets the time pass that a device needs for the failed test.
             var testOperations = episode.Task.Learning.ReferenceTrialOperations;
             await world.ForEach(testers, async device => await episode.Judge(device, testOperations));
         }

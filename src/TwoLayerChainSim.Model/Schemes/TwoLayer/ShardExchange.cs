@@ -45,7 +45,7 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
         }
 
         await _allArrivedByEpisode[episode.Number];
-        await episode.Store(); // Waits for the time that storing the averaged model takes.
+        await episode.Store();
         return shard.Learning.Average([.. models.Values]);
     }
 }

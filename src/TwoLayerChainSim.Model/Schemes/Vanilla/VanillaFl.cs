@@ -11,12 +11,11 @@ namespace TwoLayerChainSim.Model.Schemes.Vanilla;
 public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
     /// <summary>The catalogue entry of the ideal baseline, which runs without attacks and malfunctions.</summary>
-    /// <remarks>"Upper reference" means that its accuracy is the yardstick for the other schemes.</remarks>
     public static SchemeEntry Ideal { get; } = new(
         "vanilla-ideal", "Vanilla FL, no malicious device and no malfunction: the upper reference",
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
     {
-        Style = new("Vanilla (ideal)", PlotStyle.Black, "1.5 2.5", Marker.Circle, IsOpen: true),
+        Style = new("Vanilla (ideal)", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
         IgnoresAttacks = true,
     };
 
@@ -25,7 +24,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         "vanilla-plain", "Vanilla FL with a central server under the same attacks as the others", "McMahan 2017",
         Create)
     {
-        Style = new("Vanilla (plain)", PlotStyle.Black, "1.5 1.5", Marker.Square, IsOpen: true),
+        Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
     };
 
     private readonly int _server = task.Cells[0];
@@ -44,7 +43,6 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         var received = await collection.At(_server);
 
         // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
-        // Forwarding holds each MEC node's behaviour in this episode: honest or malfunctioning.
         var previousModel = Model;
         var aggregate = await episode.AggregateAt([_server], Model, received);
         var serverBehaviour =
@@ -65,7 +63,6 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     {
         await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
 
-        // NextSample is the set of devices that are drawn for the next episode. Only they need the model.
         var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
         await episode.Distribute(cell, devices, episode.ModelBits);
         episode.Clock.Finish(Stage.Download);

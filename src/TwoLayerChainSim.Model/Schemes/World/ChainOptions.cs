@@ -64,8 +64,6 @@ public sealed record ChainOptions
         "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
     public double RelayProcessing { get; init; } = 1;
 
-    // Background transactions come from users outside the learning tasks. A batch is a group of them that the members
-    // exchange outside the blocks. The source text gives the times of two real systems.
     [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
         "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t", Before = "0 t")]
     public double EntryProcessingUnits { get; init; }
@@ -101,7 +99,7 @@ public sealed record ChainOptions
     [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
-    // The protocols are proof of stake (pos) and its delegated form (dpos). A skew of 0 gives all members equal stakes.
+    // A skew of 0 gives all members equal stakes.
     [Setting(
         "Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",
         "[P] Zipf's law", 0, 5,
@@ -133,13 +131,11 @@ public sealed record ChainOptions
             + "chain does not wait for it; empty for no client", "[P]", Form = TextForm.Line)]
     public string Client { get; init; } = "";
 
-    // In the condition, "none" matches the empty text.
     [Setting("Matching replies the client waits for; 0 means f + 1", "Castro & Liskov 1999, Sec. 4.1",
         0, 1000, When = "consensus.client!=none")]
     public int Replies { get; init; }
 
-    // The default, 35 t, is five times the mean duration of a decision over the default links. ComputeFirstTimeout
-    // raises the timeout for a committee whose decisions need more work.
+    // The default, 35 t, is five times the mean duration of a decision over the default links.
     [Setting("First leader timeout, extended if a decision needs longer", "Castro & Liskov 1999, Sec. 4.4; [P] length",
         "0.001 t", "1000000 t")]
     public double ViewTimeoutUnits { get; init; } = 35;
@@ -148,8 +144,8 @@ public sealed record ChainOptions
         Before = "doubling")]
     public ViewGrowth ViewGrowth { get; init; }
 
-    // The source text refers to the default: with doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 =
-    // 511 times the first timeout.
+    // With the default and doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first
+    // timeout.
     [Setting("Failed views after which a committee gives up for the episode",
         "[P] at most 511 first timers that double", 1, 20, Before = "8")]
     public int ViewsMax { get; init; } = 8;

@@ -4,10 +4,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// The settings for which devices an episode asks for an update, and for how long it waits (Bonawitz et al. 2019). By
 /// default it asks all devices and waits for the last one.
 /// </summary>
-/// <remarks>
-/// Each setting states its description, source and range. <c>Before</c> is the value assumed for stored results that
-/// are older than the model revision <c>SinceRevision</c>, which introduced the setting.
-/// </remarks>
 public sealed record CollectionOptions
 {
     /// <summary>
@@ -16,7 +12,6 @@ public sealed record CollectionOptions
     /// </summary>
     private const string IsSynchronous = "scheme!=flchain or flchain.mode=synchronous";
 
-    // McMahan et al. call this share C in their algorithm FedAvg.
     [Setting("Share of each cell's devices that is drawn at random for an episode, rounded up",
         "McMahan 2017: the fraction C", 0.0001, 1, Before = "1", SinceRevision = 2)]
     public double Sample { get; init; } = 1;

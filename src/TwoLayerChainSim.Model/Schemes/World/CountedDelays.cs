@@ -21,10 +21,6 @@ public static class StatedDelays
     /// Returns a copy of the world's options in which all other delays are negligible: their settings are at the fast
     /// end of their ranges.
     /// </summary>
-    /// <remarks>
-    /// A name that ends in <c>Units</c> is a time in the scenario's unit t. The access delay is the wait before each
-    /// cellular transfer. The processing time is that of one consensus message.
-    /// </remarks>
     public static WorldOptions In(WorldOptions world) => world with
     {
         Backbone = world.Backbone with { RateBitsPerSecond = 1e13 },

@@ -1,10 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The settings for the devices' computing power and energy use.</summary>
-/// <remarks>
-/// Each setting states its description, source and range; "[P]" marks an assumption of this project. <c>Before</c> is
-/// the value that reproduces releases without the setting.
-/// </remarks>
 public sealed record DeviceOptions
 {
     [Setting("Slowest device processor; speeds are drawn uniformly", "Kim 2020, Sec. IV (1 GHz)", "1 kHz", "1000 GHz")]
@@ -42,8 +38,6 @@ public sealed record DeviceOptions
     /// <summary>The slowest processor that a device can have, in Hz.</summary>
     internal double SlowestHz => Speeds.IsEmpty ? CpuMinHz : Speeds.Min(share => share.Hz) * (1 - CpuSpread);
 
-    // Other settings give the processing of consensus messages as a time, and mining as a rate. Incentives and energy
-    // need this work in processor cycles. The cycles are the time multiplied by this speed. See ReferenceFrequencyHz.
     [Setting(
         "Processor speed at which consensus.processing and mining rates hold; it turns them into cycles for "
             + "incentives and "
@@ -67,8 +61,6 @@ public sealed record DeviceOptions
         "[P] one operation a cycle", 1e-6, 1e6)]
     public double CyclesPerOperation { get; init; } = 1;
 
-    // A measured environment is a named set of values from real hardware. In such an environment, a coefficient of 0
-    // means that the energy follows from the wattages in MeasuredHardware.
     [Setting(
         "Computing energy in J is this coefficient times cycles times frequency (Hz) squared; in a measured "
             + "environment, 0 takes measured power",

@@ -8,10 +8,7 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
 {
     private readonly Dictionary<int, FifoServer> _workersByNode = [];
 
-    /// <summary>
-    /// For each MEC node, the number of its chains that carry background transactions: other users' traffic, which a
-    /// chain orders besides the blocks of the learning tasks.
-    /// </summary>
+    /// <summary>For each MEC node, the number of its chains that carry background transactions.</summary>
     private readonly int[] _loadedChains = new int[options.MecNodes];
 
     /// <summary>The utilisation that background transactions alone cause at the busiest node's workers.</summary>
@@ -44,10 +41,7 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         }
     }
 
-    /// <summary>
-    /// Returns the checking time that is queued at a node: the time of all accepted checks (<c>BusyTime</c>) minus the
-    /// part that has already been served.
-    /// </summary>
+    /// <summary>Returns the checking time that is queued at a node.</summary>
     public SimDuration Backlog(int node) => GetWorkers(node).BusyTime - GetWorkers(node).TimeServed;
 
     private FifoServer GetWorkers(int node)
@@ -55,10 +49,8 @@ internal sealed class EntryCheckers(Simulator simulator, WorldOptions options)
         if (!_workersByNode.TryGetValue(node, out var workers))
         {
             var isMecNode = node < options.MecNodes; // The devices are numbered after the MEC nodes.
-            var count = isMecNode ? options.Chain.Workers : 1; // A device has a single worker.
+            var count = isMecNode ? options.Chain.Workers : 1;
 
-            // Explanations of delays use two templates: one for the activity, and one (With) for the resource that it
-            // occupies. In both, {n0} becomes the node's name.
             var cause = new Cause("{n0} checked entries", node, With: "the checker of {n0}");
             workers = new FifoServer(simulator, count, cause);
             _workersByNode[node] = workers;

@@ -59,8 +59,6 @@ internal static class EpisodeCauses
     /// <summary>Awaits work that has just started and labels its duration with the reason why it was needed.</summary>
     public static async Task Because(this Simulator simulator, Cause reason, Task work)
     {
-        // Causes is null unless the run records the causes of its delays. It is a chain of steps, and each step is the
-        // end of one delay. Note attaches the reason to all steps between the start and the end of the work.
         var startStep = simulator.Causes?.Current;
         await work;
         simulator.Causes?.Note(reason, startStep!);

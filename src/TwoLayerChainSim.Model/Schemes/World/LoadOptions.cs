@@ -13,12 +13,10 @@ public enum TaskPlacement
 /// <summary>The settings for concurrent learning tasks that share MEC nodes.</summary>
 public sealed record LoadOptions
 {
-    // The source text says why this is a setting: a network planner asks how many tasks a network can carry.
     [Setting("Concurrent learning tasks that share MEC nodes and chains; 0 gives each shard its own task and nodes",
         "[P] as many as a network carries is what a planner asks", 0, 1000)]
     public int Tasks { get; init; }
 
-    // Tasks do not share devices. The key network.devices-per-mec sets the number of a task's devices in each cell.
     [Setting("Cells per task; in each the task has network.devices-per-mec devices of its own", "[P]", 1, 1000,
         When = "load.tasks!=0")]
     public int TaskCells { get; init; } = 3;
@@ -30,7 +28,6 @@ public sealed record LoadOptions
     /// <param name="nodes">The number of MEC nodes, at least <see cref="TaskCells"/>.</param>
     public ImmutableArray<ImmutableArray<int>> CellsOfTasks(int nodes)
     {
-        // The step is the distance between the numbers of a task's cells.
         var step = Placement == TaskPlacement.Near ? 1 : nodes / TaskCells;
         return [.. Enumerable.Range(0, Tasks).Select(PlaceTask)];
 

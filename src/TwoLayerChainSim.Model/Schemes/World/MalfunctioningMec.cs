@@ -74,12 +74,11 @@ public sealed class MalfunctioningForwarding(
             return null;
         }
 
-        // A timing-only update is a placeholder. Its argument "variant" is just a number that goes into the digest. An
-        // honest update has 0 there, so mec + 1 gives a corrupt digest that is specific to this node.
+        // An honest update has the variant 0, so mec + 1 gives a corrupt digest that is specific to this node.
         var corrupted = update.Delta is null
             ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
             : LocalUpdate.Of(update.Device, update.Samples, delta);
-        return corrupted with { MeanOf = update.MeanOf }; // A cell's mean update keeps its list of contributors.
+        return corrupted with { MeanOf = update.MeanOf };
     }
 
     /// <inheritdoc/>
@@ -113,10 +112,7 @@ public sealed class MalfunctioningForwarding(
     /// </param>
     private float[]? Corrupt(float[] delta, float[]? previousDelta, RandomStream stream, double? learnedRms = null)
     {
-        // Update is the attack's function from an honest update to the parameters that are sent instead.
         var tamper = MisbehaviourCatalog.FindAttack(attack).Update!;
-
-        // Heard is the update that a lazy device overhears and copies; a MEC node has none.
         var input = new HonestUpdate(delta, previousDelta, Heard: null, strength, stream) { LearnedRms = learnedRms };
         return tamper(input);
     }

@@ -15,7 +15,6 @@ public enum ShardStrategy
 /// <summary>The way in which chains are formed when several tasks share the MEC nodes.</summary>
 public enum ChainMembers
 {
-    // An area is a group of MEC nodes with consecutive numbers; the key gmuc.shards sets the number of areas.
     [Choice("One chain for each of gmuc.shards areas; a task that spans areas merges their models",
         "Feng 2022, task sharding by area")]
     Area,
@@ -31,7 +30,6 @@ public enum BlockContent
     [Choice("The full updates", "Feng 2022: the block contains the local updates")]
     Updates,
 
-    // The source text means that a block of the local chain (LMUC) also records updates by their digests.
     [Choice("Only their digests, 256 bit each", "[P] as the local block does")]
     Digests,
 }
@@ -76,7 +74,6 @@ public sealed record ShardOptions
         "Hyperledger Fabric, PreferredMaxBytes", "1 kB", "1 GB", When = "load.tasks!=0")]
     public long BlockLimitBits { get; init; } = 16_000_000;
 
-    // Null, written "auto", selects the protocol's own number of concurrent blocks.
     [Setting("Blocks that a chain of MEC nodes decides concurrently; auto uses what its protocol is built for",
         "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto",
         Before = "1")]

@@ -66,7 +66,7 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
             return double.NaN;
         }
 
-        // The formula needs disjoint committees. It takes each one's size and the number of faults that it tolerates.
+        // The formula needs disjoint committees.
         var sizes = AreChainsDisjoint ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
         return HypergeometricLaw.SomeHasMore(nodes, byzantine, sizes.Select(size => (size, BftQuorum.Faults(size))));
     }
@@ -85,10 +85,7 @@ internal interface ISharedChain
     /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }
 
-    /// <summary>
-    /// The outcomes so far of the background transactions, if they are simulated as single arrivals. Background
-    /// transactions come from the chain's other users and hold no model.
-    /// </summary>
+    /// <summary>The outcomes so far of the background transactions, if they are simulated as single arrivals.</summary>
     TransactionCounts Transactions { get; }
 
     /// <summary>

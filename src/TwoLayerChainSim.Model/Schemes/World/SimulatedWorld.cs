@@ -11,10 +11,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// A cell, its base station and its MEC node share one number. Ledgers use node numbers that cover both MEC nodes and
-/// devices; see <see cref="NodeOfMec"/> and <see cref="NodeOfDevice"/>.
-/// A sybil identity is an extra device that a malicious physical device (its <c>SybilOwner</c>) pretends to be.
-/// <c>IsMeasured</c> is true in every environment but the paper's; such a world models more costs and limits.
-/// A device's <c>StableId</c> keys its random streams, and stays the same when other cells get more devices.
+/// devices; see <see cref="NodeOfMec"/> and <see cref="NodeOfDevice"/>. A device's <c>StableId</c> keys its random
+/// streams, and stays the same when other cells get more devices.
 /// </remarks>
 public sealed class SimulatedWorld
 {
@@ -53,7 +51,6 @@ public sealed class SimulatedWorld
         Checkers = new EntryCheckers(simulator, options);
         Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions)
         {
-            // Receptions records the time that each device spends receiving.
             Receptions = options.IsMeasured ? new ReceptionTimes(simulator, Topology.Devices.Length) : null,
         };
         Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
@@ -62,7 +59,6 @@ public sealed class SimulatedWorld
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
 
-        // Load.Tasks is the number of tasks that share MEC nodes. With 0, each task has MEC nodes of its own.
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
         _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new KeyRing(streams.Key("signing-keys"));
@@ -117,8 +113,8 @@ public sealed class SimulatedWorld
     public SharedNodes? Shared { get; }
 
     /// <summary>
-    /// The long-run share of time that the busiest node spends on checking background transactions
-    /// (other users' traffic on the chains). Above 1 the node falls behind.
+    /// The long-run share of time that the busiest node spends on checking background transactions. Above 1 the node
+    /// falls behind.
     /// </summary>
     public double LastingCheckerShare => Checkers.BackgroundUtilisation;
 

@@ -6,8 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public readonly record struct SpeedShare(double Hz, double Weight)
 {
     /// <summary>
-    /// The description of the valid syntax, for error messages: a frequency, an equals sign and a weight. In the
-    /// example, devices with 1.76 GHz have the weight 46.
+    /// The description of the valid syntax, for error messages: a frequency, an equals sign and a weight.
     /// </summary>
     internal const string Form = "a frequency from 1 kHz to 1000 GHz, = and a share above 0, such as 1.76 GHz=46";
 
@@ -21,7 +20,6 @@ public readonly record struct SpeedShare(double Hz, double Weight)
     /// <summary>Parses a text such as <c>1.76 GHz=46</c>; returns null if it is malformed or out of range.</summary>
     public static SpeedShare? Parse(string text)
     {
-        // The text is "frequency=weight", and the frequency is "number unit".
         if (text.Split('=', StringSplitOptions.TrimEntries) is not [var frequencyText, var weightText]
             || frequencyText.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var numberText, var unitText])
         {

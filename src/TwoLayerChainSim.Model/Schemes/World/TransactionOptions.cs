@@ -29,21 +29,17 @@ public sealed record TransactionOptions
 
     /// <summary>The condition under which the settings of batches have an effect.</summary>
     /// <remarks>
-    /// "Or" binds more tightly than "and": the rate is not 0, and at least one of the other two terms holds.
     /// With <c>load.tasks=0</c>, tasks do not share MEC nodes, and transactions always arrive in batches.
     /// </remarks>
     private const string HasBatches = "transactions.rate!=0 and load.tasks=0 or transactions.arrivals=batches";
 
-    // The source "[P] none" means that this project chose the default of 0: no background transactions.
     [Setting("Background transactions per second on each chain of MEC nodes", "[P] none; " + Source, 0, 10_000_000)]
     public double Rate { get; init; }
 
-    // The metric transaction_latency is measured only if the transactions arrive singly (Even or Poisson).
     [Setting("How background transactions reach a chain; single ones have the metric transaction_latency", "[P]",
         When = "transactions.rate!=0 and load.tasks!=0", Before = "batches", SinceRevision = 2)]
     public TransactionArrivals Arrivals { get; init; }
 
-    // Unit is only the unit in which a size is displayed. The properties hold bits.
     [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = "transactions.rate!=0")]
     public long SizeBits { get; init; } = 4_096;
 

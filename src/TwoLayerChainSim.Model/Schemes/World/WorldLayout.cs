@@ -15,7 +15,6 @@ internal static class WorldLayout
         int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
         var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
 
-        // Cells lie either on a grid or at sites, which are the geographic positions of backbone nodes.
         if (!options.HasCellsAtSites)
         {
             return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
@@ -36,8 +35,6 @@ internal static class WorldLayout
     /// <param name="tasksByCell">For each cell, the tasks that have devices there.</param>
     public static ImmutableArray<int> AssignTasks(Topology topology, ImmutableArray<ImmutableArray<int>> tasksByCell)
     {
-        // A sybil identity is an extra device that a malicious physical device (its SybilOwner) pretends to be. It
-        // belongs to the task of that physical device.
         int[] physicalDevicesByCell = [.. topology.Cells.Select(
             cell => topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null))];
         return [.. topology.Devices.Select(device => FindTask(topology.GetPhysicalDevice(device.Id)))];

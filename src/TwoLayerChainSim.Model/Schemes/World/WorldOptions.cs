@@ -11,9 +11,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// The settings of the simulated world. All compared schemes run in the same world, so differences in their results
 /// come from the schemes.
 /// </summary>
-/// <remarks>
-/// <c>Section</c> names the section of the scenario file. <c>Setting</c> states a key's description, source and range.
-/// </remarks>
 public sealed record WorldOptions
 {
     /// <summary>The unit t: the time one node needs to store a block (Feng et al. 2022).</summary>
@@ -82,8 +79,6 @@ public sealed record WorldOptions
                 return ShardSize;
             }
 
-            // With Area, the MEC nodes are divided into one group per shard, and each group runs one chain. Otherwise
-            // each task has its own chain, run by the task's MEC nodes and, if they are too few, their neighbours.
             return Gmuc.Chains == ChainMembers.Area
                 ? MecNodes / Shards
                 : Math.Min(MecNodes, Math.Max(Gmuc.Members, Load.TaskCells));

@@ -1,10 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The metrics that show whose updates are used when an episode does not wait for all devices.</summary>
-/// <remarks>
-/// The collection settings are the keys of the scenario section <c>collection</c>. A metric's unit "1" means
-/// dimensionless. <c>HasMean</c> adds the mean over a run's episodes to the result files.
-/// </remarks>
 internal static class CollectionMetrics
 {
     private const int SpeedClasses = 3;

@@ -28,8 +28,6 @@ internal sealed class CollectionMinimum(double minimumShare)
     /// <summary>Returns the updates if they are enough for the whole task, and otherwise none.</summary>
     public IReadOnlyList<LocalUpdate> DiscardIfTooFew(IReadOnlyList<LocalUpdate> updates)
     {
-        // An update may be the mean of a cell's updates. It then counts once for each device that MeanOf lists. For the
-        // update of a single device, MeanOf is not set (IsDefault).
         var arrived = updates.Sum(update => update.MeanOf.IsDefault ? 1 : update.MeanOf.Length);
         return Test(arrived, SelectedUpdates) ? updates : [];
     }

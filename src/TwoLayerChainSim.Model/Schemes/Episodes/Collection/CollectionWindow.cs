@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// The window closes when every update has arrived or is lost. It closes early when <c>collection.share</c> of them has
-/// arrived or <c>collection.deadline</c> passes. The devices that are still training or sending then stop at once, and
-/// the energy that they have spent is wasted. This file calls them late. <c>Participation</c> lists them in
-/// <c>MissedCollection</c>; its method <c>IsLate</c> is only about deadlines for training.
+/// arrived or <c>collection.deadline</c> passes. The late devices, which are still training or sending, then stop at
+/// once, and the energy that they have spent is wasted.
 /// </remarks>
 internal sealed class CollectionWindow
 {
@@ -22,7 +21,7 @@ internal sealed class CollectionWindow
     private readonly SimTime _openedAt;
     private readonly Action<IReadOnlySet<int>> _abortTransfers;
 
-    /// <summary>The count of awaited devices. <c>Handle</c> lowers it by one, and <c>End</c> waits for zero.</summary>
+    /// <summary>The count of awaited devices.</summary>
     private readonly Countdown _countdown;
 
     /// <summary>The devices that are still awaited; null if the window cannot close early.</summary>
@@ -109,8 +108,6 @@ internal sealed class CollectionWindow
             _episode.EndTraining(device, _simulator.Now);
             onTrained?.Invoke(device);
 
-            // Handovers, which tracks moves between base stations, knows whether the device still sends. It does not if
-            // it has given up training or has lost its update in a handover.
             if (!_episode.Handovers.Sends(device))
             {
                 Resolve(device, hasArrived: false);
@@ -122,7 +119,6 @@ internal sealed class CollectionWindow
             {
                 onArrived(update);
 
-                // The episode's clock divides its duration into stages. Record that an upload has ended now.
                 _episode.Clock.Finish(Stage.Upload);
                 Resolve(device, hasArrived: true);
             }
@@ -136,7 +132,6 @@ internal sealed class CollectionWindow
             return;
         }
 
-        // If the run traces the causes of delays, label the wait that ends here.
         _simulator.Causes?.Ended(new Cause("the deadline for updates passed"));
 
         // Record the end of the stage that the deadline cuts short, so that the wait is counted in that stage.
