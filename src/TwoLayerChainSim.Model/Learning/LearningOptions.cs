@@ -23,11 +23,9 @@ public enum PartitionKind
     [Choice("Class shares of a device from a Dirichlet distribution", "Hsu 2019")]
     Dirichlet,
 
-    // The samples are sorted by label and cut into slices, here called shards. Each device gets a few slices.
     [Choice("A few shards of the set sorted by label", "McMahan 2017")]
     LabelShards,
 
-    // The number of samples per device follows a log-normal distribution.
     [Choice("Log-normal sizes", "[P]")]
     QuantitySkew,
 
@@ -39,7 +37,6 @@ public enum PartitionKind
 /// <summary>The architecture of the built-in model.</summary>
 public enum ModelKind
 {
-    // A multilayer perceptron. Its 784 inputs are the pixels of a 28 × 28 image.
     [Choice("784, hidden units with ReLU, 10 outputs", "[P] 25,450 parameters at 32 units")]
     Mlp,
 
@@ -61,11 +58,7 @@ public enum LearningMode
 }
 
 /// <summary>Settings of the data, the model and its training.</summary>
-/// <remarks>
-/// An episode is one round of federated learning. A user's <see cref="Program"/> can replace the built-in model. The
-/// source "[P]" marks a choice of this project.
-/// <c>[Section]</c> without a name puts the settings of a nested record into this record's own scenario section.
-/// </remarks>
+/// <remarks>A user's <see cref="Program"/> can replace the built-in model.</remarks>
 public sealed record LearningOptions
 {
     [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
@@ -205,7 +198,6 @@ public sealed record LearningOptions
             return model;
         }
 
-        // If only Parameters is set, assume one multiply-add per parameter.
         return new ModelSize(
             ParameterCount: Parameters > 0 ? Parameters : model.ParameterCount,
             OperationCount: Operations > 0 ? Operations : Parameters);

@@ -24,13 +24,12 @@ public sealed class CentredClipping : IAggregationRule
             double[] norms =
                 [.. offsets.Select(update => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span)))];
 
-            // Each factor shortens its offset to the median norm. An offset that is not longer gets the factor 1.
             var clippingFactors = NormClipping.ComputeClippingFactors(norms);
             WeightedSum.Compute(offsets, [.. clippingFactors.Select(factor => factor / offsets.Length)], meanOffset);
             TensorPrimitives.Add(aggregate, meanOffset, aggregate);
         }
 
-        return updates; // The result lists the updates that contributed. This rule excludes none.
+        return updates;
     }
 
     private static float[] Difference(ModelUpdate update, float[] centre)

@@ -21,8 +21,7 @@ internal static class ColumnSorter
     {
         var rowCount = table.Length / Width;
 
-        // A "run" here is a sequence of consecutive rows that is already sorted. Each pass merges neighbouring runs
-        // into runs of twice the length.
+        // Each pass merges neighbouring sorted runs of rows into runs of twice the length.
         for (var runLength = 1; runLength < rowCount; runLength *= 2)
         {
             // A merge compares rows at ever smaller distances.

@@ -44,7 +44,6 @@ internal sealed class GeometricMedian : IAggregationRule
             aggregate[i] = (float)estimate[i];
         }
 
-        // A rule returns the updates that contributed to the aggregate. This rule uses all of them.
         return updates;
     }
 

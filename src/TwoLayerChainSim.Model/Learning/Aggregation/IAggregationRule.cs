@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
-/// A rule that combines the model updates of an episode (learning round) into one aggregate, which is added to the
-/// global model. The result does not depend on arrival order. A rule may remember earlier episodes, as
-/// <see cref="FoolsGold"/> does.
+/// A rule that combines the model updates of an episode into one aggregate, which is added to the global model. The
+/// result does not depend on arrival order. A rule may remember earlier episodes, as <see cref="FoolsGold"/> does.
 /// </summary>
 public interface IAggregationRule
 {

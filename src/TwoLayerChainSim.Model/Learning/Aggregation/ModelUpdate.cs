@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
-/// <summary>One device's contribution to an episode (learning round).</summary>
+/// <summary>One device's contribution to an episode.</summary>
 /// <param name="Device">Stable number of the device; unique within an aggregation.</param>
 /// <param name="Weight">
 /// Weight before normalisation, normally the number of samples trained on; finite and at least 0.

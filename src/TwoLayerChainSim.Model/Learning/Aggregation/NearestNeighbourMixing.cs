@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, int> countMalicious) : IAggregationRule
 {
     /// <summary>
-    /// Returns the cost of mixing, in passes. A pass is one multiply-add for each parameter of each update. Comparing
-    /// all pairs of updates takes (n - 1) / 2 passes. Computing n means of n - f updates each takes n - f passes.
+    /// Returns the cost of mixing, in passes. Comparing all pairs of updates takes (n - 1) / 2 passes. Computing n
+    /// means of n - f updates each takes n - f passes.
     /// </summary>
     public static double CountPasses(int updates, int malicious) => ((updates - 1) / 2.0) + updates - malicious;
 

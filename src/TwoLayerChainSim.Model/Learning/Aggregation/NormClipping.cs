@@ -15,7 +15,6 @@ public sealed class NormClipping : IAggregationRule
         WeightedSum.Compute(
             updates, [.. FedAvg.NormaliseWeights(updates).Zip(factors, (share, factor) => share * factor)], aggregate);
 
-        // The result lists the updates that contributed. Clipping excludes none.
         return updates;
     }
 

@@ -27,7 +27,6 @@ public sealed class UpdateCompression(CompressionOptions options)
 
         var sent = KeepLargest(corrected, count: options.Kept(parameters: corrected.Length));
 
-        // FullBits is 32, the size of a float, and means no quantisation.
         if (options.Bits < CompressionOptions.FullBits)
         {
             // One bit holds the sign, and the others hold the magnitude as a number of steps.

@@ -12,7 +12,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// training images; a copy of each, stamped with the trigger but with its true label; and the <em>probes</em>. A probe
 /// is a stamped test image of a class other than the target, labelled as the target. A model's accuracy on the probes
 /// is the success rate of the backdoor. Nobody trains on probes.
-/// <para>A <c>DigitData</c> holds the training and test images of any data set. They need not show digits.</para>
 /// </remarks>
 internal sealed class BackdoorData
 {

@@ -47,7 +47,6 @@ public static class CifarReader
     }
 
     /// <summary>Loads the training and the test images of a directory.</summary>
-    /// <returns>Both sets of images. Despite its name, <see cref="DigitData"/> is not limited to digits.</returns>
     /// <exception cref="DataFormatException">A file is missing or cannot be used.</exception>
     public static DigitData LoadDirectory(string directory)
     {

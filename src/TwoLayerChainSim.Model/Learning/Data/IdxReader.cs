@@ -51,8 +51,6 @@ public static class IdxReader
     private static (LabelledImages Images, string Shape) Load(IdxFolder folder, string set, int classCount)
     {
         var imageFile = IdxFile.Open(folder.Find(set, "images", "idx3-ubyte"), dimensions: 3);
-
-        // Sizes[0] is the number of items in a file. In an image file, the rows and the columns of an image follow.
         var rows = imageFile.Sizes[1];
         var columns = imageFile.Sizes[2];
         if ((long)rows * columns > MaximumPixels)

@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// The part of a data set that one device or MEC node trains on, with the labels to learn. It is unrelated to the
-/// shards of a blockchain. An honest device has the true labels. A label-poisoning attack replaces them by
-/// <see cref="WithLabels"/>, which affects no other shard.
+/// The part of a data set that one device or MEC node trains on, with the labels to learn. An honest device has the
+/// true labels. A label-poisoning attack replaces them by <see cref="WithLabels"/>, which affects no other shard.
 /// </summary>
 public sealed class TrainingShard
 {

@@ -24,11 +24,10 @@ internal sealed class DigitWarp
     private float _xx, _xy, _yx, _yy; // the 2 × 2 matrix of the linear map
     private Vector2 _centre;
 
-    /// <summary>Draws the random numbers that define the distortion of the next image. It paints nothing.</summary>
+    /// <summary>Chooses a random distortion for the next image.</summary>
     /// <param name="canvas">The side length of the square image in pixels.</param>
-    public void Draw(RandomStream stream, int canvas)
+    public void Randomise(RandomStream stream, int canvas)
     {
-        // NextSigned(b) is a uniform random number between -b and b.
         for (var i = 0; i < _field.Length; i++)
         {
             _field[i] = new Vector2(stream.NextSigned(LargestDisplacement), stream.NextSigned(LargestDisplacement));

@@ -28,10 +28,8 @@ internal sealed class DigitWriter(int size)
     public void Write(int digit, RandomStream stream, Span<byte> image)
     {
         _pen.Ink.Clear();
-        _warp.Draw(stream, canvas: size); // Picks this image's random distortion; it paints nothing.
+        _warp.Randomise(stream, canvas: size);
         var radius = stream.NextBetween(ThinnestPen, ThickestPen);
-
-        // A style is one way to write the digit. It consists of strokes, and each stroke is a list of points.
         var styles = DigitStrokes.Styles[digit];
         foreach (var stroke in styles[stream.NextInt(styles.Length)])
         {
@@ -58,7 +56,6 @@ internal sealed class DigitWriter(int size)
         Span<Vector2> points = stackalloc Vector2[stroke.Length];
         for (var i = 0; i < stroke.Length; i++)
         {
-            // NextSigned(b) is a uniform random number between -b and b.
             points[i] = _warp.Apply(
                 stroke[i] + new Vector2(stream.NextSigned(LargestJitter), stream.NextSigned(LargestJitter)));
         }

@@ -39,7 +39,6 @@ public static class GeneratedDigits
             labels[i] = (byte)(i % Classes);
         }
 
-        // "entity" and "part" are just two numbers that distinguish streams with the same name.
         streams.Stream("generated digit labels", part: setIndex).Shuffle<byte>(labels);
         var pixels = new byte[count * Side * Side];
         ParallelLoop.For((count + ImagesPerBatch - 1) / ImagesPerBatch, batch =>

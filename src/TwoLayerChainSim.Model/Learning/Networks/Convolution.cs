@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The geometry of a convolution over square images with interleaved channels. It unfolds images into patches (im2col),
 /// so that the convolution becomes one dense layer applied to every patch.
 /// </summary>
-/// <remarks>Interleaved means that the values of all channels of one pixel are stored next to each other.</remarks>
 internal sealed class Convolution
 {
     /// <summary>Number of values in one row of a patch.</summary>
@@ -24,7 +23,7 @@ internal sealed class Convolution
     public Convolution(int side, int kernel, int stride, LayerShape patch)
     {
         var channels = patch.Inputs / (kernel * kernel);
-        Patch = patch;
+        PatchLayer = patch;
         OutputSide = ((side - kernel) / stride) + 1;
         Inputs = side * side * channels;
         _rowLength = kernel * channels;
@@ -42,19 +41,19 @@ internal sealed class Convolution
     }
 
     /// <summary>The dense layer that is applied to every patch.</summary>
-    public LayerShape Patch { get; }
+    public LayerShape PatchLayer { get; }
 
     /// <summary>Height and width of the output, whose channels are the filters.</summary>
     public int OutputSide { get; }
 
     /// <summary>Number of patches per image.</summary>
-    public int Patches => OutputSide * OutputSide;
+    public int PatchCount => OutputSide * OutputSide;
 
     /// <summary>Number of input values per image.</summary>
     public int Inputs { get; }
 
     /// <summary>Number of output values per image.</summary>
-    public int Outputs => Patches * Patch.Outputs;
+    public int Outputs => PatchCount * PatchLayer.Outputs;
 
     /// <summary>Writes the patches of some images one after the other.</summary>
     public void Unfold(ReadOnlySpan<float> images, Span<float> patches)

@@ -27,8 +27,6 @@ public sealed class ConvolutionalNetwork : IModel
                     + $"with 1 or 3 channels");
         }
 
-        // A convolution applies one dense layer to every patch (window) of its input. That layer has kernel × kernel ×
-        // channels inputs and one output per filter. Offset is its first index in the flat parameter vector.
         var firstLayer = new LayerShape(Inputs: 5 * 5 * channels, Outputs: 8, Offset: 0);
         var secondLayer = new LayerShape(Inputs: 3 * 3 * 8, Outputs: 16, Offset: GetEndOffset(firstLayer));
         First = new Convolution(side, kernel: 5, stride: 2, firstLayer);
@@ -80,12 +78,9 @@ public sealed class ConvolutionalNetwork : IModel
     /// <summary>Returns the index after a layer's last parameter; the biases follow the weights.</summary>
     private static int GetEndOffset(LayerShape layer) => layer.Biases.End.Value;
 
-    /// <summary>
-    /// Returns the multiply-adds per image. <c>Patches</c> is the number of patches, and <c>Patch</c> is the dense
-    /// layer that is applied to each of them.
-    /// </summary>
+    /// <summary>Returns the multiply-adds per image.</summary>
     private static double CountMultiplyAdds(Convolution convolution) =>
-        convolution.Patches * (double)convolution.Patch.WeightCount;
+        convolution.PatchCount * (double)convolution.PatchLayer.WeightCount;
 
     private static bool IsSquare(int count)
     {

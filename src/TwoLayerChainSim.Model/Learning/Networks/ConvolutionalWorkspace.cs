@@ -58,17 +58,14 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
     }
 
     /// <summary>A convolution with its ReLU and the buffers for a batch.</summary>
-    /// <remarks>
-    /// The images are unfolded into a matrix with one row per patch, a window of the image (im2col). The convolution is
-    /// then one dense layer applied to all rows.
-    /// </remarks>
     private sealed class Stage(Convolution convolution, int capacity)
     {
-        private readonly LayerShape _layer = convolution.Patch; // the dense layer that is applied to each patch
-        private readonly int _patchesPerImage = convolution.Patches;
-        private readonly float[] _patches = new float[capacity * convolution.Patches * convolution.Patch.Inputs];
+        private readonly LayerShape _layer = convolution.PatchLayer;
+        private readonly int _patchesPerImage = convolution.PatchCount;
+        private readonly float[] _patches =
+            new float[capacity * convolution.PatchCount * convolution.PatchLayer.Inputs];
         private readonly float[] _outputs = new float[capacity * convolution.Outputs];
-        private readonly float[] _transposedWeights = new float[convolution.Patch.WeightCount];
+        private readonly float[] _transposedWeights = new float[convolution.PatchLayer.WeightCount];
         private readonly float[] _inputDelta = new float[capacity * convolution.Inputs];
 
         public ReadOnlySpan<float> Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images)
@@ -112,7 +109,7 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
             MatrixProduct.Multiply(delta, _transposedWeights, bias: [], patches, rows, _layer.Outputs, _layer.Inputs);
             var imageCount = rows / _patchesPerImage;
             var inputDelta = _inputDelta.AsSpan(0, imageCount * convolution.Inputs);
-            convolution.Fold(patches, inputDelta); // Adds each patch value to the pixel that it came from.
+            convolution.Fold(patches, inputDelta);
             return inputDelta;
         }
     }

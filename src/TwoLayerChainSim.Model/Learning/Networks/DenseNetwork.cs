@@ -17,7 +17,7 @@ public sealed class DenseNetwork : IModel
         for (var i = 1; i < widths.Length; i++)
         {
             Require.That(widths[i - 1] >= 1 && widths[i] >= 1, $"width {i - 1} or {i} is below 1");
-            // ParameterCount is a running total here. A layer has a weight per input and a bias for each output.
+            // ParameterCount is a running total here.
             layers.Add(new LayerShape(Inputs: widths[i - 1], Outputs: widths[i], Offset: ParameterCount));
             var parameters = ParameterCount + ((widths[i - 1] + 1L) * widths[i]);
             Require.That(parameters <= Array.MaxLength, $"{parameters} parameters do not fit in an array");

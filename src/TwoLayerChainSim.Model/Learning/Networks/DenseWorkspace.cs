@@ -63,8 +63,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
             var layer = layers[i];
             var layerInputs = i == 0 ? inputs : _outputs[i - 1].AsSpan(0, labels.Length * layer.Inputs);
 
-            // The gradient of the weights is transpose(inputs) · delta. The depth of a product is the dimension that it
-            // sums over, here the batch.
+            // The gradient of the weights is transpose(inputs) · delta.
             MatrixProduct.MultiplyTransposed(
                 layerInputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length,
                 columns: layer.Outputs);

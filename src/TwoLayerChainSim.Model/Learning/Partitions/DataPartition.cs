@@ -15,7 +15,6 @@ public sealed record DataPartition(
     public static DataPartition Create(
         LabelledImages data, PartitionOptions options, IDataPartitioner law, RandomStream stream)
     {
-        // In the natural partition, each device gets all samples of one owner, such as a writer.
         var natural = law as NaturalPartition;
         if (natural is not null)
         {
@@ -58,7 +57,6 @@ public sealed record DataPartition(
         var samplesToAssign = options.SamplesPerDevice is null ? poolSize : (int)wanted;
         var devices = law.Assign(indices.AsSpan(0, poolSize), samplesToAssign, options.Devices, data, stream);
 
-        // A "share" in the message is the list of one device's samples.
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }

@@ -25,7 +25,6 @@ public sealed partial record DirichletPartition : IDataPartitioner
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
     {
-        // The pool holds the indices of the usable samples in random order. Of these, "total" are assigned to devices.
         var classes = data.ClassCount;
         var remaining = new Queue<int>[classes];
         for (var label = 0; label < classes; label++)

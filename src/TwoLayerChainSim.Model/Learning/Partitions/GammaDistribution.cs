@@ -12,7 +12,7 @@ internal static class GammaDistribution
         if (shape < 1)
         {
             // For a shape a below 1, use Gamma(a) = Gamma(a + 1) · U^(1/a), where U is uniform in (0, 1) (Marsaglia and
-            // Tsang, Sec. 6). The line below is the logarithm of this product. NextOpenDouble draws U; it is never 0.
+            // Tsang, Sec. 6).
             return LogSample(shape + 1, stream) + Math.Log(stream.NextOpenDouble()) / shape;
         }
 

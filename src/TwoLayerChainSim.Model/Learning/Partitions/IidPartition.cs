@@ -9,7 +9,6 @@ public sealed partial record IidPartition : IDataPartitioner
     /// <inheritdoc/>
     /// <remarks>
     /// <paramref name="pool"/> holds sample indices in random order, so consecutive pieces of it are random subsets.
-    /// The devices get <paramref name="total"/> samples together.
     /// </remarks>
     public ImmutableArray<ImmutableArray<int>> Assign(
         ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream) =>

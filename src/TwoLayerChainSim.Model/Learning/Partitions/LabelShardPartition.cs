@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The "pathological non-IID" partition of McMahan et al. 2017, Sec. 3: the samples are sorted by label and cut into
 /// equal shards, and each device gets a few random shards.
 /// </summary>
-/// <remarks>A shard here is a slice of the sorted samples, not a committee of the global chain.</remarks>
 public sealed partial record LabelShardPartition : IDataPartitioner
 {
     [Setting("Shards per device in the label-shards partition", "McMahan 2017", 1, 100,
@@ -25,7 +24,6 @@ public sealed partial record LabelShardPartition : IDataPartitioner
                     + $"are {total}");
         }
 
-        // The pool holds sample indices in random order, so its first "total" entries are a random subset.
         var sorted = pool[..total].ToArray().OrderBy(index => data.Labels[index]).ToArray(); // a stable sort
 
         // Cut the sorted samples into consecutive shards whose sizes differ by at most one, then deal them at random.

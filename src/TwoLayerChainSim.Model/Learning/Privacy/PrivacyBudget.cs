@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
 /// <summary>
-/// The differential-privacy budget of one learning task. It sets the noise of each episode (learning round) and tracks
-/// each device's spending.
+/// The differential-privacy budget of one learning task. It sets the noise of each episode and tracks each device's
+/// spending.
 /// </summary>
 /// <remarks>
 /// <em>Noise</em> is the noise scale divided by the sensitivity, the largest effect that the protected data can have on

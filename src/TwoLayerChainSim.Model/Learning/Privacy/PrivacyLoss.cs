@@ -132,7 +132,7 @@ internal sealed class PrivacyLoss(SampledGaussian mechanism, Neighbours neighbou
     /// <summary>Returns the tilted loss distribution of one release on the grid, normalised to sum to 1.</summary>
     private Complex[] DiscretiseRelease(double tilt, double step)
     {
-        var noiseDeviation = mechanism.Noise; // The standard deviation, in multiples of the sensitivity.
+        var noiseDeviation = mechanism.Noise;
         var power = Power(tilt);
         var (from, to) = mechanism.GetIntegrationRange(power);
         var weights = new double[Points];

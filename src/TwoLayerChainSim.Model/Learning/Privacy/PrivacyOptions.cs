@@ -32,8 +32,6 @@ public enum PrivacyFormula
     [Choice("The least noise that meets the guarantee", "Balle 2018, arXiv 1805.06530")]
     Exact,
 
-    // The formula gives the standard deviation of the noise as a multiple of the sensitivity. The sensitivity is the
-    // most that the protected data can change an update.
     [Choice(
         "sqrt(2 T ln(1/delta)) / epsilon for T episodes; too little noise for large epsilon",
         "Ma 2022 (released code)")]
@@ -46,7 +44,6 @@ public enum PrivacyFormula
 /// <summary>
 /// Settings for the differential privacy of model updates against every observer, including servers and chain members.
 /// </summary>
-/// <remarks>An episode is one round of federated learning. The source "[P]" marks a choice of this project.</remarks>
 public sealed record PrivacyOptions
 {
     [Setting("Noise that devices add to their updates", "Ma 2022, Sec. III-C")]

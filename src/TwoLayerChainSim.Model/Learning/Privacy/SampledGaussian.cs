@@ -18,8 +18,8 @@ public enum Accountant
 }
 
 /// <summary>
-/// The differential-privacy analysis of the Gaussian mechanism applied repeatedly to a random subset of the records
-/// (data items). Each application is a <em>release</em>.
+/// The differential-privacy analysis of the Gaussian mechanism applied repeatedly to a random subset of the records.
+/// Each application is a <em>release</em>.
 /// </summary>
 /// <remarks>
 /// In the formulas, q is <see cref="Rate"/>, and x is a draw of the noise in units of the sensitivity. The privacy loss

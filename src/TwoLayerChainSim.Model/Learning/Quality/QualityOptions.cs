@@ -27,11 +27,7 @@ public enum QualityCheck
 }
 
 /// <summary>Thresholds of the quality checks on model updates, and their computational cost.</summary>
-/// <remarks>
-/// The <em>reference</em> is an update that the validator trains on its own clean samples. RONI means "reject on
-/// negative influence". The source "[P]" marks a choice of this project. A <c>When</c> condition of the form "A or B
-/// and C" means "(A or B) and C".
-/// </remarks>
+/// <remarks>RONI means "reject on negative influence".</remarks>
 public sealed record QualityOptions
 {
     // The default is slightly negative because honest updates scatter around a cosine of 0 near convergence.
@@ -52,7 +48,6 @@ public sealed record QualityOptions
         When = "aggregation.check=cosine or two-layer.quality-check=cosine and learning.mode=real")]
     public double CosineThreshold { get; init; }
 
-    // A watermark is a pseudo-random sequence that a device adds to its update to mark it as its own.
     [Setting("Power ratio of an update to its watermark", "Ma 2022, Table I: 3 to 9 dB", "-20 dB", "40 dB",
         When = "aggregation.check=watermark or two-layer.quality-check=watermark and learning.mode=real")]
     public double WatermarkSnrDb { get; init; } = 6;
@@ -68,7 +63,6 @@ public sealed record QualityOptions
     /// <param name="localEpochs">Training epochs of a device, and therefore of the reference.</param>
     public static double Operations(QualityCheck check, int updates, IModelSize model, int samples, int localEpochs)
     {
-        // OperationCount is the number of multiply-adds needed to classify one sample.
         var classifyCost = 2 * model.OperationCount * samples;
         var dotProductCost = 2.0 * model.ParameterCount;
         var pairs = updates * (updates - 1.0) / 2;

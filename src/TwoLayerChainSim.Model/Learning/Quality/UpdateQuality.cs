@@ -33,19 +33,13 @@ public static class UpdateQuality
         switch (check)
         {
             case QualityCheck.Reference:
-                // The validator trains a reference update on clean samples. An update fails if its cosine to the
-                // reference is below the threshold, if its norm exceeds NormBound times the reference's, or if it
-                // copies an earlier update.
                 return new ReferenceCheck(options.ReferenceThreshold, options.NormBound)
                     .Judge(updates, judge.Reference());
             case QualityCheck.Roni:
-                // RONI (reject on negative influence): an update may raise the validation loss only by the tolerance.
                 var lossWithoutUpdate = judge.LossWith(update: ReadOnlySpan<float>.Empty);
                 var limit = lossWithoutUpdate + options.RoniTolerance;
                 return updates.Select(update => judge.LossWith(update.Delta.Span) <= limit);
             case QualityCheck.Watermark:
-                // Each device adds its own noise sequence, a watermark, to its update. An update that contains another
-                // device's watermark is a copy. SnrDb is the signal-to-noise ratio that sets the watermark's strength.
                 return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb).Select(isCopy => !isCopy);
             case QualityCheck.Cosine when !updates.IsEmpty:
                 return CosinesToMedian(updates).Select(cosine => cosine >= options.CosineThreshold);

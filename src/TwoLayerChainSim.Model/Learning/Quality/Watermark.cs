@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// <remarks>
 /// This differs from the paper in two ways. Each pair of devices is tested separately, whereas the paper's algorithm
 /// sums over all devices and cannot tell which one was copied. And the sequence has 2^15 - 1 elements, not 2^15. All
-/// devices use that one sequence, each with its own cyclic shift, which changes in each episode (learning round).
-/// Attackers that compute the shifts are not modelled.
+/// devices use that one sequence, each with its own cyclic shift, which changes in each episode. Attackers that compute
+/// the shifts are not modelled.
 /// </remarks>
 public static class Watermark
 {

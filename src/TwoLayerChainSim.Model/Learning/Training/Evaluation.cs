@@ -95,5 +95,5 @@ public sealed record ClassShares(ImmutableArray<double> Of)
     public bool Equals(ClassShares? other) => other is not null && Of.SequenceEqual(other.Of);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => Of.Length; // Equal instances have equal lengths, so this agrees with Equals.
+    public override int GetHashCode() => Of.Length;
 }

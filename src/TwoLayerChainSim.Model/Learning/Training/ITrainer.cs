@@ -6,7 +6,7 @@ public interface ITrainer
     /// <summary>The size of the model, which determines transfer and training times.</summary>
     IModelSize Model { get; }
 
-    /// <summary>Writes the parameters of the model before the first episode (round of federated learning).</summary>
+    /// <summary>Writes the parameters of the model before the first episode.</summary>
     /// <param name="parameters">The destination, with one element per parameter.</param>
     void Initialise(Span<float> parameters, RandomStream stream);
 

@@ -20,7 +20,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     private readonly byte[] _labels = new byte[options.BatchSize];
     private int[] _order = [];
 
-    /// <summary>Trains from the global model on a training shard, which is one device's samples.</summary>
+    /// <summary>Trains from the global model on one device's samples.</summary>
     /// <param name="shard">The samples, with the labels to learn; at least one sample.</param>
     /// <param name="stream">Source of the sample order; each epoch has a fresh order.</param>
     /// <param name="update">Receives the update: local minus global parameters.</param>
@@ -82,7 +82,6 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             if (options.Proximal > 0)
             {
                 // The proximal term (FedProx) pulls the parameters towards the global model.
-                // Proximal is its weight, which the FedProx paper calls mu.
                 var pull = options.LearningRate * options.Proximal;
                 TensorPrimitives.Multiply(parameters, 1 - pull, parameters);
                 TensorPrimitives.MultiplyAdd(globalParameters, pull, parameters, parameters);

@@ -4,8 +4,8 @@ using System.Runtime.ExceptionServices;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// Parallel training of the devices of an episode (learning round). Each device has its own random stream and output
-/// buffer, so results do not depend on the number of threads. Each thread's scratch memory is reused across episodes.
+/// Parallel training of the devices of an episode. Each device has its own random stream and output buffer, so results
+/// do not depend on the number of threads. Each thread's scratch memory is reused across episodes.
 /// </summary>
 /// <param name="threads">Largest number of devices that train at the same time, at least 1.</param>
 public sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)

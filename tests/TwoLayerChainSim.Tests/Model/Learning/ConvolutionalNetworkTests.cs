@@ -27,7 +27,7 @@ public class ConvolutionalNetworkTests
         convolution.Unfold(image, patches);
 
         Assert.Equal(image, patches);
-        Assert.Equal((1, 2), (convolution.Patches, convolution.Outputs));
+        Assert.Equal((1, 2), (convolution.PatchCount, convolution.Outputs));
     }
 
     /// <summary>Folding is the transpose of unfolding: a patch counts for every pixel that it shows.</summary>
