@@ -44,7 +44,6 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>Appends the player to a page.</summary>
     public void AddSection(Html html)
     {
-        // A recording's Episode is the episode's result, and that result's Episode is its number.
         var settingNote = setting.Length > 0 ? $" ({setting})" : "";
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
@@ -58,7 +57,6 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
             html.Add($"<div class=\"episode\" data-episode=\"{CreateData(recording, events).ToJsonString()}\">")
                 .Add($"<h3>{recording.Label}: {seconds} s</h3>");
 
-            // Seen counts all events of the episode, including those that the recording dropped to stay small.
             if (events.Length < recording.Seen)
             {
                 const string Reason = "the most frequent are thinned out";
@@ -112,10 +110,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     private static JsonArray EncodePosition(Position position) =>
         new(Math.Round(position.XMetres, 1), Math.Round(position.YMetres, 1));
 
-    /// <summary>
-    /// Returns [end tick, description] for each segment of the critical path, the chain of activities that determined
-    /// the episode's delay.
-    /// </summary>
+    /// <summary>Returns [end tick, description] for each segment of the critical path.</summary>
     private static IEnumerable<JsonArray> EncodeCriticalPath(Recording recording)
     {
         var end = recording.Start;

@@ -4,10 +4,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The text and the tables with which the command <c>why</c> explains the delay of an episode.</summary>
-/// <remarks>
-/// The critical path is the chain of activities, called segments, that determined the delay. A saving is the time
-/// gained when the episode is run again with one change.
-/// </remarks>
 internal static class ExplanationText
 {
     /// <summary>The share of the episode below which consecutive segments are merged into one line.</summary>
@@ -27,8 +23,6 @@ internal static class ExplanationText
         yield return ("", FormattableString.Invariant(
             $"{scheme}: episode {episode.Episode} took {total:0.000000000} s"));
 
-        // The path is null if the recorded causes do not lead back to the start of the episode. One line of 0 seconds
-        // then says so.
         var steps = path is null ? [(0, "no path found")] : DescribePath(explanation, path);
         foreach (var (seconds, words) in steps)
         {
@@ -41,7 +35,6 @@ internal static class ExplanationText
             yield return ("", "Re-run with one change at a time, it takes:");
         }
 
-        // For example: "0.250 s less if no MEC node malfunctioned".
         foreach (var saving in shown)
         {
             var seconds = Math.Abs(saving.Time.TotalSeconds);
@@ -54,7 +47,6 @@ internal static class ExplanationText
     public static ImmutableArray<ResultTable> CreateTables(Explanation explanation) =>
     [
         CreatePathTable([explanation]),
-        // The title means that each saving is the delay of the original run minus that of the changed run.
         ResultTable.Of<Saving>(
             "savings",
             "Differences of two runs",
@@ -72,14 +64,9 @@ internal static class ExplanationText
             new("scheme", row => row.Scheme),
             new("what", row => row.Names.Describe(row.Segment.Cause)),
             new("time_s", row => row.Segment.Time.TotalSeconds),
-
-            // The number of repetitions that the segment merges, and the time lost by sharing the resource with others.
             new("times", row => row.Segment.Times),
             new("due_to_others_s", row => row.Segment.Shared.TotalSeconds),
             new("remark", row => HasNote(row.Segment) ? row.Names.Describe(row.Segment.Note) : null),
-
-            // If the segment was the last of several awaited activities, Next is the runner-up: the one that ended
-            // before it. The slack is how much earlier the runner-up ended.
             new("next", row => row.Segment.Next is { } next ? row.Names.Describe(next.Cause) : null),
             new("slack_s", row => row.Segment.Next?.Earlier.TotalSeconds),
         ];
@@ -91,9 +78,7 @@ internal static class ExplanationText
         return ResultTable.Of("path", "Critical path", [.. shownColumns], rows);
     }
 
-    /// <summary>
-    /// Describes a segment by its cause (the activity), its number of repetitions and its optional note.
-    /// </summary>
+    /// <summary>Describes a segment by its cause, its number of repetitions and its optional note.</summary>
     public static string DescribeSegment(PathSegment segment, CauseNames names)
     {
         var times = segment.Times > 1 ? FormattableString.Invariant($" ({segment.Times} times)") : "";
@@ -119,7 +104,6 @@ internal static class ExplanationText
         var contentionSeconds = segment.Shared.TotalSeconds;
         if (contentionSeconds >= ResolutionSeconds)
         {
-            // "Others on the band" are other senders that share the same radio spectrum.
             text += FormattableString.Invariant($"; {contentionSeconds:0.000} s of it due to others on the band");
         }
 

@@ -4,10 +4,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The writer of a causal trace in the JSON trace event format, which ui.perfetto.dev displays.</summary>
-/// <remarks>
-/// A causal trace is a list of spans: intervals of simulated time, each with the resource that was busy and the span
-/// that caused it. The viewer shows each span as a bar (slice) in a row (track), with an arrow from its cause.
-/// </remarks>
+/// <remarks>The viewer shows each span as a bar (slice) in a row (track), with an arrow from its cause.</remarks>
 internal static class PerfettoTrace
 {
     // The event types ("phases") of the trace format.
@@ -63,11 +60,9 @@ internal static class PerfettoTrace
 
         var track = tracks[index];
 
-        // The slice is named by the span's description (Words), such as "device 3 trained".
         yield return (
             span.Begin, SliceRank, json => WriteEvent(json, Slice, span.Words, track, span.Begin, WriteSliceFields));
 
-        // Follows is the index of the span that caused this one; null if the trace does not have that span.
         if (span.Follows is not { } cause)
         {
             yield break;

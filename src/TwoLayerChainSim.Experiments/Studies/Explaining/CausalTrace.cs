@@ -9,8 +9,8 @@ internal sealed record TraceSpan(string Words, string Kind, string Resource, Sim
 
 /// <summary>A collector of the spans within a time window, with the causal links between them.</summary>
 /// <remarks>
-/// The simulator records a <c>CausalStep</c> for each event. The step's property <c>Before</c> is the earlier step that
-/// determined its time. The interval between the two is a span, and the later step's cause says what happened in it.
+/// A span is the interval between a <c>CausalStep</c> and its <c>Before</c>. The later step's cause says what happened
+/// in it.
 /// </remarks>
 /// <param name="wanted">
 /// Node names, such as "device 3". Only spans that mention one of them are kept. An empty list keeps all spans.
@@ -55,8 +55,7 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
 
         _spanIndexes[step] = _spans.Count;
 
-        // A cause's What is a template such as "the processor of device {0}". A cause made of the template alone,
-        // without node numbers, stands for all resources of that kind.
+        // A cause without node numbers stands for all resources of its kind.
         var kind = new Cause(cause.Resource.What);
         _spans.Add(new TraceSpan(
             words,

@@ -18,11 +18,7 @@ internal enum Activity
 }
 
 /// <summary>A kind of delay cause, recognised by phrases in the causes' description templates.</summary>
-/// <remarks>
-/// A cause labels a span of simulated time with a template (<c>Cause.What</c>) such as "device {0} trained". The
-/// placeholders {0} and {1} become numbers. {n0} becomes the name of a MEC node or a device, and {b0} that of a
-/// backbone node. A test checks that every cause of a built-in scheme has a kind.
-/// </remarks>
+/// <remarks>A test checks that every cause of a built-in scheme has a kind.</remarks>
 /// <param name="Noun">The kind's name, as in the report's phrase "mainly because of local training".</param>
 /// <param name="Phrases">The phrases of which a cause's template contains at least one.</param>
 internal sealed record CauseKind(Activity Activity, string Noun, params ImmutableArray<string> Phrases)

@@ -25,7 +25,6 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     {
         if (cause.What is null)
         {
-            // The label for time that has no recorded cause.
             return "time without a name";
         }
 

@@ -19,12 +19,8 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 
 /// <summary>The analysis of why an episode of one replication took as long as it did.</summary>
 /// <remarks>
-/// One run records the causes and finds the critical path. Then one what-if run follows for each suspected bottleneck
+/// One run records the causes and finds the critical path. Then one rerun follows for each suspected bottleneck
 /// and each fault. It changes only that one thing, from the start of the episode on, and uses the same random numbers.
-/// <para>
-/// A cause labels an activity that takes time, such as "device 3 trained". <c>CauseRecorder</c> wraps an ordinary event
-/// calendar (<c>LadderCalendar</c>). It records which event scheduled which, and it applies the speed changes.
-/// </para>
 /// </remarks>
 /// <param name="scenario">A timing-only scenario.</param>
 /// <param name="planted">Known slowdowns that tests apply to all runs, to see whether the analysis finds them.</param>
@@ -45,7 +41,7 @@ internal sealed class Explainer(
         return new Explainer(scenario, replication: 0);
     }
 
-    /// <summary>Finds the critical path of an episode and measures the saving of each what-if change.</summary>
+    /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>
     /// <param name="number">Number of the episode, from 1; null for the longest.</param>
     /// <param name="threads">The number of parallel runs, at least 1.</param>
     /// <param name="areKindsEnough">
@@ -58,13 +54,9 @@ internal sealed class Explainer(
     {
         var (explained, path, recordedRun) = FindLongestEpisode(number, task, cancellation);
         var names = new CauseNames(recordedRun.World);
-        var start = explained.EndedAt - explained.Delay.Total; // Delay.Total is the duration of the episode.
+        var start = explained.EndedAt - explained.Delay.Total;
 
-        // A suspect is a resource that may be the bottleneck, with a factor that shortens its durations. MeanSeconds
-        // holds the mean duration of each recorded cause.
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
-
-        // List the what-if runs: faster resources, then removed faults.
         var whatIfs = new List<WhatIf>();
         foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !areKindsEnough))
         {
@@ -110,7 +102,6 @@ internal sealed class Explainer(
             var isWanted = (number is null || number == report.Episode) && (task is null || task == report.Task);
             if (isWanted && (longest.Episode is null || report.Delay.Total > longest.Episode.Delay.Total))
             {
-                // Follow the causes backwards from the current event, the episode's end, to the episode's start.
                 longest = (report, CriticalPath.To(recorder.Current, report.EndedAt - report.Delay.Total));
             }
         };
@@ -127,7 +118,7 @@ internal sealed class Explainer(
         var run = CreateRun(recorder, explained.Episode);
         var start = explained.EndedAt - explained.Delay.Total;
         var trace = new CausalTrace(new CauseNames(run.World), start, explained.EndedAt, wanted);
-        recorder.Named += trace.Add; // Raised whenever an activity with a cause ends.
+        recorder.Named += trace.Add;
         run.Execute(cancellation);
         return trace;
     }
@@ -183,7 +174,6 @@ internal sealed class Explainer(
         var faults = scenario.Settings.World.Faults.Faults;
         if (attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 })
         {
-            // LastMalfunction is the last episode in which MEC nodes malfunction.
             yield return ("if no MEC node malfunctioned", world => world with
             {
                 Attacks = attacks with { LastMalfunction = episode - 1 },

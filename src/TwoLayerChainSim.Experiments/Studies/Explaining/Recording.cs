@@ -16,10 +16,7 @@ internal readonly record struct RecordedEvent(Activity Activity, SimTime Begin, 
 /// </remarks>
 internal sealed class Recording(string label, SchemeRun run, EpisodeReport episode, CriticalPath? path, int mostEvents)
 {
-    /// <summary>
-    /// The events, grouped by the text template of their cause, such as "device {0} trained". A cause describes why
-    /// simulated time has passed, and <c>Cause.What</c> is its template.
-    /// </summary>
+    /// <summary>The events, grouped by the template of their cause, such as "device {0} trained".</summary>
     private readonly Dictionary<string, Series> _series = [];
     private int _kept;
 
@@ -29,7 +26,6 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
     public EpisodeReport Episode => episode;
 
-    /// <summary>The critical path: the chain of activities that determined the episode's delay.</summary>
     public CriticalPath? Path => path;
 
     /// <summary>The names of the nodes that causes mention.</summary>
@@ -52,7 +48,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         select block.Header;
 
     /// <summary>Adds an activity that has just ended, clipped to the episode.</summary>
-    /// <param name="step">The event that ended the activity. Its <c>Before</c> is the event that began it.</param>
+    /// <param name="step">The event that ended the activity.</param>
     public void Add(CausalStep step, Cause cause)
     {
         var begin = SimTime.Max(Start, step.Before!.At);
@@ -97,7 +93,6 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
                 return false;
             }
 
-            // The template's first node is the origin and its second the destination. -1 means that there is none.
             var from = nodes.IsEmpty ? -1 : nodes[0](cause);
             var to = nodes.Length < 2 ? -1 : nodes[1](cause);
             Kept.Add(new RecordedEvent(activity, begin, end, from, to));

@@ -3,9 +3,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>A resource, such as a processor or a link, that may be the bottleneck of an episode.</summary>
 /// <param name="Resource">The resource. Without node numbers, it stands for all resources of its kind.</param>
 /// <param name="Factor">
-/// The factor by which a what-if run multiplies the resource's durations. Here, a what-if run changes no scenario key;
-/// it repeats the episode with the resource sped up. For a single resource the factor is below 1 and brings the
-/// durations to the median of its kind. For a whole kind it is 0.
+/// The factor by which a rerun of the episode multiplies the resource's durations. For a single resource the factor is
+/// below 1 and brings the durations to the median of its kind. For a whole kind it is 0.
 /// </param>
 internal sealed record Suspect(Cause Resource, double Factor)
 {
@@ -17,7 +16,7 @@ internal sealed record Suspect(Cause Resource, double Factor)
 }
 
 /// <summary>
-/// Selects the suspects that are worth a what-if run. Only such a run shows how much time a suspect really costs.
+/// Selects the suspects that are worth a rerun. Only a rerun shows how much time a suspect really costs.
 /// </summary>
 internal static class Suspects
 {
@@ -27,7 +26,7 @@ internal static class Suspects
 
     /// <summary>
     /// The number of whole kinds of resource to try. One is too few, because the kind that takes the most time may be a
-    /// timer or a mining race, which a what-if run cannot speed up.
+    /// timer or a mining race, which a rerun cannot speed up.
     /// </summary>
     private const int MaxKinds = 2;
 
@@ -37,15 +36,9 @@ internal static class Suspects
     /// <summary>
     /// Returns slow resources on and off the critical path, and the kinds that take most of the path.
     /// </summary>
-    /// <param name="path">The critical path: the chain of activities that determined the episode's duration.</param>
-    /// <param name="meanSeconds">
-    /// The mean duration of each recorded cause. A cause labels an activity that takes time, such as "device 3
-    /// trained".
-    /// </param>
+    /// <param name="meanSeconds">The mean duration of each recorded cause.</param>
     public static ImmutableArray<Suspect> Find(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
     {
-        // Causes are of the same kind if they have the same template (What), such as "device {0} trained". Time without
-        // a label has no template.
         var medians =
             meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value).ToDictionary(kind => kind.Key!, Median);
         var labelled = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
@@ -54,8 +47,6 @@ internal static class Suspects
         double GetFactorToMedian(Cause cause) => Math.Min(1, medians[cause.What!] / meanSeconds[cause]);
 
         // Resources on the path, ranked by the time that they would save at the median speed of their kind.
-        // Cause.Resource is itself a Cause. It labels the resource that the activity uses, such as "the processor of
-        // device 3", and several activities may share it.
         var onPath =
             from segment in labelled
             group segment by segment.Cause.Resource into used

@@ -6,9 +6,9 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// Loads the backbone, the network between MEC nodes. A scenario describes it in one of four ways: by a network file,
-/// such as GraphML; by a list of sites, which are linked as a full mesh; by geographic places, such as cloud regions,
-/// with a table of round-trip times; or not at all, which gives a full mesh.
+/// Loads the backbone. A scenario describes it in one of four ways: by a network file, such as GraphML; by a list of
+/// sites, which are linked as a full mesh; by geographic places, such as cloud regions, with a table of round-trip
+/// times; or not at all, which gives a full mesh.
 /// </summary>
 internal static class BackboneFile
 {
@@ -43,7 +43,6 @@ internal static class BackboneFile
     /// <summary>Counts the nodes of <c>backbone.file</c> that can host a MEC node.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int CountSites(ResolvedScenario scenario) =>
-        // Unlinked is a graph of the listed sites without links. Places are the possible hosts of MEC nodes.
         (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
 
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
@@ -117,9 +116,8 @@ internal static class BackboneFile
                 $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
         }
 
-        // The site rule (backbone.sites) selects the hosts of the MEC nodes from graph.Places, the possible hosts. The
-        // rule "first" takes the first entries, so the named node must be among them. Under any other rule, the named
-        // node only has to exist.
+        // The site rule "first" takes the first places as hosts, so the named node must be among them. Under any other
+        // rule, the named node only has to exist.
         bool CanHostMecNode(string name) => graph.Find(name) is { } node
             && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
     }
@@ -171,7 +169,6 @@ internal static class BackboneFile
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {
-            // List the first places of the table. Echo shortens a name and removes its control characters.
             var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(LatencyError.Echo));
             var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
             throw CreateError(
@@ -180,7 +177,6 @@ internal static class BackboneFile
                 $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
         }
 
-        // Link every two MEC nodes directly. The nodes are assigned to the places in rotation.
         return matrix.Between(
             regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }

@@ -21,8 +21,8 @@ internal sealed record DataSource(string Name, DigitData Images)
     }
 
     /// <summary>
-    /// Returns whether the data can be loaded yet. Data from the user's training program is known only after that
-    /// program has started and described itself, which sets <c>ProgramFacts</c>.
+    /// Returns whether the data can be loaded yet. Data from the user's program is known only after that program has
+    /// described itself.
     /// </summary>
     internal static bool IsKnown(ResolvedScenario scenario)
     {
@@ -50,8 +50,6 @@ internal sealed record DataSource(string Name, DigitData Images)
             "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
-            // The split selects one of several data sets in the folder, such as EMNIST's digits. The value "none" is
-            // for a folder with only one.
             var split = learning.Split == "none" ? null : learning.Split;
 
             // The origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.

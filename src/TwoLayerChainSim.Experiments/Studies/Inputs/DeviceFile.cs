@@ -128,8 +128,6 @@ internal static class DeviceFile
         }
 
         var topology = CreateTopology(scenario, world, replication: 0);
-
-        // The distance that a base station serves is set as a multiple of the cell radius.
         var reachMetres = world.Sites.ReachRadii * world.Placement.CellRadiusMetres;
         if (DescribeDevicesBeyond(reachMetres, topology, world) is { } problem)
         {

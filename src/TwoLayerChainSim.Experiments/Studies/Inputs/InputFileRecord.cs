@@ -26,7 +26,6 @@ internal static class InputFileRecord
     {
         ResolvedScenario[] scenarios = [.. points.Append(scenario).Distinct()];
 
-        // FileName is empty unless the setting names a file. CreateItem hashes the file.
         var fileItems = scenarios.SelectMany(point => point.Values)
             .Select(setting => (Name: setting.Value.FileName, Path: setting.Value.Text))
             .Where(file => file.Name.Length > 0)

@@ -1,10 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The layout of a heat map or a map of winners: the positions of its cells and axis labels.</summary>
-/// <remarks>
-/// A cell is one rectangle of the grid here, not a radio cell. Lengths are points (1/72 inch) from the upper left
-/// corner. Row 0 is the bottom row.
-/// </remarks>
+/// <remarks>Lengths are points (1/72 inch) from the upper left corner. Row 0 is the bottom row.</remarks>
 internal sealed class CellFrame
 {
     private const double MinimumRowHeight = 22;

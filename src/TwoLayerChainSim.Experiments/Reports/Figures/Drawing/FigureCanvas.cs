@@ -77,8 +77,6 @@ internal static class CanvasShapes
             Model.Marker.Square => [(x - r, y - r), (x + r, y - r), (x + r, y + r), (x - r, y + r)],
             Model.Marker.Triangle => [(x, y - (1.25 * r)), (x + (1.2 * r), y + r), (x - (1.2 * r), y + r)],
             Model.Marker.TriangleDown => [(x, y + (1.25 * r)), (x + (1.2 * r), y - r), (x - (1.2 * r), y - r)],
-
-            // The diamond.
             _ => [(x, y - (1.4 * r)), (x + (1.4 * r), y), (x, y + (1.4 * r)), (x - (1.4 * r), y)],
         };
         if (outline.Length == 0)

@@ -12,8 +12,8 @@ internal static class FigureText
     private const int DefaultAdvance = 838;
 
     /// <summary>
-    /// The advance width (the horizontal space) of each ASCII character from space to tilde, in thousandths of the font
-    /// size. The font is DejaVu Sans, the widest common fallback for Helvetica.
+    /// The advance width of each ASCII character from space to tilde, in thousandths of the font size. The font is
+    /// DejaVu Sans, the widest common fallback for Helvetica.
     /// </summary>
     private static readonly int[] Advances =
     [
@@ -43,9 +43,7 @@ internal static class FigureText
         return mantissa == 1 ? $"10{exponent}" : $"{FormatTick(mantissa)}·10{exponent}";
     }
 
-    /// <summary>
-    /// Returns the label of a line that marks a target value. The unit "1" means dimensionless and is not shown.
-    /// </summary>
+    /// <summary>Returns the label of a line that marks a target value.</summary>
     public static string FormatTarget(double value, FigureAxis axis) =>
         axis.Unit == "1" ? $"target {FormatTick(value)}" : $"target {FormatTick(value)} {axis.Unit}";
 

@@ -41,13 +41,11 @@ internal static class GridDrawing
             var left = index % Columns * width;
             var top = gridTop + (index / Columns * RowHeight);
 
-            // The empty name ends the previous curve's group, so that hiding that curve keeps the title and the axes.
+            // End the previous curve's group, so that hiding that curve keeps the title and the axes.
             canvas.BeginGroup(string.Empty);
 
-            // The title is indented by 2 points and placed 1.4 font sizes below the top of the subplot.
             canvas.Text(left + 2, top + (1.4 * FigureText.Size), subplot.Title, TextAnchor.Start);
 
-            // PlotFrame.Below is the height reserved for the tick labels and the title of the x axis.
             var frame = new PlotFrame(
                 (subplot.X, FigureTicks.ChooseX(subplot)),
                 (subplot.Y, FigureTicks.ChooseY(subplot)),

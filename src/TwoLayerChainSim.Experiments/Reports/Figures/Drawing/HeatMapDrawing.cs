@@ -4,10 +4,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The renderer of heat maps. Worse values are darker, and each cell shows its number, so that the map is readable in
 /// greyscale.
 /// </summary>
-/// <remarks>
-/// A cell is one rectangle of the map here, not a radio cell. Each curve of the figure is one row of cells. All values
-/// lie in [0, 1].
-/// </remarks>
+/// <remarks>Each curve of the figure is one row of cells. All values lie in [0, 1].</remarks>
 internal static class HeatMapDrawing
 {
     /// <summary>
@@ -44,10 +41,8 @@ internal static class HeatMapDrawing
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
         const double size = FigureText.Size;
-        var columns = figure.Positions; // The distinct x values, ascending.
+        var columns = figure.Positions;
         var rows = figure.Curves;
-
-        // The name of the measured quantity stands above the cells, at a height given in font sizes.
         var frame = new CellFrame(figure, columns, [.. rows.Select(row => row.Style.Label)], top: 2.2 * size);
         canvas.Begin(figure.WidthPoints, frame.Height);
         canvas.Text(frame.Middle, 1.3 * size, figure.Y.TitleWithUnit, TextAnchor.Middle);

@@ -26,15 +26,12 @@ internal static class LabelPlaces
             {
                 var (first, second) = (blocks[^2], blocks[^1]);
                 var count = first.Count + second.Count;
-
-                // The mean position of all labels in both blocks.
                 var centre = ((first.Centre * first.Count) + (second.Centre * second.Count)) / count;
                 blocks.RemoveRange(blocks.Count - 2, 2);
                 blocks.Add(new Block(centre, count, gap).Clamp(low, high));
             }
         }
 
-        // Space the labels of each block evenly.
         var places = new double[wanted.Count];
         var next = 0;
         foreach (var block in blocks)

@@ -57,10 +57,10 @@ internal sealed class LineDrawing
         _frame = new PlotFrame(
             (figure.X, xTicks),
             (figure.Y, FigureTicks.ChooseY(figure)),
-            start: 0, // The frame, including the title of the y axis, begins at the figure's left edge.
+            start: 0,
             right: width - rightMargin,
-            bottom: height - PlotFrame.Below); // Below is the room for the tick labels and the title of the x axis.
-        height += _frame.WrappedHeight; // Tick labels of several lines need extra room.
+            bottom: height - PlotFrame.Below);
+        height += _frame.WrappedHeight;
         _legendTop = areLabelsBelow ? height + 2 : null;
         canvas.Begin(width, height + (areLabelsBelow ? (_curves.Count * LabelHeight) + 4 : 0));
     }
@@ -329,7 +329,6 @@ internal sealed class LineDrawing
             _canvas.BeginGroup(style.Label);
             if (_legendTop is { } legendTop)
             {
-                // A short piece of the curve's line precedes the label.
                 const double pieceLength = 20;
                 var y = legendTop + ((i + 0.5) * LabelHeight);
                 _canvas.Curve([(_frame.Left - pieceLength, y), (_frame.Left, y)], style.Color, LineWidth, style.Dash);

@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The renderer of Pareto figures: scatter plots side by side above one legend.</summary>
 /// <remarks>
-/// Each <see cref="Curve"/> of the figure is one design (a scheme with an incentive) and is drawn as a single marker.
-/// <c>design.Points[i]</c> is its value of quantity i. Lengths are typographic points (1/72 inch).
+/// Each <see cref="Curve"/> of the figure is one design and is drawn as a single marker. <c>design.Points[i]</c> is its
+/// value of quantity i. Lengths are typographic points (1/72 inch).
 /// </remarks>
 internal static class ParetoDrawing
 {
@@ -22,8 +22,7 @@ internal static class ParetoDrawing
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
-        // The objectives are the indices of the quantities to optimise. The first is the x axis of all panels, and each
-        // other one is the y axis of one panel.
+        // The first objective is the x axis of all panels, and each other one is the y axis of one panel.
         var objectives = figure.GetObjectives();
         var xQuantity = objectives[0];
         var yQuantities = objectives[1..];
@@ -34,7 +33,7 @@ internal static class ParetoDrawing
         var legendTop = panelBottom + (4.4 * FigureText.Size);
         canvas.Begin(figure.WidthPoints, legendTop + ((legend.Max(entry => entry.Row) + 0.5) * LegendRowHeight));
 
-        // Draw the panels. The first design is drawn last, on top of the others.
+        // The first design is drawn last, on top of the others.
         var width = figure.WidthPoints / yQuantities.Length;
         foreach (var (i, yQuantity) in yQuantities.Index())
         {
@@ -48,7 +47,6 @@ internal static class ParetoDrawing
             }
         }
 
-        // Draw the legend.
         foreach (var (design, text, x, row) in legend)
         {
             var y = legendTop + (row * LegendRowHeight);
@@ -70,7 +68,6 @@ internal static class ParetoDrawing
     {
         var axis = figure.Quantities[quantity];
 
-        // An interval is clipped to the values that the quantity can have, which range from Lowest to Highest.
         double[] ends =
         [
             .. figure.Curves.Select(design => design.Points[quantity])
@@ -99,7 +96,7 @@ internal static class ParetoDrawing
 
     /// <summary>
     /// Draws a design's marker with error bars in both directions. The marker gets a ring if no other design dominates
-    /// it, that is, none is better in one of the panel's two quantities and at least as good in the other.
+    /// it in the panel's two quantities.
     /// </summary>
     private static void DrawDesign(IFigureCanvas canvas, PlotFrame frame, Figure figure, Curve design, int[] quantities)
     {

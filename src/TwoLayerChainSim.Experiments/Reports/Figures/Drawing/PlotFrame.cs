@@ -88,8 +88,6 @@ internal sealed class PlotFrame
 
         // Keep 2 points between neighbouring labels.
         var availableWidth = ((Right - Left) / _x.Ticks.Major.Count) - 2;
-
-        // Only an axis of categories has names for its positions.
         var isNumericAxis = _x.Axis.Names.IsEmpty;
         foreach (var word in _x.Axis.TextOf(tick).Split(' '))
         {

@@ -10,8 +10,8 @@ internal static class TargetLabel
     {
         if (figure.Form == FigureForm.Stacks)
         {
-            // The figure has stacked bars, and each curve is one layer of all bars. The label goes to the right if the
-            // last bar is shorter than the first.
+            // Each curve is one layer of all bars. The label goes to the right if the last bar is shorter than the
+            // first.
             return figure.Curves.Sum(curve => curve.Points[^1].Y) < figure.Curves.Sum(curve => curve.Points[0].Y);
         }
 

@@ -46,7 +46,6 @@ internal sealed record TextMatrix(
 
         foreach (var label in layout.Labels)
         {
-            // The text is centred vertically on Y. The anchor sets its horizontal alignment.
             canvas.CentredText(label.X, label.Y, label.Text, label.Anchor);
         }
     }

@@ -142,14 +142,12 @@ internal static class FigureTicks
 
     /// <summary>
     /// Returns the ticks of the y axis. It covers the means, their confidence intervals, the whole bars and the
-    /// targets, which are values marked by horizontal lines.
+    /// targets.
     /// </summary>
     public static Ticks ChooseY(Figure figure)
     {
         var axis = figure.Y;
         var points = figure.Curves.SelectMany(curve => curve.Points).ToArray();
-
-        // Lowest and Highest are the limits of the quantity itself, such as 0 and 1 for a share.
         var lowest = axis.IsLogarithmic ? points.Min(point => point.Y) / LowerClipFactor : axis.Lowest;
         var intervalEnds = points.SelectMany(point => point.GetDrawnValues())
             .Select(end => Math.Clamp(end, lowest, axis.Highest));
@@ -161,7 +159,6 @@ internal static class FigureTicks
         };
         double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
 
-        // Only a symmetric-logarithmic axis has a LinearLimit.
         return axis.LinearLimit is { } linearLimit
             ? Ticks.SymmetricLogarithmic(covered.Min(), covered.Max(), linearLimit)
             : Enclose(covered, axis.IsLogarithmic, FewIntervals);

@@ -29,8 +29,7 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
     /// <param name="result">The axis of the result.</param>
     public Figure ToFigure(string id, string title, string description, FigureAxis result)
     {
-        // The chart is stored as two curves over the row numbers, from 1. Their colours are indices into the palette.
-        // WithBars marks the figure as a bar chart. The unit "1" means dimensionless.
+        // The chart is stored as two curves over the row numbers, from 1.
         var settings = new FigureAxis("setting", "Setting", Unit: "1") { Names = [.. Bars.Select(bar => bar.Setting)] };
         var lowEnds = Bars.Select((bar, row) => (row + 1.0, bar.Low));
         var highEnds = Bars.Select((bar, row) => (row + 1.0, bar.High));
@@ -71,7 +70,6 @@ internal sealed record TornadoChart(double Baseline, ImmutableArray<TornadoBar> 
             DrawValue(right + Gap, y, bar.HighValue, TextAnchor.Start);
         }
 
-        // Mark the tie and the baseline. The label "tie" is left of its line and "baseline" is right of its line.
         canvas.Curve([(ToX(0), Top), (ToX(0), bottom)], SchemeStyle.Black, strokeWidth: 1, dash: "3 2");
         canvas.Text(ToX(0), Top - 3, "tie", TextAnchor.End);
         canvas.Line(ToX(Baseline), Top, ToX(Baseline), bottom, SchemeStyle.Black);

@@ -3,10 +3,9 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// The renderer of a map of winners, which compares designs such as schemes or protocols. The map is a grid with one
-/// rectangle, called a cell here, for each combination of two settings' values. Each cell shows the tint and the marker
-/// of the best design, and its lead over the second best. The title names the quantity and unit of the lead. Borders
-/// separate regions with different winners.
+/// The renderer of a map of winners: a grid with one cell for each combination of two settings' values. Each cell shows
+/// the tint and the marker of the best design, and its lead over the second best. The title names the quantity and unit
+/// of the lead. Borders separate regions with different winners.
 /// </summary>
 /// <remarks>
 /// Each curve of the figure holds the cells that one design wins in one row: its <c>Place</c> is the row, and each of
@@ -25,7 +24,7 @@ internal static class WinnerDrawing
     {
         const double size = FigureText.Size;
 
-        // CurveAxis is the vertical axis of the map. Both axes have their names at the positions 1, 2 and so on.
+        // Both axes have their names at the positions 1, 2 and so on.
         string[] rows = [.. figure.CurveAxis!.Names.Select((_, row) => figure.CurveAxis.TextOf(row + 1))];
         double[] columns = [.. Enumerable.Range(1, figure.X.Names.Length).Select(column => (double)column)];
         PlotStyle[] winners = [.. figure.Curves.Select(curve => curve.Style).Distinct()];
@@ -83,7 +82,7 @@ internal static class WinnerDrawing
         return MaximumOpacity - ((MaximumOpacity - MinimumOpacity) * Array.IndexOf(winners, winner) / steps);
     }
 
-    /// <summary>Draws a border between two cells. The empty dash pattern gives a solid line.</summary>
+    /// <summary>Draws a border between two cells.</summary>
     private static void DrawBorder(IFigureCanvas canvas, params (double X, double Y)[] ends) =>
         canvas.Curve(ends, SchemeStyle.Black, strokeWidth: 1.5, dash: "");
 

@@ -13,12 +13,11 @@ internal static class CurveSource
     /// <param name="index">The position of the curve in the figure.</param>
     public static string Write(Figure figure, int index)
     {
-        // BarColors is empty unless the bars are coloured by their x position.
         var plots = figure.BarColors.IsEmpty ? WritePlot(figure, figure.Curves[index]) : WriteBars(figure, index);
         return WriteBand(figure, index) + plots + WriteRuns(figure, index);
     }
 
-    /// <summary>Writes a labelled horizontal line for each target, which is a y value that the figure marks.</summary>
+    /// <summary>Writes a labelled horizontal line for each target.</summary>
     public static string WriteTargets(Figure figure) => string.Concat(figure.Targets.Select(target =>
     {
         // The label is attached to the end of the line, so the line is drawn towards the label's side.

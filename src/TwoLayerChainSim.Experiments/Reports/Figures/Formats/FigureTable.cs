@@ -17,13 +17,11 @@ internal static class FigureTable
     public static ResultTable Build(Figure figure) => figure.Form switch
     {
         FigureForm.Cells or FigureForm.Winners => BuildCellTable(figure, vertical: figure.CurveAxis!),
-        FigureForm.Panels => BuildScatterTable(figure), // Each panel is a scatter plot.
+        FigureForm.Panels => BuildScatterTable(figure),
         _ => BuildCurveTable(figure),
     };
 
-    /// <summary>
-    /// Returns the column name of a quantity, with its unit. The unit "1" means dimensionless and is left out.
-    /// </summary>
+    /// <summary>Returns the column name of a quantity, with its unit unless it is dimensionless.</summary>
     public static string GetColumnName(FigureAxis axis) =>
         ToColumnName(axis.Unit == "1" ? axis.Column : $"{axis.Column}_{axis.Unit}");
 
@@ -42,15 +40,9 @@ internal static class FigureTable
     /// Builds the table that shows a map of winners to the user. Each table cell names the best design and its lead
     /// over the second best.
     /// </summary>
-    /// <remarks>
-    /// Each curve of the figure belongs to one design and one row of the map. <see cref="Curve.Place"/> is the number
-    /// of that row, and the curve has a point wherever the design wins in it.
-    /// </remarks>
     public static ResultTable BuildWinnerTable(Figure figure)
     {
         var vertical = figure.CurveAxis!;
-
-        // The title and unit of the y quantity, with a lower-case first letter for use inside the table's title.
         var quantity = $"{char.ToLowerInvariant(figure.Y.Title[0])}{figure.Y.TitleWithUnit[1..]}";
         Column<int>[] columns =
         [
@@ -77,7 +69,6 @@ internal static class FigureTable
                 : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
         ];
 
-        // A companion figure has the same data in another unit, such as shares in place of seconds.
         Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
         foreach (var source in sources)
         {
@@ -116,7 +107,7 @@ internal static class FigureTable
             ],
             figure.Curves.SelectMany(curve => curve.Points, (curve, point) => (curve, point))) with
         {
-            KeyColumns = 2, // The first two columns, the x and the vertical position, identify a row.
+            KeyColumns = 2,
         };
 
     private static string GetColumnType(FigureAxis axis) => axis.Names.IsEmpty ? "number" : "string";
@@ -135,8 +126,6 @@ internal static class FigureTable
             .. figure.Quantities.SelectMany((quantity, i) => EstimateColumns<Curve>(
                 GetColumnName(quantity), quantity.TitleWithUnit, "its 95 % interval",
                 point => point.Points[i].Estimate)),
-
-            // 1 if the point is Pareto-optimal: no other is better in one quantity and at least as good in the rest.
             new("not_dominated", "integer", "1 when no other point is as good in all that is drawn and better in one",
                 point => figure.IsNotDominated(point, figure.GetObjectives()) ? 1 : 0),
             new("n", "integer", "replications", point => point.Points.Min(value => value.Estimate.Count)),
@@ -164,7 +153,6 @@ internal static class FigureTable
     /// <summary>Returns the start of a curve's column names, which no other curve of the figure shares.</summary>
     private static string GetCurveName(Figure figure, Curve curve)
     {
-        // The property Scheme is the curve's id.
         static string FromId(Curve one) => ToColumnName(one.Scheme);
         static string FromLabel(Curve one) => NameRule.JoinWords(one.Style.Label.ToLowerInvariant()).Replace('-', '_');
         bool IsUnique(Func<Curve, string> getName) => figure.Curves.Count(one => getName(one) == getName(curve)) <= 1;

@@ -28,7 +28,7 @@ internal static class GridSource
         from point in series.Curve.Points
         select (Series: series, Subplot: figure.Subplots[series.Panel], Point: point)) with
     {
-        KeyColumns = 3, // The first three columns (panel, scheme and x) identify a row.
+        KeyColumns = 3,
     };
 
     public static string WriteTex(Figure figure)
@@ -47,8 +47,7 @@ internal static class GridSource
         ];
         var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
 
-        // The first panel carries the legend of the whole figure. WriteRuns draws a dot for each run of a point that
-        // has too few runs for an interval. WriteTargets draws the subplot's labelled horizontal reference lines.
+        // The first panel carries the legend of the whole figure.
         var panels = figure.Subplots.Select((subplot, index) =>
             $"\\nextgroupplot[{string.Join(',', GetPanelOptions(subplot))}]\n"
             + (index == 0 ? string.Concat(figure.Curves.Select(WriteLegendEntry)) : string.Empty)

@@ -43,8 +43,6 @@ internal static class Pgfplots
     private static string WriteCells(Figure figure, FigureAxis vertical)
     {
         var columns = figure.Positions;
-
-        // Each curve is a row. Its Place is the row's value on the vertical axis.
         var rows = figure.Curves.Select(row => row.Place).ToArray();
         var (width, height) = GetCellSize(figure, columns.Length);
         var (low, high) = HeatMapDrawing.GetColorRange(figure);
@@ -75,7 +73,7 @@ internal static class Pgfplots
             ]);
     }
 
-    /// <summary>Writes a map in which each cell has the marker of its winner, the scheme that is best there.</summary>
+    /// <summary>Writes a map in which each cell has the marker of its winner.</summary>
     private static string WriteWinners(Figure figure, FigureAxis vertical)
     {
         Curve[] winners = [.. figure.Curves.DistinctBy(curve => curve.Scheme)];
@@ -147,9 +145,7 @@ internal static class Pgfplots
         }
     }
 
-    /// <summary>
-    /// Writes scatter plots with error bars, side by side. Each marker is a design: a scheme with an incentive.
-    /// </summary>
+    /// <summary>Writes scatter plots with error bars, side by side. Each marker is a design.</summary>
     private static string WritePanels(Figure figure)
     {
         FigureAxis[] objectives = [.. figure.GetObjectives().Select(index => figure.Quantities[index])];
@@ -231,7 +227,6 @@ internal static class Pgfplots
 
         options.AddRange(GetSymmetricLogarithmicOptions(figure));
 
-        // The figure's Mark is a labelled vertical line.
         if (figure.Mark is { } mark)
         {
             options.Add($"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}");

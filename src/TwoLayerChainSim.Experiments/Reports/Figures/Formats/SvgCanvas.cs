@@ -55,13 +55,8 @@ internal sealed class SvgCanvas(string id, string title, string description, int
         Add("circle", content: null,
             ("cx", x), ("cy", y), ("r", radius), ("fill", fill ?? "none"), ("stroke", color), ("stroke-width", 1.0));
 
-    /// <summary>
-    /// Puts all elements drawn from now on into a group for the named curve, so that the report page can hide them
-    /// together.
-    /// </summary>
     public void BeginGroup(string curve)
     {
-        // An empty name ends the group; adding null to the root does nothing.
         _group = curve.Length == 0 ? null : new XElement(Svg + "g", new XAttribute("data-curve", curve));
         _root.Add(_group);
     }
