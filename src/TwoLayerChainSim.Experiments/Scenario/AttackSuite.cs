@@ -32,8 +32,7 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
 
 /// <summary>The attacks of version 1 of the suite.</summary>
 /// <remarks>
-/// A breaking point is the smallest share of attackers with which an attack breaks a design. Published breaking points
-/// refer to this list. To change an attack or to add one, add a <see cref="SuiteVersion"/>.
+/// Published breaking points refer to this list. To change an attack or to add one, add a <see cref="SuiteVersion"/>.
 /// </remarks>
 internal static class AttackSuite
 {
@@ -60,8 +59,6 @@ internal static class AttackSuite
         // At strength 1, an update is multiplied by the ratio of all samples to the attackers' samples.
         new("replacement", "Replacement", "Devices plant a backdoor and scale their updates to replace the model",
             PlantBackdoor, "attacks.update-attack=model-replacement", "attacks.update-strength=1"),
-
-        // The attack "A little is enough" (ALIE) sends the honest mean, shifted by z standard deviations.
         new("alie", "ALIE", "A little is enough, with z = 1.5",
             KeepLabels, "attacks.update-attack=alie", "attacks.alie-z=1.5"),
         new("ipm-weak", "IPM 0.1", "Devices send -0.1 times the honest mean",

@@ -32,7 +32,6 @@ internal sealed class Dimension
         Units = [.. units];
     }
 
-    // Each dimension lists its name, its SI unit and its units as (symbol, power of ten, factor).
     public static Dimension Time { get; } = new("time", "s",
         new("ns", -9), new("us", -6), new("ms", -3), new("s"), new("min", 0, 60), new("h", 0, 3600));
 
@@ -87,8 +86,6 @@ internal sealed class Dimension
     public string Write(double value, SettingAttribute setting)
     {
         var symbol = setting.Unit ?? (setting.Minimum.EndsWith(" t", StringComparison.Ordinal) ? "t" : null);
-
-        // UsualUnit is the default length of t, 0.1 s.
         var defaultTimeUnitSeconds = DelayDistribution.UsualUnit.TotalSeconds;
 
         // Decimal arithmetic keeps binary rounding errors out of the text.

@@ -68,7 +68,7 @@ internal static class KeyDocument
         var text = new StringBuilder(Introduction);
         string? section = null;
 
-        // One table for each section of keys. The fields of a fault are listed as if they were a section.
+        // The fields of a fault are listed as if they were a section.
         foreach (var key in ScenarioKeys.WithFaultFields)
         {
             if (key.Section != section)
@@ -82,7 +82,6 @@ internal static class KeyDocument
             text.Append(FormatRow($"`{key.Path}`", defaultValue, key.Allowed, key.Description, key.Source));
         }
 
-        // One table of the words that keys accept.
         text.Append("\n## Choices\n\n| key | word | meaning | source |\n|---|---|---|---|\n");
         foreach (var key in ScenarioKeys.WithFaultFields.Where(key => key is { IsList: false, Choices.IsEmpty: false }))
         {
@@ -92,7 +91,6 @@ internal static class KeyDocument
             }
         }
 
-        // One table of the GraphML attributes. The Domain is the kind of element that has the attribute.
         text.Append(NetworkFiles);
         foreach (var attribute in NetworkAttribute.All)
         {

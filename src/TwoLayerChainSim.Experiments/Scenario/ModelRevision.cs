@@ -25,7 +25,6 @@ internal static class ModelRevision
     /// The corrections that cannot be switched off. Other corrections add a key that can restore the old behaviour.
     /// They are not listed, because an older config.yaml gets that key's <see cref="SettingAttribute.Before"/> value.
     /// </summary>
-    /// <remarks>In the conditions, "or" binds more tightly: "A or B and C" means "(A or B) and C".</remarks>
     public static ImmutableArray<ModelCorrection> Corrections { get; } =
     [
         new(1, CheckTime, $"{TwoLayer} and two-layer.quality-check!=none"),

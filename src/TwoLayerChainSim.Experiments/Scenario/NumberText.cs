@@ -30,7 +30,6 @@ internal static partial class NumberText
             return hasUnderflowed ? "too small for a number" : null;
         }
 
-        // The text is not a decimal number. Name the most likely mistake.
         var lower = text.TrimStart('+', '-').ToLowerInvariant();
         return lower switch
         {

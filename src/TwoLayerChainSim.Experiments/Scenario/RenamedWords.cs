@@ -15,11 +15,8 @@ internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 /// <param name="Key">The scenario key that has the value.</param>
 /// <param name="Old">The value as an earlier version wrote it.</param>
 /// <param name="Value">The value that has the same meaning today.</param>
-/// <param name="Before">
-/// The name of another key, which dates a file: it was added when the meaning changed. A config.yaml without that other
-/// key was written before the change.
-/// </param>
-internal sealed record RefinedValue(string Key, string Old, string Value, string Before);
+/// <param name="KeyAddedWithChange">A config.yaml without this key was written before the change.</param>
+internal sealed record RefinedValue(string Key, string Old, string Value, string KeyAddedWithChange);
 
 /// <summary>
 /// The renamed keys, choices, metrics and campaign record fields. Files, scripts and results with an old name keep
@@ -51,7 +48,7 @@ internal static class RenamedWords
         // The verdict safe-and-live used to include runs in which a decision failed while malicious devices had a vote.
         // Such runs now get the verdict outvoted. The unrelated key sweep.axes was added at the same time, and serves
         // only to date the file.
-        new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", Before: "sweep.axes"),
+        new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", KeyAddedWithChange: "sweep.axes"),
     ];
 
     /// <summary>Returns the renaming of an outdated word; null if the word is current or never existed.</summary>

@@ -54,7 +54,6 @@ internal static class ScenarioReader
     private static ScenarioReadResult Read(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
-        // The binder assigns YAML nodes to keys. The resolver then parses and validates them.
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
         if (root is SectionNode section)

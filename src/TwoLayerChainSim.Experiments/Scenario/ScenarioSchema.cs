@@ -23,7 +23,6 @@ internal static class ScenarioSchema
 
     public static string ToJson()
     {
-        // The keys with an empty section name are at the top level of a scenario.
         var root = DescribeSection(ScenarioKeys.All.Where(key => key.Section.Length == 0));
         foreach (var section in ScenarioKeys.Table.Sections)
         {
@@ -35,7 +34,7 @@ internal static class ScenarioSchema
         return root.ToJsonString(IndentedJson) + "\n";
     }
 
-    /// <summary>Describes a section as an object. A key's <c>Leaf</c> is its name without the section.</summary>
+    /// <summary>Describes a section as an object.</summary>
     private static JsonObject DescribeSection(IEnumerable<ScenarioKey> keys) => new()
     {
         ["type"] = "object",
@@ -56,7 +55,6 @@ internal static class ScenarioSchema
 
     private static JsonObject DescribeValue(ScenarioKey key) => key.Kind switch
     {
-        // A quantity is a number with a unit, such as "10 ms".
         KeyKind.Quantity => new()
         {
             ["type"] = "string",
@@ -65,8 +63,6 @@ internal static class ScenarioSchema
         },
         KeyKind.Number => DescribeRange("number", key),
         KeyKind.Whole => DescribeRange("integer", key),
-
-        // Unset is the word that the key accepts in place of a number, such as "all".
         KeyKind.WholeOrWord => new()
         {
             ["anyOf"] = new JsonArray(DescribeRange("integer", key), new JsonObject { ["const"] = key.Unset }),
@@ -78,7 +74,7 @@ internal static class ScenarioSchema
         KeyKind.NumberList => DescribeList(DescribeRange("number", key)),
         KeyKind.TextList or KeyKind.Command => DescribeList(new() { ["type"] = "string" }),
 
-        // Variants are a map from each variant's name to the keys that it changes. Those keys are not checked here.
+        // The keys that a variant changes are not checked here.
         KeyKind.Variants =>
             new() { ["type"] = "object", ["additionalProperties"] = new JsonObject { ["type"] = "object" } },
         KeyKind.FaultList => DescribeList(DescribeSection(Keys.FaultKeys.All)),

@@ -25,7 +25,6 @@ internal static class ScenarioTemplate
     public static string Write(
         string name, string command = "twolayerchain", string? program = null, string? scheme = null)
     {
-        // The header has the line by which editors find the JSON schema, and comments that show the usage.
         var text = new StringBuilder($"""
             {ScenarioSchema.Modeline}
             # {command} compare {name}.yaml      draws accuracy and delay of the schemes
@@ -44,17 +43,14 @@ internal static class ScenarioTemplate
 
                 if (section == "learning" && program is not null)
                 {
-                    // The user's program trains and evaluates the model.
                     text.Append(CultureInfo.InvariantCulture, $"  # What trains and scores\n  program: {program}\n");
                 }
             }
 
-            // Each key gets a comment with its meaning and valid values, then its name without the section (Leaf).
             var indent = section.Length == 0 ? "" : "  ";
             text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
             var value = key.Path switch
             {
-                // Append the scheme to the default list "[a, b]".
                 "compare.accuracy-schemes" or "compare.delay-schemes" when scheme is not null =>
                     key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal),
 

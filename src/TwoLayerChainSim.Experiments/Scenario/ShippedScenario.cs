@@ -3,8 +3,8 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
-/// A YAML file from the repository's folder <c>topologies</c>: a scenario, or an incentive game for the command
-/// <c>game</c>. It is embedded in the program, so that users can name it in any working directory.
+/// A scenario or game file from the repository's folder <c>topologies</c>. It is embedded in the program, so that users
+/// can name it in any working directory.
 /// </summary>
 /// <param name="FileName">Its path in the repository, such as <c>topologies/feng2022.yaml</c>.</param>
 internal sealed record ShippedScenario(string FileName)

@@ -1,14 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Environments;
 
-/// <summary>
-/// The environments: presets of measured values, of which a scenario selects one with the key <c>environment</c>.
-/// </summary>
-/// <remarks>
-/// An <c>EnvironmentValue</c> has three arguments: a key, the value as a scenario file would write it, and the source.
-/// The mark [P] stands for a decision of this project. topologies/README.md has the full references. The keys in a
-/// value's <c>Unless</c> list describe the same property in another way. If the scenario sets one of them, the value is
-/// not used.
-/// </remarks>
+/// <summary>The environments that the key <c>environment</c> can select.</summary>
+/// <remarks>topologies/README.md has the full references of the sources.</remarks>
 internal static class EnvironmentCatalog
 {
     private const string MeasuredSource = "Measurements of 2017 to 2024, cited with each value";
@@ -18,8 +11,6 @@ internal static class EnvironmentCatalog
         // A source that begins with "gives" names the measured data rate that the bandwidth was chosen to yield.
         new("radio.uplink-bandwidth", "12.5 MHz", "gives 72 Mbit/s: Narayanan 2021, 5G NSA, low band"),
         new("radio.downlink-bandwidth", "10.7 MHz", "gives 118 Mbit/s: Narayanan 2021, 5G NSA, low band"),
-
-        // The access delay is a random latency of each cellular transfer.
         new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
         new("radio.access-deviation", "2.3 ms", "Narayanan 2021"),
     ];
@@ -36,14 +27,11 @@ internal static class EnvironmentCatalog
     /// </summary>
     private static readonly ImmutableArray<EnvironmentValue> CommonValues =
     [
-        // Each item is a processor speed and the relative share of the phones that have it.
         new("devices.cpu-shares", "[0.63 GHz=53, 1.76 GHz=46, 5.8 GHz=0.4]",
             "Yang 2021 (FLASH): phones that train a small convolutional network; 1 GHz stands for 1 GFLOP/s")
         {
             Unless = ["devices.cpu-min", "devices.cpu-max"],
         },
-
-        // Each phone's speed is drawn uniformly within 20 % of its item's speed.
         new("devices.cpu-spread", "0.2", "[P] each of these three phones stands for many kinds")
         {
             Unless = ["devices.cpu-min", "devices.cpu-max", "devices.cpu-shares"],
@@ -54,8 +42,6 @@ internal static class EnvironmentCatalog
         {
             Unless = ["learning.model", "learning.hidden-units", "learning.program"],
         },
-
-        // The number of multiply-adds with which that network classifies one sample.
         new("learning.operations", "12273152", "Own count of that network")
         {
             Unless = ["learning.model", "learning.hidden-units", "learning.program", "learning.parameters"],
@@ -76,11 +62,7 @@ internal static class EnvironmentCatalog
         {
             Unless = ["backbone.file"],
         },
-
-        // With 0, the energy follows from measured power instead of from a formula with this coefficient.
         new("devices.energy-coefficient", "0", "Selects the currents in Google's power profile of the Pixel 3a, 2019"),
-
-        // 0 Hz selects the mining rate with the shortest expected episode.
         new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
     ];
 

@@ -31,9 +31,6 @@ internal static class FaultKeys
     /// <summary>Returns the field with this name, given without <c>faults.</c>; null if there is none.</summary>
     public static ScenarioKey? Find(string leaf) => All.FirstOrDefault(key => key.Leaf == leaf);
 
-    /// <summary>
-    /// Returns the word for a value of the field <c>on</c>, such as <c>mec-nodes</c>. This field names the group of
-    /// nodes from which a fault chooses its victims.
-    /// </summary>
+    /// <summary>Returns the word for a value of the field <c>on</c>, such as <c>mec-nodes</c>.</summary>
     public static string Word(FaultTarget target) => KeyChoice.Word(target.ToString());
 }

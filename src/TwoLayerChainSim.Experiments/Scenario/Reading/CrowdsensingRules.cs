@@ -25,9 +25,6 @@ internal sealed class CrowdsensingRules(
     private const string Solution = "crowdsensing.solution";
     private const string MaxValue = "crowdsensing.max-value";
 
-    /// <summary>
-    /// The scheme's options. <c>Submission</c> sets up the submission game, and <c>Settlement</c> the payment game.
-    /// </summary>
     private CrowdsensingOptions Market => Settings.Schemes.Crowdsensing;
 
     /// <summary>Whether the scenario runs or compares the crowdsensing scheme.</summary>
@@ -42,7 +39,6 @@ internal sealed class CrowdsensingRules(
             WarnIfAllOffersAreDeclined();
         }
 
-        // HaveFailed is true if the key's value is invalid and has been reported already.
         if (IsUsed && !HaveFailed("incentive") && Settings.Incentive != NoIncentive.Entry.Name)
         {
             WarnForCrowdsensing(
@@ -64,11 +60,9 @@ internal sealed class CrowdsensingRules(
             return;
         }
 
-        // The objection is null if chi and phi suit a game with the default payoffs.
         var objection = Market.Settlement.ZeroDeterminant.Objection(game: new());
         if (objection is var (invalidParameter, allowed))
         {
-            // Report an error for the key. The last arguments are the related keys.
             Demand(
                 holds: false, key: $"payment-game.{invalidParameter}", problem: "no zero-determinant strategy", allowed,
                 Chi, Phi, Leader);
@@ -81,8 +75,7 @@ internal sealed class CrowdsensingRules(
     /// </summary>
     private void CheckSubmissionGame(DataSubmissionOptions datum)
     {
-        // The closed-form solution that Hu et al. 2021 published exists only for these parameters. Demand reports an
-        // error unless its first argument is true.
+        // The closed-form solution that Hu et al. 2021 published exists only for these parameters.
         var isDefined = datum.LossPerValue > 1 && datum.ValueWeight > 0;
         Demand(
             isDefined || Market.Solution != SubmissionSolution.Published,
@@ -100,7 +93,6 @@ internal sealed class CrowdsensingRules(
         var noServerOffers = asksForMaximum && worth <= datum.MaxValue;
         if (IsUsed && noServerOffers && !HaveFailed(Solution, Loss, Weight, MaxValue))
         {
-            // The warning says that with this loss, devices ask at least an item's worth, so no server makes an offer.
             WarnForCrowdsensing(Loss, string.Create(
                 CultureInfo.InvariantCulture,
                 $"at {datum.LossPerValue} devices ask for {MaxValue}, "

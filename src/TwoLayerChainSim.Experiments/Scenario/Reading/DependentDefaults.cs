@@ -11,8 +11,8 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// </summary>
 /// <remarks>
 /// It repairs pairs of minimum and maximum, the deviations of link delays, the number of generated samples, and the hot
-/// spot (the disc in which a cell's devices cluster), each only if it would be invalid. It also scales the CPU
-/// frequencies that incentives ask for to the measured speeds of the devices.
+/// spot, each only if it would be invalid. It also scales the CPU frequencies that incentives ask for to the measured
+/// speeds of the devices.
 /// </remarks>
 internal sealed class DependentDefaults
 {
@@ -32,8 +32,7 @@ internal sealed class DependentDefaults
 
     /// <summary>
     /// The keys whose defaults depend on other keys: those that this class adjusts and those that an environment sets.
-    /// The set also has the keys in <see cref="EnvironmentValue.Unless"/>. Setting such a key switches off one of the
-    /// environment's values.
+    /// The set also has the keys in <see cref="EnvironmentValue.Unless"/>.
     /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
@@ -115,8 +114,7 @@ internal sealed class DependentDefaults
     }
 
     /// <summary>
-    /// Restores the environment's <c>backbone.port</c> (whether a node's links share one network card) if
-    /// <c>backbone.file</c> is only a list of sites.
+    /// Restores the environment's <c>backbone.port</c> if <c>backbone.file</c> is only a list of sites.
     /// </summary>
     /// <remarks>
     /// Setting <c>backbone.file</c> disables the environment's value, because a network file describes routers with one
@@ -179,7 +177,6 @@ internal sealed class DependentDefaults
     /// <param name="isUsed">Whether devices are placed in a hot spot.</param>
     private void FitHotSpot(bool isUsed)
     {
-        // HotSpotDistanceMin and HotSpotDistanceMax limit the distance of the disc's centre from the base station.
         var cellRadius = Number(CellRadius);
         var hotSpotIsInvalid = isUsed
             && (Number(HotSpotDistanceMax) + Number(HotSpotRadius) > cellRadius
@@ -208,9 +205,8 @@ internal sealed class DependentDefaults
             return;
         }
 
-        // Both keys range from 1 kHz to 1000 GHz. The pace is the CPU frequency that the Stackelberg incentive asks
-        // for. A contract asks for up to 0.7 frequency units, so the slowest device can accept any contract if one unit
-        // is 1.4 times its speed (0.7 × 1.4 < 1).
+        // Both keys range from 1 kHz to 1000 GHz. A contract asks for up to 0.7 frequency units, so the slowest device
+        // can accept any contract if one unit is 1.4 times its speed (0.7 × 1.4 < 1).
         const double minHz = 1e3, maxHz = 1e12, unitPerSlowestSpeed = 1.4;
         var slowestHz = Math.Max(minHz, Math.Round(ProcessorSpeeds.GetSlowestHz(world)));
 

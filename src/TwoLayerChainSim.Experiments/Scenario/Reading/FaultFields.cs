@@ -50,11 +50,9 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     /// <summary>Creates the fault. All fields must be valid.</summary>
     public ScenarioFault ToFault()
     {
-        // The fault starts with the defaults. The loop below overwrites its properties in place, including those of
-        // Select, the selection of victims. Each fault therefore needs a Select of its own.
+        // The loop below overwrites the fault's properties in place, including those of Select. Each fault therefore
+        // needs a Select of its own.
         var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
-
-        // The field "kind" is skipped because it is already set.
         var writtenSettings =
             FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path));
 
@@ -68,7 +66,7 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());
     }
 
-    /// <summary>Formats the fields as <c>{kind: crash, count: 1}</c>. A field's Leaf is its plain name.</summary>
+    /// <summary>Formats the fields as <c>{kind: crash, count: 1}</c>.</summary>
     private string Write(Func<ScenarioKey, ScenarioValue, string> format)
     {
         var pairs = FaultKeys.All

@@ -38,7 +38,6 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
             .Where(item => item.IsValid).ToArray();
         var yaml = $"[{string.Join(", ", items.Select(item => item.Yaml))}]";
 
-        // A list has no numeric value, so Number is 0. SiText is an item's text with its quantities in SI units.
         return new ScenarioValue(Yaml: yaml, Text: yaml, Number: 0, [.. items.Select(item => item.SiText)])
         {
             Faults = [.. items.Select(item => item.ToFault())],
@@ -66,14 +65,8 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         return fields;
     }
 
-    /// <summary>Parses one field of an item, and reports it if it is unknown, repeated or invalid.</summary>
-    /// <remarks>
-    /// <c>fields.Origins</c> gets the source location of each known field, and <c>fields.Values</c> gets each valid
-    /// value. Both are indexed by the field's <c>Leaf</c>, which is its name without a section.
-    /// </remarks>
     private void ReadField(FaultFields fields, TextNode name, ScenarioNode node)
     {
-        // Accept the former name of a renamed field, with a warning.
         if (RenamedWords.Find(name.Value, known => FaultKeys.Find(known) is not null) is { } renamed)
         {
             diagnostics.WarnRenamed(name.Origin, fields.Path, renamed);
@@ -98,7 +91,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         {
             fields.Origins[field.Leaf] = node.Origin;
 
-            // The folder serves to resolve relative paths. No field of a fault is a path.
+            // No field of a fault is a path.
             if (parser.Parse(field with { Path = fields.Path + fieldSuffix }, node, folder: null) is { } value)
             {
                 fields.Values[field.Leaf] = value;
@@ -129,7 +122,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         }
         else if (fields.Entry is { } entry)
         {
-            // The field "kind" names a valid catalogue entry. ReadField has already reported an invalid kind.
+            // ReadField has already reported an invalid kind.
             CheckParameters(fields, entry);
             CheckName(fields, entry);
         }
@@ -146,7 +139,6 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 "times or episodes, not both");
         }
 
-        // A fault must not end before it begins.
         (string First, string Last)[] ranges = [("start", "stop"), ("from-episode", "to-episode")];
         foreach (var (first, last) in ranges)
         {
@@ -160,9 +152,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         }
     }
 
-    /// <summary>
-    /// Checks the required (Needs) and optional (Takes) parameters of the fault's kind, and its target.
-    /// </summary>
+    /// <summary>Checks the required and optional parameters of the fault's kind, and its target.</summary>
     private void CheckParameters(FaultFields fields, MisbehaviourEntry entry)
     {
         // Go through the parameters of all kinds, in order to also find those that this kind does not accept.

@@ -17,7 +17,6 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     {
         foreach (var fault in Settings.Faults)
         {
-            // The node counts are known only if none of these keys has an invalid value.
             // The shards matter because they determine how many cells, and so how many devices, take part.
             if (!HaveFailed("network.mec-nodes", "network.devices-per-mec", "gmuc.shards", "gmuc.shard-mec-nodes"))
             {
@@ -34,7 +33,6 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
         var (candidates, population) = CountCandidates(fault.Spec.On);
         var selection = fault.Spec.Select;
 
-        // Each error gives the problem, such as "found 9 of 4 MEC nodes", and then the allowed values.
         if (selection.Count > candidates)
         {
             Diagnostics.Error(

@@ -29,8 +29,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
         {
-            // Turn the value back into a YAML node. A quoted text needs the full parser, Parse, because ParseValue
-            // would treat the quotes as characters of the text.
+            // A quoted text needs Parse, because ParseValue would treat the quotes as characters of the text.
             var isQuoted = value.Yaml.StartsWith('"');
             var node = isQuoted
                 ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
@@ -50,15 +49,13 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         var origin = new ValueOrigin("file name");
         if (NameRule.IsName(name))
         {
-            // A plain node is one without quotes.
             var node = new TextNode(name, IsPlain: true, origin);
             _written[table.IndexOf("name")] ??= new WrittenValue(node, origin, Folder: null);
         }
     }
 
     /// <summary>
-    /// Binds the keys that a stored config.yaml lacks because they were added later. Each gets its <c>Before</c> value,
-    /// which reproduces the behaviour from before the key existed.
+    /// Binds the keys that a stored config.yaml lacks because they were added later. Each gets its <c>Before</c> value.
     /// </summary>
     /// <param name="revision">The revision of the simulation model that wrote the file.</param>
     public void BindFormerValues(int revision, string file)
@@ -107,8 +104,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
     private void TranslateOldValues()
     {
-        // Each entry of RenamedWords.Refined describes one value whose meaning has changed. The entry also names a key
-        // that was added at the same time. A file that lacks that key was written before the change.
         foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
         {
             var index = table.IndexOf(key);
@@ -121,7 +116,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             var text = $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]";
             if (isOldFile && text == oldValue)
             {
-                // The old list meant what the new list means now.
                 diagnostics.Add(
                     new(Severity.Warning, written.Origin, key, $"{oldValue} of an earlier version is {newValue} now"));
                 _written[index] =

@@ -25,7 +25,6 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
         {
             var misreading = MissingValues.Contains(name) ? "a missing value" : "a number";
 
-            // "scenario" is the name of the CSV column that holds the study's name.
             Warn("name", $"found '{name}', which pandas, R and spreadsheets take for {misreading} "
                 + "in the column scenario of the tables; write another name");
         }

@@ -3,8 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// The values of the keys that a scenario omits. They come from its environment (a named set of values for links,
-/// devices and model), or else from the keys' own defaults.
+/// The values of the keys that a scenario omits. They come from its environment, or else from the keys' own defaults.
 /// </summary>
 internal sealed class ScenarioDefaults
 {
@@ -33,16 +32,11 @@ internal sealed class ScenarioDefaults
         var writtenKeys = written.Count(value => value is not null);
         _isOfFirstRelease = environmentName is null && writtenKeys > MaxHandwrittenKeys;
 
-        // The default environment is that of the paper, Feng et al. 2022.
         _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == environmentName)
             ?? EnvironmentCatalog.Feng2022;
     }
 
     /// <summary>Returns the environment's value for a key; null if it has none or the value does not apply.</summary>
-    /// <remarks>
-    /// A value does not apply if the scenario sets a key from the value's <c>Unless</c> list. For example, the value of
-    /// <c>devices.cpu-shares</c> does not apply if the scenario sets <c>devices.cpu-min</c>.
-    /// </remarks>
     public EnvironmentValue? FindEnvironmentValue(ScenarioKey key)
     {
         var value = _isOfFirstRelease ? null : _environment.Find(key.Path);
@@ -57,7 +51,6 @@ internal sealed class ScenarioDefaults
             return _environment.Name;
         }
 
-        // key.Before is the value that gives the behaviour from before the key was added.
         var replacement = _isOfFirstRelease ? key.Before : FindEnvironmentValue(key)?.Value;
         return replacement ?? key.Default;
     }

@@ -26,8 +26,6 @@ internal static class ScenarioResolver
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
 
-        // Adjust the defaults that conflict with the user's values, such as a default maximum below the user's minimum.
-        // This is done only if all written values are valid. Then check the rules across keys.
         scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
@@ -50,7 +48,6 @@ internal static class ScenarioResolver
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
         foreach (var (key, given) in keys.Zip(written))
         {
-            // Known holds the value from an earlier parse, if there was one.
             var alreadyParsed = given?.Known;
             var value = given is null ? null : alreadyParsed ?? parser.Parse(key, given.Node, given.Folder);
             if (given is not null && value is null)
@@ -61,7 +58,6 @@ internal static class ScenarioResolver
             value ??= ParseDefault(parser, key, defaults?.GetText(key) ?? key.Default);
             values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
             {
-                // Record the entry of the scenario's environment that supplied the default, if any.
                 Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
             });
 

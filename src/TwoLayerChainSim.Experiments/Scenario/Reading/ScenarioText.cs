@@ -14,10 +14,10 @@ internal static class ScenarioText
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>
-    /// Returns the text of a file, or of the built-in (shipped) scenario or game of this name. On failure, it adds an
-    /// error to the diagnostics and returns null.
+    /// Returns the text of a file, or of the shipped scenario or game of this name. On failure, it adds an error to the
+    /// diagnostics and returns null.
     /// </summary>
-    /// <param name="isGame">Whether the file describes an incentive game, for the command <c>game</c>.</param>
+    /// <param name="isGame">Whether the file describes a game.</param>
     public static string? LoadOrShipped(string file, bool isGame, DiagnosticList diagnostics)
     {
         var localCopy = $"{file}.yaml";
@@ -42,10 +42,6 @@ internal static class ScenarioText
     }
 
     /// <summary>Returns whether a file is an unedited copy of a built-in scenario.</summary>
-    /// <remarks>
-    /// The file may hold the original text or the text of <c>CopyNamed</c>, which adapts the scenario's name and usage
-    /// comments for a copy in the current folder.
-    /// </remarks>
     private static bool IsUnchangedCopy(string path, ShippedScenario shipped, string name)
     {
         var text = Load(path, new DiagnosticList());

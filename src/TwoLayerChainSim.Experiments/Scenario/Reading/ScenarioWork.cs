@@ -26,7 +26,7 @@ internal static class ScenarioWork
         const double OperationsPerMultiplyAdd = 6;
         var multiplyAddsPerSample = world.Learning.SizeOfModel().OperationCount;
 
-        // Passes is the number of epochs per episode. It is 1 for a user's program, whose count covers all epochs.
+        // Passes is 1 for a user's program, whose count of operations covers all epochs.
         return OperationsPerMultiplyAdd * multiplyAddsPerSample
             * world.Learning.SamplesPerDevice * world.Learning.Passes * world.Devices.CyclesPerOperation;
     }
@@ -52,7 +52,6 @@ internal static class ScenarioWork
             ? (double)learning.TrainSamples + learning.TestSamples
             : 0;
 
-        // A user's training program reports its own model size.
         var parameters = learning.ProgramFacts?.ParameterCount ?? learning.CreateModel().ParameterCount;
         return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * parameters));
     }

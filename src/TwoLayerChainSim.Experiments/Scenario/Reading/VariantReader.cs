@@ -2,10 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>
-/// The reader of variants, from a scenario or from <c>--variant</c>. A variant is a named set of key changes that forms
-/// one curve of a comparison.
-/// </summary>
+/// <summary>The reader of variants, from a scenario or from <c>--variant</c>.</summary>
 /// <param name="key">The key whose value is read: <c>compare.variants</c> or <c>compare.what-if</c>.</param>
 internal sealed partial class VariantReader(DiagnosticList diagnostics, ValueParser parser, ScenarioKey key)
 {
@@ -57,7 +54,6 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
             else if (NameAndChanges().Match(text) is { Success: true, Groups: var parts })
             {
-                // Split "key=value, key=value" into pairs and bind them like --set options.
                 var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
                 var overrides = ChangeSeparator().Split(parts["changes"].Value.TrimEnd(',', ' '))
                     .Where(pair => pair.Length > 0)
@@ -150,7 +146,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         {
             var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes);
             _variants.Add(variant);
-            _yaml.Add($"{text.Yaml}: {variant.Settings}"); // Settings is the variant's changes as a YAML mapping.
+            _yaml.Add($"{text.Yaml}: {variant.Settings}");
         }
     }
 
@@ -158,7 +154,6 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     {
         var changes = new List<ResolvedValue>();
 
-        // binder.Written has one entry for each key; it is null if the variant does not set that key.
         foreach (var (changed, written) in ScenarioKeys.All.Zip(binder.Written).Where(pair => pair.Second is not null))
         {
             if (IsStudyWide(changed))
