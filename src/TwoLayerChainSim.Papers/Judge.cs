@@ -7,10 +7,6 @@ namespace TwoLayerChainSim.Papers;
 /// The statistical tests that turn a paper's numeric claim into a verdict, and the formatting of their numbers. Claims
 /// about curves are checked by <see cref="Shape"/>.
 /// </summary>
-/// <remarks>
-/// Each test takes the name of a reading, that is, the interpretation of the paper under which the numbers were
-/// computed.
-/// </remarks>
 public static class Judge
 {
     /// <summary>Relative tolerance within which a difference counts as rounding.</summary>

@@ -5,9 +5,8 @@ namespace TwoLayerChainSim.Papers;
 /// the manual and the program share one record.
 /// </summary>
 /// <remarks>
-/// The page has a heading per figure and a table row per claim. The row's last column has one entry per reading
-/// (interpretation of the paper), of the form <c>reading: **verdict** (numbers)</c>. In this file, a run is the
-/// reproduction of one figure, and the record is the page's list of verdicts.
+/// The page has a heading per figure and a table row per claim. The row's last column has one entry per reading, of the
+/// form <c>reading: **verdict** (numbers)</c>.
 /// </remarks>
 public sealed class RecordedVerdicts(string page)
 {

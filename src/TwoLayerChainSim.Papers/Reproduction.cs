@@ -80,9 +80,7 @@ public sealed record ReproductionResult(
 /// <summary>A reproduction together with its result.</summary>
 public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)
 {
-    /// <summary>
-    /// All checks. A check (<c>Finding</c>) is the result of one claim under one reading (interpretation) of the paper.
-    /// </summary>
+    /// <summary>All checks: the result of each claim under each reading.</summary>
     internal IEnumerable<(Claim Claim, Finding Finding)> Findings =>
         Result.Claims.SelectMany(claim => claim.Findings, (claim, finding) => (claim, finding));
 

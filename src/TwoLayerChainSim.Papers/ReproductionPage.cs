@@ -18,7 +18,7 @@ public static class ReproductionPage
     /// <summary>
     /// Returns the Markdown for some figures: for each a heading, the modelling choices and a table of claims.
     /// </summary>
-    /// <param name="runs">The reproduced figures, each with its result. These are not single simulation runs.</param>
+    /// <param name="runs">The reproduced figures, each with its result.</param>
     public static string Section(IEnumerable<ReproductionRun> runs, ReproductionSettings settings)
     {
         var text = new StringBuilder();
@@ -57,9 +57,7 @@ public static class ReproductionPage
     /// </summary>
     internal static string StartOfRow(Claim claim) => "|" + FormatCells(claim.Source, claim.Says, claim.Statistic);
 
-    /// <summary>
-    /// Formats a verdict, prefixed with the reading (interpretation of the paper) under which it was reached.
-    /// </summary>
+    /// <summary>Formats a verdict, prefixed with the reading under which it was reached.</summary>
     internal static string Verdict(Finding finding) =>
         $"{finding.Reading}: **{VerdictTables.GetName(finding.Verdict)}**";
 

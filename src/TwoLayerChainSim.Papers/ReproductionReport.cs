@@ -7,11 +7,6 @@ namespace TwoLayerChainSim.Papers;
 /// The page report.html of the command <c>reproduce</c>. For each claim it shows the paper's statement, the verdict
 /// recorded in docs/reproduce.md and the verdict of this run.
 /// </summary>
-/// <remarks>
-/// A reading is one interpretation of a paper. Here a <c>Finding</c> is the check of one claim under one reading: a
-/// verdict and the numbers that support it (<c>Found</c>). Here "the record" means the verdicts in docs/reproduce.md,
-/// and a "run" is the reproduction of one figure.
-/// </remarks>
 internal static class ReproductionReport
 {
     private static readonly Markup Css = new("""
@@ -48,7 +43,6 @@ internal static class ReproductionReport
         const string Title = "The papers' claims, checked";
         const string Legend =
             "Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.";
-        // Html.Add escapes every interpolated value unless it is wrapped in Markup, which marks trusted HTML.
         var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
         html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
             .Add($"This run: {Describe(settings)}.")
@@ -56,8 +50,6 @@ internal static class ReproductionReport
             .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
             .Add($"</header><main>");
         var conclusion = VerdictTables.Conclude(runs, record, missing);
-
-        // The short answer is the summary at the top of the page. Here it is built from the conclusion alone.
         var answer = ShortAnswer.Select(findings: [], tables: [], conclusion, briefSetup: string.Empty);
 
         // The first figure appears again beside its claims, so this copy needs an id of its own.
@@ -74,7 +66,6 @@ internal static class ReproductionReport
             var command = $"twolayerchain reproduce {run.Reproduction.Id}";
             html.Add($"<section id=\"{run.Reproduction.Id}\"><h2>{run.Reproduction.Title}</h2>")
                 .Add($"<p class=\"soft\">{run.Reproduction.Source}. <code>{command}</code></p>");
-            // Choices are notes on the assumptions that the reproduction makes where the paper is silent.
             AddList(html, run.Result.Choices);
             // Two columns: the figures on the left, the claims on the right.
             html.Add($"<div class=\"beside\"><div>");
@@ -132,7 +123,6 @@ internal static class ReproductionReport
             var recorded = findRecorded(finding);
             var mark = new Markup(recorded?.Verdict == finding.Verdict ? "" : " <mark>differs</mark>");
             html.Add($"<tr><td>{finding.Reading}{mark}</td>");
-            // Two cells: the recorded result, which may be missing, and this run's.
             foreach (var shown in (Finding?[])[recorded, finding])
             {
                 var word = shown is null ? "not on record" : VerdictTables.GetName(shown.Verdict);

@@ -49,7 +49,6 @@ public sealed class Shape
         _tolerance = RelativeTolerance * _points.Max(point => Math.Abs(point.Y));
         for (var i = 1; i < _points.Count; i++)
         {
-            // A step in the same direction as the last piece extends that piece.
             var sign = Sign(i - 1, i);
             if (_pieces.Count > 0 && _pieces[^1].Sign == sign)
             {
@@ -131,7 +130,6 @@ public sealed class Shape
         ? $"is constant{start} to {FormatX(piece.End)}"
         : $"{(piece.Sign > 0 ? "rises" : "falls")}{start} to {FormatY(piece.End)} at {FormatX(piece.End)}";
 
-    // Papers.Judge.Text formats a number. Its second argument is the number of significant digits.
     private string FormatX(int point) => Papers.Judge.Text(_points[point].X);
 
     private string FormatY(int point) => Papers.Judge.Text(_points[point].Y, ChooseDigits());
@@ -153,9 +151,7 @@ public sealed class Shape
         return minDigits;
     }
 
-    /// <summary>
-    /// Returns Kendall's tau of y against x: concordant minus discordant pairs, divided by all pairs.
-    /// </summary>
+    /// <summary>Returns Kendall's tau of y against x.</summary>
     private double Tau()
     {
         var sum = 0;

@@ -15,7 +15,7 @@ internal static class TrainingRuns
     /// <summary>Maximum number of replications, because training is slow.</summary>
     private const int MaxReplications = 5;
 
-    /// <summary>The x axis, which counts episodes. The unit "1" marks a dimensionless number.</summary>
+    /// <summary>The x axis, which counts episodes.</summary>
     private static readonly FigureAxis Round = new("round", "Round", Unit: "1");
 
     public static FigureAxis Accuracy { get; } = FigureAxis.Of(Metrics.Accuracy, "Test accuracy");
@@ -31,15 +31,12 @@ internal static class TrainingRuns
     public static ResolvedScenario ReadScenario(
         this ReproductionSettings settings, string text, string file, params IEnumerable<string> changes)
     {
-        // The environment supplies the default radio, link and processor values; here those of Feng et al. 2022.
         string[] common = ["environment=feng2022", $"seed={settings.Seed}"];
         var overrides = common.Concat(changes).Concat(settings.Overrides)
             .Select(change => change.Split('=', 2))
             .GroupBy(pair => pair[0], pair => pair[1])
             .Select(values => new ScenarioOverride(values.Key, values.Last()));
 
-        // If the user gave a folder of images, read them from its files (learning.data=idx). Error messages name the
-        // option --data as the origin of these two overrides.
         ScenarioOverride[] images = settings.Data is null
             ? []
             :
@@ -92,7 +89,6 @@ internal static class TrainingRuns
     public static Figure PlotAccuracyByRound(
         string id, string title, string description, params IEnumerable<(string Name, EpisodeReport[][] Runs)> runs)
     {
-        // The curves cycle through the three line styles.
         var curves = runs.Select((variant, i) =>
             CurveChart.Curve(variant.Name, color: i, (CurveLine)(i % 3), EstimateAccuracies(variant.Runs)));
         return CurveChart.Create(

@@ -10,16 +10,14 @@ namespace TwoLayerChainSim.Papers.Attacks;
 /// </summary>
 /// <remarks>
 /// The experiment used Fashion-MNIST. The reproduction uses generated digits unless the user supplies images. The
-/// source text below names the experiment's GitHub repository, folder and commit.
-/// The arrays of episode reports are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.
+/// arrays of episode reports are indexed by rule, replication and episode. The first rule, FedAvg, is the baseline.
 /// </remarks>
 internal sealed class FashionMnist() : Reproduction(
     "attacks/fashion-mnist", "Robust aggregation rules against FedAvg, where clients flip labels",
     "measurements in samuele-lolli/Aggregation-Federated-Learning-Analysis, results/tables (b34cf869)")
 {
-    // The scheme vanilla-plain is federated learning with a central server. Validation samples serve only the quality
-    // check, which is not under test here, so their number is the minimum.
-    // By default one MEC node malfunctions. That is turned off, so that label flipping is the only attack.
+    // Validation samples serve only the quality check, which is not under test here, so their number is the minimum. By
+    // default one MEC node malfunctions. That is turned off, so that label flipping is the only attack.
     private const string Scenario = """
         scheme: vanilla-plain
         episodes: 40
@@ -50,7 +48,6 @@ internal sealed class FashionMnist() : Reproduction(
                 PlotAccuracy("skewed", "strongly skewed data, 1 of 10 clients flips labels", skewed),
             ],
             [
-                // "Paired" means that the two accuracies of a difference come from the same replication.
                 new Claim(
                     Source: "label flipping, IID",
                     Says: "Where 3 of 10 clients flip labels, robust rules are more accurate than FedAvg",
@@ -63,8 +60,6 @@ internal sealed class FashionMnist() : Reproduction(
                     Statistic: "accuracy of FedAvg minus that of the rule, paired, with 95 % interval",
                     CompareWithFedAvg(skewed, (rule, fedAvg) => fedAvg.PairedDifference(rule))),
             ],
-            // Notes on how this simulation differs from the published experiment. Images describes the training images,
-            // for example "Generated digits".
             $"{settings.Images} instead of Fashion-MNIST, 300 samples per client, an MLP instead of a CNN; 40 rounds "
                 + "as there; at most 5 replications.",
             "The robust rules know how many clients flip labels.");
@@ -98,8 +93,6 @@ internal sealed class FashionMnist() : Reproduction(
             ("best round", run => run.Max(report => report.Accuracy!.Value)),
         ];
 
-        // Judge.Positive checks that the whole confidence interval of a difference is above 0. A "reading" is one way
-        // to interpret the claim: here, one rule and one measure.
         return
         [
             .. from rule in Enumerable.Range(1, Rules.Length - 1)

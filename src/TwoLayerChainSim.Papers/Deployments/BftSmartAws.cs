@@ -40,14 +40,10 @@ internal sealed class BftSmartAws() : Reproduction(
         double SimulateClientMs(double processingMicroseconds, string region) =>
             Simulate(processingMicroseconds, Regions.IndexOf(region)).Client!.Value.TotalSeconds * 1e3;
 
-        // Search 0 to 10,000 µs per message for the value at which the leader's simulated time is the measured one.
         var fittedProcessing = Deployment.Fit(SimulateLeaderMs, MeasuredLeaderMs, most: 1e4);
-
-        // Judge.Text formats a number with four significant digits.
         var otherPredictions = Regions.Except(Clients.Select(client => client.Region))
             .Select(region => $"{region} {Judge.Text(SimulateClientMs(fittedProcessing, region))} ms");
 
-        // Each description names the event whose time was measured. It is the beginning of a sentence in the report.
         return MeasuredTime.CreateResult(
             Id, source: "Delphi-BFT/tool",
             [
@@ -62,12 +58,9 @@ internal sealed class BftSmartAws() : Reproduction(
                     (MeasuredTime.LinksOnly, SimulateClientMs(processingMicroseconds: 0, client.Region)),
                     (MeasuredTime.Predicted, SimulateClientMs(fittedProcessing, client.Region)))),
             ],
-            // Notes on the modelling choices, shown with the results.
             $"Fitted to the time of the leader alone: {Judge.Text(fittedProcessing)} µs to process a message. The "
                 + $"clients are predictions.",
             $"Predicted for clients in the other regions: {string.Join(", ", otherPredictions)}.",
-            // Link delays are half the AWS round-trip times that the scenario key backbone.regions also uses. The YAML
-            // file describes this deployment as a scenario.
             "PBFT over half the round trips of `backbone.regions`; topologies/bft-smart-aws.yaml is the same as "
                 + "a scenario.");
     }

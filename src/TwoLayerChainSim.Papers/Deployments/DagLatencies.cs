@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// host with emulated round-trip times.
 /// </summary>
 /// <remarks>
-/// Each row is simulated in up to three variants ("readings"): link delays alone, with the timers of the measured code,
-/// and with an extra delay per message that is fitted to the first row.
+/// Each row is simulated under up to three readings: link delays alone, with the timers of the measured code, and with
+/// an extra delay per message that is fitted to the first row.
 /// </remarks>
 internal sealed class DagLatencies() : Reproduction(
     "real/dag", "Block latency of DAG protocols over ten regions of AWS",
@@ -35,7 +35,6 @@ internal sealed class DagLatencies() : Reproduction(
     {
         double SimulateWithTimers(DagTestbed testbed, double extraMs) =>
             (testbed with { HasTimers = true, ExtraMs = extraMs }).MedianLatencyMs(settings.Streams(0));
-        // Search 0 to 20 ms of extra delay per message for the value that gives the first row its measured latency.
         var fitMs =
             Deployment.Fit(extraMs => SimulateWithTimers(Rows[0].Testbed, extraMs), Rows[0].MeasuredMs, most: 20);
         MeasuredTime Compare((string Protocol, DagTestbed Testbed, double MeasuredMs) row, int index)
@@ -60,23 +59,19 @@ internal sealed class DagLatencies() : Reproduction(
         return MeasuredTime.CreateResult(
             Id, source: "iotaledger/starfish",
             [.. Rows.Select(Compare)],
-            // Notes shown with the results. The first defines the latency: the time from a block's creation until a
-            // node adds it to the total order.
             "From making a block to its place in the order: the median over all nodes and the blocks of 40 rounds, in "
                 + "one run. A link takes half its round trip, ±3 %.",
-            // The second note explains how Starfish and Sailfish++ are approximated.
             "Starfish is `mysticeti` that orders a block once a quorum has acknowledged it. Sailfish++ is `sailfish` "
                 + "with the echo threshold of its fast path. Erasure coding and the slow path are left out.",
             "The timers come from the measured code (69cd889) and are not fitted: it sends echoes every 5 ms and looks "
                 + "for commits every 10 ms. Neither of the first two readings counts processor or disk time, though "
                 + "all nodes shared one host.",
-            // Judge.Text formats the fitted delay with 2 significant digits.
             $"The last reading adds {Judge.Text(fitMs, 2)} ms to every message, fitted to the Mysticeti row alone.");
     }
 
     /// <summary>
-    /// Returns the number of echoes (acknowledgements) that certify a block on the fast path of Sailfish++: the
-    /// author's own and ⌈(n + 2f - 2) / 2⌉ others.
+    /// Returns the number of echoes that certify a block on the fast path of Sailfish++: the author's own and ⌈(n + 2f
+    /// - 2) / 2⌉ others.
     /// </summary>
     private static int CountFastPathEchoes(ReplicaSettings settings) =>
         1 + (int)Math.Ceiling((settings.Replicas + (2 * settings.Faults) - 2) / 2.0);

@@ -29,9 +29,7 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
     /// <summary>Each link delay varies uniformly by up to this share in either direction.</summary>
     private const double Jitter = 0.03;
 
-    /// <summary>
-    /// Period at which a node sends its collected echoes. An echo is a message that confirms the receipt of a block.
-    /// </summary>
+    /// <summary>Period at which a node sends its collected echoes.</summary>
     private const double EchoBatchMs = 5;
 
     /// <summary>Period at which a polling node checks whether it can commit.</summary>
@@ -171,7 +169,6 @@ internal sealed record DagTestbed(int Nodes, Func<ReplicaSettings, DagRules> Rul
 
             void RecordCommit(Vertex leader)
             {
-                // The leader's block and all its ancestors that no earlier commit reached.
                 var committed = leader.CollectAncestry(seen);
                 // In Starfish a committed block acknowledges its parents, and a block is ordered once a quorum has
                 // acknowledged it. In the other protocols a committed block is ordered at once.

@@ -14,8 +14,6 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// <remarks>
 /// Each measurement is a run of the scenario in examples/fabric. A time per block and a time per transaction are fitted
 /// to half of the measurements, by the method of the command <c>calibrate</c>, and predict the other half.
-/// Fabric's block cutter closes a block when it is full or the batch timeout expires. The source of the measurements is
-/// cited below as a GitHub repository, a folder and a commit.
 /// </remarks>
 internal sealed class FabricBlockCutter() : Reproduction(
     "real/fabric", "Transaction latency of Hyperledger Fabric by batch timeout, block size and load",
@@ -41,8 +39,6 @@ internal sealed class FabricBlockCutter() : Reproduction(
         return new ReproductionResult(
             [DrawFigure(outcomes)],
             [.. outcomes.Select(CreateClaim)],
-            // Notes on the modelling choices, shown with the results. Endorsement is the step in which Fabric's peers
-            // execute and sign a transaction before it is ordered into a block.
             $"Each row is one run of {ScenarioFile}: Raft over instant links, and evenly spaced transactions for "
                 + "about ten seconds. A transaction that arrives exactly at the timeout starts the next block.",
             $"Fitted to every second row: {constants[0].Text} per block (`{FittedKeys[0]}`) and {constants[1].Text} "
@@ -91,7 +87,6 @@ internal sealed class FabricBlockCutter() : Reproduction(
         var guesses =
             FittedKeys.Select(key => new FitConstant(scenario[key].Key, InitialGuessSeconds, Minimum: 0, Maximum: 1));
 
-        // With areNamed, the fit takes the constants in the given order instead of choosing them by their effect.
         return new ConstantFit(ComputeErrors).Run([.. guesses], areNamed: true);
     }
 
@@ -108,7 +103,6 @@ internal sealed class FabricBlockCutter() : Reproduction(
         var run = new RunFactory(overridden.Scenario!, data: null).Create(replication: 0);
         run.Execute(CancellationToken.None);
 
-        // run.Load holds the measurements of the chain under load. The latency is converted from seconds.
         return LoadMetrics.TransactionLatency.Of(run.Load!)!.Value * 1e3;
     }
 

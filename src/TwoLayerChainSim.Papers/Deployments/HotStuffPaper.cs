@@ -72,7 +72,6 @@ internal sealed class HotStuffPaper() : Reproduction(
                 $"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
         }
 
-        // Judge.Text formats a number with four significant digits.
         int[] otherSizes = [8, 32, 64];
         var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(PredictMs(replicas, DelayedLinkMs))} ms");
         return MeasuredTime.CreateResult(
@@ -81,12 +80,10 @@ internal sealed class HotStuffPaper() : Reproduction(
                 .. DelayedRows.Select(row => Compare("10 ms", DelayedLinkMs, row)),
                 .. LanRows.Select(row => Compare("LAN", LanLinkMs, row)),
             ],
-            // Notes on the modelling choices, shown with the results.
             "Every link has 10 ms, or 0.5 in the LAN.",
             $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fittedMicroseconds)} µs to process a "
                 + $"message, and {Judge.Text(overheadMs)} ms in every row (client, batching).",
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
-            // Why blocks are assumed to hold digests only: full transactions would exceed the leader's 1.2 GB/s link.
             "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have "
                 + "needed 2.9 GB/s; it had 1.2.",
             // Latency × rate is the number of transactions in flight; a batch (block) has 400. With 10 ms links that

@@ -42,20 +42,15 @@ internal sealed class HotStuffRust() : Reproduction(
                 row.Protocol, row.Replicas, LatencyMatrix.Aws.Between(Regions, row.Replicas, rateBitsPerSecond: 10e9))
             {
                 ProcessingMicroseconds = processingMicroseconds,
-
-                // Place the replicas at random. All outgoing messages of a replica share one network port.
                 Order = SiteRule.Random,
                 Port = PortSharing.Shared,
                 Transactions = new() { Rate = rate },
             };
 
-            // Each placement is a replication with its own random streams. Decide simulates one decision, and First is
-            // the time from the proposal to the first commit.
             return Enumerable.Range(0, placements)
                 .Average(placement => deployment.Decide(settings.Streams(placement)).First.TotalSeconds * 1e3);
         }
 
-        // Search 0 to 20 ms per message for the processing time that gives the first row its measured latency.
         var fittedMicroseconds =
             Deployment.Fit(microseconds => SimulateMs(Rows[0], microseconds), Rows[0].Latency, most: 20_000);
         MeasuredTime Compare((string Protocol, int Replicas, int Rate, double Latency) row)
@@ -81,18 +76,13 @@ internal sealed class HotStuffRust() : Reproduction(
         return MeasuredTime.CreateResult(
             Id, source: "asonnino/hotstuff",
             [.. Rows.Select(Compare)],
-            // Notes on the modelling choices, shown with the results.
             $"From the making of a block to the first commit anywhere, mean over {placements} random orders of "
                 + "the replicas.",
-            // The fitted time is implausibly long, so the simulated times are only a lower bound.
             $"Fitted to the first row alone: {Judge.Text(fittedMicroseconds / 1e3)} ms to process a message. That is "
                 + "far more than a signature takes, so the fit explains nothing: a lower bound is all that the "
                 + "simulator has here.",
-            // The load does not change the latency. A batch of transactions travels straight to each replica, whereas
-            // the block that refers to it takes a detour through the leader, so the batch is there first.
             "Spreading the transactions (512 B, batches of 500 kB or 100 ms) over ports of 10 Gbit/s before the vote "
                 + "adds nothing: a batch comes directly, and the block that names it by way of its leader.",
-            // The protocol cannot explain why more replicas were faster; the cause must lie in the test machines.
             "The measured latency of the 2-chain falls with the number of replicas at the same load, which no part of "
                 + "the protocol does. What is missing lies in the machines and their connections. These leave Nagle's "
                 + "algorithm on, for one thing, so that the end of a batch may wait for an acknowledgement from the "

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Papers.Deployments;
 /// <param name="Name">A short label for the figure.</param>
 /// <param name="Description">A description of the measured time, worded as the beginning of a sentence.</param>
 /// <param name="Milliseconds">The measured time.</param>
-/// <param name="Simulated">The simulated time under each reading, that is, each variant of the simulation.</param>
+/// <param name="Simulated">The simulated time under each reading.</param>
 internal sealed record MeasuredTime(
     string Name, string Description, double Milliseconds,
     params IReadOnlyList<(string Reading, double Milliseconds)> Simulated)
@@ -31,9 +31,7 @@ internal sealed record MeasuredTime(
     {
         var readings = times.SelectMany(time => time.Simulated).Select(simulated => simulated.Reading).Distinct();
 
-        // The i-th time gets a group of bars at x = i + 1: one measured bar, and one bar per reading.
-        // The x axis shows the names of the times instead of numbers. Its unit "1" means dimensionless.
-        // A colour is an index into the palette. The measured bars are black (4), and the readings count from 0.
+        // Colour 4 is black.
         var figure = CurveChart.WithBars(CurveChart.Create(
             id.Replace('/', '-'), "Measured and simulated times",
             "Times that were measured on the deployment, and what the simulator gives.",
@@ -51,7 +49,6 @@ internal sealed record MeasuredTime(
             ]));
         return new ReproductionResult(
             [figure],
-            // Each claim states a measured time. It holds under a reading if the simulated time is within 5 % of it.
             [.. times.Select(time => new Claim(
                 source, $"{time.Description}: {Judge.Text(time.Milliseconds, digits: 5)} ms",
                 "simulated time, within 5 % of it",

@@ -41,7 +41,6 @@ internal sealed class Fig2() : Reproduction(
                     "Share of the blocks of the longest chain that a selfish miner has, against its share of the hash "
                         + "power, if none, half or all of the others prefer its block when two chains are equally "
                         + "long.",
-                    // The unit "1" means dimensionless.
                     new FigureAxis("pool", "Share of the hash power", Unit: "1"),
                     new FigureAxis("revenue", "Share of the blocks", Unit: "1") { Lowest = 0, Highest = 1 },
                     [
@@ -60,9 +59,8 @@ internal sealed class Fig2() : Reproduction(
                     [.. Gammas.Select((gamma, i) => Judge.Agrees(
                         $"γ = {Judge.Text(gamma)}", simulated[i][^1].Revenue,
                         SelfishMining.Revenue(pools[^1], gamma)))]),
-                // Selfish mining pays if the revenue exceeds the pool. The next two claims test pools 0.05 above and
-                // 0.05 below the threshold of Eq. (9). With γ = 1 the threshold is 0, so that case is left out.
-                // In their texts, "this" and "that" are the threshold, and "5 %" is 5 percentage points.
+                // Selfish mining pays if the revenue exceeds the pool. With γ = 1 the threshold of Eq. (9) is 0, so
+                // that case is left out.
                 new Claim(
                     "Eq. (9)", "It pays for every miner above (1 − γ) / (3 − 2γ) of the hash power",
                     "revenue minus hash power, 5 % above this, with 95 % interval",
@@ -77,14 +75,11 @@ internal sealed class Fig2() : Reproduction(
                         .. Gammas.Where(gamma => gamma < 1)
                             .Select(gamma => CheckThreshold(gamma, isAbove: false, settings)),
                     ]),
-                // With 60 % of the hash power, the selfish miner must get at least 95 % of the blocks. Judge.Level
-                // checks that a value lies between low and high.
                 new Claim(
                     "Sec. 4", "A majority has all the revenue", "mean share of the blocks with 60 % of the hash power",
                     Judge.Level(
                         "γ = 0", SimulateRevenues(pool: 0.6, gamma: 0, settings).Average(), low: 0.95, high: 1)),
             ],
-            // Notes on the modelling choices, shown with the results.
             $"Blocks reach all {HonestMiners + 1} miners at once. {Blocks} blocks per replication.",
             "With γ = 1 it pays for every miner, but for small ones too little to be told from noise.");
     }
@@ -112,14 +107,13 @@ internal sealed class Fig2() : Reproduction(
     private static double Simulate(double pool, double gamma, RandomStreams streams)
     {
         var simulator = new Simulator();
-        // The arguments are each miner's block rate (miner 0 is selfish), the block delay, and each miner's stream.
         var miners = new PowMiners(
-            [pool, .. Enumerable.Repeat((1 - pool) / HonestMiners, HonestMiners)],
-            (_, _) => SimDuration.Zero, // Blocks propagate instantly.
-            [.. Enumerable.Range(0, HonestMiners + 1).Select(miner => streams.Stream("selfish-mining", miner))]);
+            RatesHz: [pool, .. Enumerable.Repeat((1 - pool) / HonestMiners, HonestMiners)],
+            Propagation: (_, _) => SimDuration.Zero,
+            Streams: [.. Enumerable.Range(0, HonestMiners + 1)
+                .Select(miner => streams.Stream("selfish-mining", miner))]);
         var chain = new SelfishMining(simulator, miners, attacker: 0, gamma, streams.Stream("ties"));
-        // Settle mines until the first block has the given number of confirmations (blocks on top of it). That number
-        // is never reached here, so mining ends after blocksMax blocks. All miners start at time 0.
+        // That many confirmations are never reached, so mining ends after blocksMax blocks.
         _ = chain.Settle(
             [.. Enumerable.Repeat(SimTime.Zero, HonestMiners + 1)], confirmations: int.MaxValue, blocksMax: Blocks);
         simulator.Run();

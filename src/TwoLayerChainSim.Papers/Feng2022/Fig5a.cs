@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// a malfunctioning MEC node.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under four readings (variants of the experiment): with and without the malfunction, and with
-/// the quality check of updates in the two-layer scheme only or in every scheme.
+/// Each claim is checked under four readings: with and without the malfunction, and with the quality check of updates
+/// in the two-layer scheme only or in every scheme.
 /// </remarks>
 internal sealed class Fig5a() : FengFigure(
     "fig5a", "Accuracy by episode, with cheating devices and malfunctioning MEC nodes", "Fig. 5a")
@@ -33,7 +33,6 @@ internal sealed class Fig5a() : FengFigure(
         var scenario =
             ReadScenario("topologies/feng2022.yaml", settings, $"replications={CountTrainingRuns(settings)}");
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
-        // "reference" is the quality check of the two-layer scheme; this override turns it on in every scheme.
         var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
         var (_, withSameCheck) = Measure(allChecking, settings, SameCheckSuffix);
         SchemeResults[] results = [.. withOwnChecks, .. withSameCheck];
@@ -49,15 +48,13 @@ internal sealed class Fig5a() : FengFigure(
                     statistic: $"{FinalAccuracy} minus that of the ideal case: within {Margin} of 0",
                     Schemes.Ideal, CheckClose),
                 ClaimMoreAccurateThan(Schemes.FlChain),
-                ClaimMoreAccurateThan(Schemes.Mined), // BlockFL with proof of work.
+                ClaimMoreAccurateThan(Schemes.Mined),
             ],
-            // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"{settings.Images}, {scenario.Settings.Replications} replications. 30 % of the devices flip ")
                 + "labels; a malfunction adds noise of 3 times the size of an update. The paper specifies neither.",
             "The paper compares the two-layer scheme, which checks updates, with schemes that do not. Its claims are "
                 + "judged like that, and once more where every scheme has the same check.",
-            // Fig5b has readings that count different delays. The next note says why this figure needs none.
             "Accuracy does not depend on which delays are counted.");
 
         Claim ClaimMoreAccurateThan(string other) => CreateClaim(
@@ -96,13 +93,11 @@ internal sealed class Fig5a() : FengFigure(
     private static (Figure[] Figures, SchemeResults[] Results) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
-        // Plan a study of accuracy by episode. Each scheme runs with 0 and with 1 malfunctioning MEC node.
         var runs = Comparison.Accuracy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
             new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).PlanRuns();
         var table = RunBatch.Measure(scenario, runs, settings.Threads);
-        // There is one figure per case. Its Rows select the runs of that case from the table.
         Figure[] figures =
             [.. ComparisonFigures.BuildAccuracy(Summary.Compute(table))
                 .Zip(MalfunctionCases, (figure, caseName) => figure with

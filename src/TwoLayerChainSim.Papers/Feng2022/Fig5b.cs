@@ -8,10 +8,8 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// The reproduction of Fig. 5b of Feng et al. 2022: episode delay by the number of devices per MEC node.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under several readings. A reading is one interpretation of the paper's experiment.
 /// Some readings count all delays, and others only the delays that the paper states. Readings also differ in the
 /// overrides given to <see cref="Measure"/>.
-/// The scheme <see cref="Schemes.OneChain"/> is BlockFL, in which all devices share one chain.
 /// </remarks>
 internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices per MEC node", "Fig. 5b")
 {
@@ -28,11 +26,9 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The scheme two-layer-capped limits the number of devices in a cell's committee. PaperOverrides sets the
-        // paper's conditions: no device is malicious, and FLchain and BlockFL send some data more than once.
         const string AllSchemes = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
         var (asInPaper, figures) = Measure(settings, suffix: "", [.. PaperOverrides, AllSchemes]);
-        var devices = figures[0].Positions; // The x axis: the numbers of devices per MEC node.
+        var devices = figures[0].Positions;
         var (few, many) = (devices[0], devices[^1]);
 
         // With almost no radio noise, transfers take almost no time; only propagation and storage remain.
@@ -46,7 +42,6 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 "radio.noise-density=-250 dBm/Hz",
             ]);
 
-        // NoRedundancyOverrides removes the repeated transfers of FLchain and BlockFL.
         var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, AllSchemes]);
         SchemeResults[] readings = [.. asInPaper, .. instant, .. withoutRedundancy];
 
@@ -86,7 +81,6 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                             reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
                     ]),
             ],
-            // Notes on the modelling choices, shown with the results.
             $"{CountTimingRuns(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the "
                 + "paper gives no number.",
             "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of "

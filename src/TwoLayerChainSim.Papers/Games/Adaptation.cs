@@ -64,8 +64,7 @@ internal sealed record Adaptation(
             Requestor = new double[rounds];
             for (var round = 0; round < rounds; round++)
             {
-                // Mix is the requestor's mixed strategy. AfterCooperation is its probability of paying for a published
-                // model. Record it before the round adapts it.
+                // Record the probability before the round adapts it.
                 Cooperation[round] = contract.StateOf(requestor).Mix.AfterCooperation;
                 var played = contract.Play(requestor);
                 Leader[round] = played.LeaderPayoff;

@@ -4,18 +4,14 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>
 /// An item of a game file's list <c>clients</c>: a number of clients whose training work is equal or drawn at random.
-/// The source "[P]" marks a choice made by this project.
 /// </summary>
 internal class ClientGroup
 {
     public const int MaxClients = 10_000;
 
-    // Setting's arguments: meaning, source, minimum, maximum. A source may end with the paper's value in parentheses.
     [Setting("Number of clients of this kind", "[P]", 1, MaxClients)]
     public int Count { get; init; } = 1;
 
-    // Wang et al. 2022 (arXiv:2202.10938) call the training work mu and give it the value 10. One GHz min is the work
-    // of a 1 GHz processor in one minute.
     [Setting("Training work mu in GHz min (1 GHz min is 6e10 cycles)", "arXiv:2202.10938 (10)", 0, 1e9)]
     public double TrainingGhzMin { get; init; } = 10;
 
@@ -33,12 +29,10 @@ internal class ClientGroup
         var clients = new List<(GameFile, double)>();
         foreach (var (index, item) in file.Clients.Index())
         {
-            // A list item has the same type as the whole file, GameFile. Its Record holds the values that were read.
             var group = (ClientGroup)item.Record;
             var (low, high) = (group.TrainingGhzMin, group.TrainingToGhzMin);
             if (high != 0 && high < low)
             {
-                // The last argument is the key whose value is rejected.
                 item.Reject(
                     allowed: FormattableString.Invariant($"0, or at least training-ghz-min = {low}"),
                     "training-to-ghz-min");

@@ -9,13 +9,9 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>contract</c>: computes the optimal menu of CPU frequencies and rewards that a task publisher offers
 /// to workers whose data quality (their type) it cannot see. The menu has one item, a frequency and a reward, per type.
 /// </summary>
-/// <remarks>
-/// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
-/// </remarks>
 internal sealed class ContractMenu() : Game(
     "contract", "A task publisher offers workers of hidden types a menu of frequency and reward", Kang)
 {
-    // The source of the defaults. In a [Setting], the source is followed by the minimum and the maximum.
     private const string Kang = "Kang et al. 2019, Table II";
 
     [Setting("Number of equally common types", Kang + " (10)", 1, 1000)]
@@ -48,7 +44,6 @@ internal sealed class ContractMenu() : Game(
         }
 
         var options = Problem with { Types = ContractOptions.EvenTypes(Types, AccuracyLow, AccuracyHigh) };
-        // If a setting makes every contract infeasible, Objection gives its key and its allowed values.
         if (options.Objection is var (key, allowed))
         {
             file.Reject(allowed, key);
@@ -56,14 +51,11 @@ internal sealed class ContractMenu() : Game(
         }
 
         var contract = InOrder ? Contract.Make(options) : Contract.MakeUnironed(options);
-        // The check requires that no worker makes a loss and that each type prefers its own item. Frequencies and
-        // rewards must not decrease with the type. The time limit and the budget must be kept.
         var violations = ContractCheck.Violations(contract.Items, options);
         return new GameResult
         {
             Findings =
             [
-                // Judge.Text formats a number with four significant digits.
                 $"The publisher has a profit of {Judge.Text(contract.PublisherProfit)}, the workers a utility of "
                     + $"{Judge.Text(contract.TotalWorkerUtility)} in sum, for rewards of "
                     + $"{Judge.Text(contract.TotalReward)}{(contract.IsBudgetBinding ? ", the whole budget." : ".")}",
@@ -84,7 +76,7 @@ internal sealed class ContractMenu() : Game(
                 contract.Options.Time(n, item.Frequency), contract.Options.WorkerUtility(n, item))),
         ]);
 
-    /// <summary>Plots each type's reward and utility. The unit <c>1</c> marks a dimensionless axis.</summary>
+    /// <summary>Plots each type's reward and utility.</summary>
     private static Figure PlotRewards(Contract contract) => CurveChart.WithBars(CurveChart.Create(
         "rewards", "Reward and utility by type",
         "Reward of the item of each type, and what is left of it to a worker of that type.",

@@ -21,7 +21,7 @@ internal sealed class DataSubmission() : Game(
     [Section]
     public DataSubmissionOptions Mechanism { get; init; } = new();
 
-    // Theta is the degree to which the server leaks data for extra income; the paper's value is 0.5.
+    // Theta is the degree to which the server leaks data for extra income.
     [Setting("Privacy leakage theta of the server", Hu + " (0.5)", 0, 1)]
     public double PrivacyLeakage { get; init; } = 0.5;
 
@@ -49,7 +49,7 @@ internal sealed class DataSubmission() : Game(
         var game = new SubmissionGame(options);
         var outcome = game.Solve();
 
-        // Published returns the paper's solution. It is null only without a linear rule, which the checks above reject.
+        // The checks above ensure a linear rule, so the paper's solution exists.
         var published = game.Published()!.Value;
         return new GameResult
         {
@@ -66,7 +66,6 @@ internal sealed class DataSubmission() : Game(
                             + $"and declines.",
                     _ => "The server is silent: no offer pays.",
                 },
-                // Says whether the paper's pair equals the exact optimum, which it does if it lies within the bounds.
                 published.IsWithinBounds
                     ? "The published pair is within its bounds and the same."
                     : "The published pair leaves its bounds: it is not the optimum.",
@@ -79,7 +78,6 @@ internal sealed class DataSubmission() : Game(
     private static ResultTable CreateTable(
         SubmissionGame game, SubmissionOutcome exact, PublishedSubmission published) => new(
             "submission", "Submission of a datum",
-            // The column "reading" says which solution a row shows: the exact optimum or the paper's.
             ["reading", "profit", "value", "probability", "payment", "server_utility", "device_utility"],
             [
                 [
@@ -97,7 +95,7 @@ internal sealed class DataSubmission() : Game(
 
     private static Figure PlotUtilities(SubmissionGame game, DataSubmissionOptions options)
     {
-        // No server offers more than the datum is worth to it. "Per period" means per unit of time.
+        // No server offers more than the datum is worth to it.
         var maxOffer = Math.Min(options.MaxProfit, options.Worth);
         var offers = Enumerable.Range(0, CurvePoints + 1).Select(i => maxOffer * i / CurvePoints).ToArray();
         return CurveChart.Create(
@@ -105,7 +103,6 @@ internal sealed class DataSubmission() : Game(
             "Utilities by the offered profit",
             "Utilities per period of server and device against the profit that the server offers, when the device "
                 + "answers by its rule.",
-            // The unit "1" marks a dimensionless number.
             new FigureAxis("profit", "Offered profit", Unit: "1"),
             new FigureAxis("utility", "Utility per period", Unit: "1"),
             CurveChart.Curve(

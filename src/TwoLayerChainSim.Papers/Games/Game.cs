@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>Base class of the standalone games, which the command <c>game</c> plays without a network.</summary>
 /// <remarks>
-/// The properties marked as settings are the keys of the game's YAML file; the source "[P]" marks a choice made by this
-/// project. To add a game, derive a class and list it in <see cref="GameCatalog"/>.
+/// The properties marked as settings are the keys of the game's YAML file. A setting's source gives the paper's value
+/// in parentheses. To add a game, derive a class and list it in <see cref="GameCatalog"/>.
 /// </remarks>
 /// <param name="kind">The value of the key <c>kind</c> that selects this game.</param>
 /// <param name="description">A one-sentence description for users.</param>
@@ -14,11 +14,9 @@ namespace TwoLayerChainSim.Papers.Games;
 internal abstract class Game(string kind, string description, string source)
 {
     /// <summary>The value of the key <c>kind</c>, which selects the game.</summary>
-    /// <remarks><c>[GameSetting]</c> declares a setting whose allowed words are the games of the catalogue.</remarks>
     [GameSetting]
     public string Kind { get; init; } = kind;
 
-    // Setting's arguments: meaning, source and, for numbers, minimum and maximum.
     [Setting("Name of the result folder; default: the name of the file", "[P]")]
     public string Name { get; init; } = "game";
 

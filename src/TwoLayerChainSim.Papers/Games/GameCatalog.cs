@@ -10,7 +10,7 @@ internal static class GameCatalog
     [
         new StackelbergRound(), new ShapleyShares(), new DataSubmission(), new ZeroDeterminantPayment(),
         new ContractMenu(),
-        new PbftTimes(), new PrivacyNoiseLevels(),
+        new PbftLatency(), new PrivacyNoiseLevels(),
     ];
 
     /// <summary>The keys that all games share; the first one, <c>kind</c>, selects the game.</summary>
@@ -22,7 +22,6 @@ internal static class GameCatalog
 
     private static ImmutableArray<ScenarioKey> Keys(Game game, bool isCommon) =>
     [
-        // Setting.Discover finds the properties that are marked [Setting], by reflection.
         .. from setting in Setting.Discover(game)
            let isDeclaredInBase = setting.Property.DeclaringType == typeof(Game)
            where isDeclaredInBase == isCommon
@@ -30,10 +29,7 @@ internal static class GameCatalog
     ];
 }
 
-/// <summary>
-/// The attribute of the setting <c>kind</c>. Its allowed words are the games of the catalogue; the source "[P]" marks a
-/// choice made by this project.
-/// </summary>
+/// <summary>The attribute of the setting <c>kind</c>. Its allowed words are the games of the catalogue.</summary>
 internal sealed class GameSettingAttribute() : SettingAttribute("Which game is played", "[P]")
 {
     public override ImmutableArray<KeyChoice> Choices { get; } =

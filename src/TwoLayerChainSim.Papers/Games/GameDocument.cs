@@ -20,7 +20,6 @@ public static class GameDocument
 
     private static string CreateTables()
     {
-        // First the keys that every kind of game has, then one section per kind.
         var text = new StringBuilder("### Every kind\n\n");
         Append(text, GameCatalog.Common);
         foreach (var game in GameCatalog.All)
@@ -29,8 +28,6 @@ public static class GameDocument
                 .Append($"[{game.Kind}.yaml](../topologies/games/{game.Kind}.yaml).\n\n");
             Append(text, GameCatalog.GetKeys(game));
 
-            // Some game files have a list "clients", which describes the players. NewClient returns a default item of
-            // that list, whose keys are documented here. It returns null if the game has no such list.
             if (game.NewClient() is { } client)
             {
                 text.Append("\nItems of its list `clients`:\n\n");

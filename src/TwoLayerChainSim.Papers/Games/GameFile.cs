@@ -41,7 +41,6 @@ internal sealed record GameFile(
     /// <summary>Returns YAML that lists every value, including the defaults, and describes the same game.</summary>
     public string ToYaml()
     {
-        // Each client group becomes one line of the form "- {key: value, key: value}".
         var clients = Clients.Select(client =>
             $"- {{{string.Join(", ", client.Values.Select(value => $"{value.Key.Path}: {value.Value.Yaml}"))}}}");
         return string.Concat(Values.Select(value => $"{value.Key.Path}: {value.Value.Yaml}")

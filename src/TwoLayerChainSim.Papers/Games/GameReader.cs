@@ -13,7 +13,6 @@ internal sealed class GameReader(DiagnosticList diagnostics)
 
     /// <summary>Reads a game file; returns null after reporting errors.</summary>
     public GameFile? ReadFile(string file) =>
-        // If no such file exists, the name may refer to an example game that is embedded in the program.
         ScenarioText.LoadOrShipped(file, isGame: true, diagnostics) is { } text ? Read(text, file) : null;
 
     /// <summary>Parses the text of a game file; returns null after reporting errors.</summary>
@@ -40,8 +39,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             return null;
         }
 
-        // NewClient returns null for a kind of game that has no client list. The list is parsed separately from the
-        // other keys. A valid file has at most one.
+        // The client list is parsed separately from the other keys. A valid file has at most one.
         var hasClients = game.NewClient() is not null;
         var lists = section.Entries.Where(entry => hasClients && entry.Key.Value == ClientList).ToArray();
         var withoutLists = section with { Entries = section.Entries.RemoveRange(lists) };
@@ -69,31 +67,22 @@ internal sealed class GameReader(DiagnosticList diagnostics)
     }
 
     /// <summary>Sets each setting of a game or client group to its value in the section, or to its default.</summary>
-    /// <remarks>
-    /// A client group is one item of the client list. The result is a <c>GameFile</c> for a client group too.
-    /// </remarks>
     /// <param name="file">The file that gives the game its default name; null for a client group.</param>
     private GameFile BindSettings(object record, SectionNode section, string? file)
     {
         var settings = Setting.Discover(record);
         var table = new KeyTable([.. settings.Select(setting => setting.Key)]);
         var binder = new KeyBinder(table, diagnostics);
-        // The binder parses the section's values and reports unknown keys. Games have no path settings, so they need no
-        // base folder.
+        // Games have no path settings, so they need no base folder.
         binder.BindDocument(section, folder: "");
         if (file is not null)
         {
-            // If the key "name" is not set, it gets the file's name.
             binder.BindName(file);
         }
 
-        // The list binder.Written holds the values as the file states them, in the order of the settings. ParseValues
-        // gives missing and invalid keys their defaults. It also adds the invalid keys to its argument "failed", which
-        // is discarded here.
         var values = ScenarioResolver.ParseValues(table.Keys, binder.Written, diagnostics, failed: []);
         foreach (var (setting, value) in settings.Zip(values))
         {
-            // The last argument is the length of the scenario time unit t, which games leave at its default.
             setting.Set(record, value.Value, DelayDistribution.UsualUnit);
         }
 
@@ -130,7 +119,6 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             var client = game.NewClient()!;
             if (item is SectionNode fields)
             {
-                // Errors in this item get its path as a prefix.
                 diagnostics.KeyPrefix = path + ".";
                 clients.Add(BindSettings(client, fields, file: null));
                 diagnostics.KeyPrefix = "";

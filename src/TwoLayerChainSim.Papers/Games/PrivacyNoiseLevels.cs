@@ -8,11 +8,7 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>privacy</c>: the Gaussian noise that a differential privacy guarantee requires, according to each
 /// privacy accountant.
 /// </summary>
-/// <remarks>
-/// A release is one noisy result computed from a random sample of the records (data items). An accountant is a method
-/// that computes the total privacy cost of many releases. <c>Exact</c> gives the true epsilon, <c>Renyi</c> an upper
-/// bound and <c>CentralLimit</c> an underestimate. The source "[P]" marks a choice made by this project.
-/// </remarks>
+/// <remarks>A release is one noisy result computed from a random sample of the records.</remarks>
 internal sealed class PrivacyNoiseLevels() : Game(
     "privacy", "How much noise a training run needs to meet a privacy guarantee", "Abadi 2016, arXiv 1607.00133")
 {
@@ -35,8 +31,6 @@ internal sealed class PrivacyNoiseLevels() : Game(
         var participationProbability = SampledGaussian.GetSamplingProbability(Rate, Releases);
         if (participationProbability <= Delta)
         {
-            // The message says that delta must be less than this probability; its "promise" is the privacy guarantee.
-            // Any of the three keys may be at fault.
             file.Reject(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -63,7 +57,6 @@ internal sealed class PrivacyNoiseLevels() : Game(
         {
             Findings =
             [
-                // To "keep" epsilon and delta means to guarantee them.
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"Noise of {exactNoise:G4} times the sensitivity keeps epsilon {Epsilon:G4}, delta {Delta:G2} "
@@ -72,11 +65,9 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 + $"theorem gives {FormatDifference(centralLimit.Noise, exactNoise)}, "
                 + FormattableString.Invariant($"and epsilon is then really {centralLimit.RealEpsilon:G4}."),
             ],
-            // A "way of counting" is an accountant. real_epsilon is the exact epsilon that its noise guarantees.
             Table = ResultTable.Of<Row>(
                 "noise", "Noise by way of counting",
                 [
-                    // A column's arguments: name, data type, description, value. Word converts a name to kebab case.
                     new Column<Row>("accountant", "string", "How the privacy of all releases is counted.", row =>
                         KeyChoice.Word($"{row.Accountant}")),
                     new Column<Row>("noise", "number", "Standard deviation over sensitivity.", row => row.Noise),
@@ -85,7 +76,6 @@ internal sealed class PrivacyNoiseLevels() : Game(
                 rows),
             Figures =
             [
-                // The unit "1" marks a dimensionless axis.
                 CurveChart.Create(
                     "noise", "Epsilon by number of releases",
                     "What is spent after each number of releases with the exact noise.",

@@ -5,18 +5,14 @@ using TwoLayerChainSim.Model.Incentives.Shapley;
 namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>
-/// The game kind <c>shapley</c>: divides a budget among clients in proportion to their Shapley values, that is, their
-/// mean marginal contributions. A set of clients is worth more, the closer its training work is to a target.
+/// The game kind <c>shapley</c>: divides a budget among clients in proportion to their Shapley values. A set of clients
+/// is worth more, the closer its training work is to a target.
 /// </summary>
-/// <remarks>
-/// A setting's source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
-/// </remarks>
 internal sealed class ShapleyShares() : Game(
     "shapley", "Shapley values of clients by their work, and their shares of a budget", Wang)
 {
     private const string Wang = "arXiv:2202.10938";
 
-    // The paper's budget is 1500. Mining takes 250 of it, which leaves 1250 for training.
     [Setting("Money to share", Wang + " (1500 less 250 for mining)", 1e-6, 1e12)]
     public double Budget { get; init; } = 1250;
 
@@ -37,7 +33,6 @@ internal sealed class ShapleyShares() : Game(
             return null;
         }
 
-        // A client's work is the computation that its training needs, in GHz min (1 GHz min is 6e10 cycles).
         var works = clients.Select(client => client.Training).ToArray();
         var game = new ContributionGame(works, Contribution);
         var shapley = ShapleyValues.Of(game, Orders, new RandomStreams(Seed, replication: 0).Stream("shapley"));
@@ -55,8 +50,6 @@ internal sealed class ShapleyShares() : Game(
     private static ImmutableArray<string> Summarise(ContributionGame game, ShapleyValues shapley)
     {
         var negative = shapley.Values.Count(value => value < 0);
-
-        // SubsetSums does not list the sets of clients. It counts how many sets have each size and total work.
         var method = shapley.Method switch
         {
             ShapleyMethod.ClosedForm => "a formula",
@@ -67,7 +60,6 @@ internal sealed class ShapleyShares() : Game(
         var valueOfAll = game.Value(size: game.Works.Count, game.Works.Sum());
         return
         [
-            // The values always sum to the value of the set of all clients minus that of the empty set ("nobody").
             $"The values of {game.Works.Count} clients sum to {Judge.Text(shapley.Values.Sum())}, what all of them add "
                 + $"to nobody: {Judge.Text(valueOfAll)} minus {Judge.Text(game.Value(size: 0, work: 0))}. "
                 + $"Found by {method}.",
@@ -106,7 +98,6 @@ internal sealed class ShapleyShares() : Game(
             "Shares of the budget",
             "Share of each client in the budget by its Shapley value, and in the work, with clients in the order of "
                 + "their work.",
-            // The unit "1" marks a number without dimension.
             new FigureAxis("rank", "Client, by work", Unit: "1"),
             new FigureAxis("share", "Share of the budget", Unit: "1"),
             CurveChart.Curve(

@@ -9,10 +9,7 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>stackelberg</c>: one round in which a model owner prices the training and mining time of its
 /// clients, and each client chooses its CPU frequencies or abstains.
 /// </summary>
-/// <remarks>
-/// Work is in GHz min: one minute of computing at 1 GHz. A setting's source gives the paper's value in parentheses;
-/// "[P]" marks a choice made by this project.
-/// </remarks>
+/// <remarks>Work is in GHz min: one minute of computing at 1 GHz.</remarks>
 internal sealed class StackelbergRound() : Game(
     "stackelberg", "A model owner prices training and mining, clients choose CPU frequencies", Wang)
 {
@@ -33,12 +30,10 @@ internal sealed class StackelbergRound() : Game(
             return null;
         }
 
-        // client.Item is the item of the game file's list "clients" that the client comes from. Its Record holds the
-        // item's settings. client.Training is the client's training work in GHz min.
         var works = clients
             .Select(client => ((StackelbergClient)client.Item.Record).Work(client.Training, DeadlineSeconds / 60))
             .ToArray();
-        // Problem is null unless the work is empty or impossible within the deadline. Report it once per list item.
+        // Report a problem once per list item.
         foreach (var (item, problem) in clients.Zip(works, (client, work) => (client.Item, work.Problem)).Distinct())
         {
             if (problem is not null)
@@ -49,8 +44,7 @@ internal sealed class StackelbergRound() : Game(
 
         if (Options.MiningBudget > Options.Budget)
         {
-            // The arguments are the allowed values, and then the keys that may be at fault.
-            file.Reject("at most the budget", "mining-budget", "budget");
+            file.Reject(allowed: "at most the budget", keys: ["mining-budget", "budget"]);
         }
 
         if (file.Diagnostics.HasErrors)
@@ -64,7 +58,6 @@ internal sealed class StackelbergRound() : Game(
         if (outcome.Clients.All(client => client.Decision == ClientDecision.Abstains))
         {
             // Nobody takes part. Report the deadline as invalid, with the shortest one that would admit a client.
-            // The message lists the allowed deadlines; "none" means that no deadline helps. Judge.Text rounds a number.
             var shortestDeadline = outcome.Clients.Min(FindShortestDeadline);
             file.Reject(
                 double.IsFinite(shortestDeadline)
@@ -88,19 +81,16 @@ internal sealed class StackelbergRound() : Game(
     /// <summary>Returns the shortest deadline in minutes at which the client can be paid; infinite if none.</summary>
     private static double FindShortestDeadline(ClientOutcome client)
     {
-        // LeaderOptimum is null if no payment within the client's bounds covers the energy to meet the deadline.
         bool IsTooShort(double minutes) =>
             LeaderOptimum.Of(client.Work with { DeadlineMinutes = minutes }, client.Bounds) is null;
-        // The bisection starts between the current deadline and twice that, and doubles the upper end as needed. First
-        // is the smallest deadline that is not too short.
         return Bisection.Of(client.Work.DeadlineMinutes, 2 * client.Work.DeadlineMinutes, IsTooShort).First;
     }
 
     private ImmutableArray<string> Summarise(StackelbergOutcome outcome)
     {
         var participants = outcome.Clients.Count(client => client.TakesPart);
-        // A client strategy is the rule by which clients choose their frequencies. Prices are per minute, so a strategy
-        // that works slowly can earn more than the budget. The factor allows for rounding errors.
+        // Prices are per minute, so a client strategy that works slowly can earn more than the budget. The factor
+        // allows for rounding errors.
         var isOverBudget = outcome.Payment > Options.Budget * (1 + 1e-9);
         return
         [
@@ -120,7 +110,6 @@ internal sealed class StackelbergRound() : Game(
         ],
         [
             .. outcome.Clients.Select((client, i) => ImmutableArray.Create<ResultCell>(
-                // The decision's name is printed as lower-case words.
                 i + 1, client.Work.TrainingGhzMinutes, KeyChoice.Word(client.Decision.ToString()).Replace('-', ' '),
                 client.Prices?.TrainingPerMinute, client.Prices?.MiningPerMinute,
                 IfTakingPart(client, client.Reply.TrainingGhz), IfTakingPart(client, client.Reply.MiningGhz),
@@ -147,7 +136,6 @@ internal sealed class StackelbergRound() : Game(
             "Payment and cost of each client",
             "What each client is paid for training and for mining, and what its energy costs; 0 where it "
                 + "takes no part.",
-            // The unit "1" marks a dimensionless number.
             new FigureAxis("client", "Client", Unit: "1"),
             new FigureAxis("money", "Money", Unit: "1"),
             CreateBars("paid, all", color: 0, CurveLine.Solid, reply => reply.Payment),
@@ -165,7 +153,6 @@ internal sealed class StackelbergClient : ClientGroup
     [Setting("Mining work psi in GHz min", Wang + " (up to 5)", 0, 1e9)]
     public double MiningGhzMin { get; init; } = 5;
 
-    // The energy cost: rho × q² for each GHz min of work that is done at q GHz.
     [Setting("Chip constant: a GHz min of work at q GHz costs rho q^2 money", Wang + " (0.01)", 1e-9, 1e9)]
     public double Rho { get; init; } = 0.01;
 

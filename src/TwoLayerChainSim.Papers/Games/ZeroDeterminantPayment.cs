@@ -8,8 +8,7 @@ namespace TwoLayerChainSim.Papers.Games;
 /// <summary>The game kind <c>zero-determinant</c>: the repeated payment game of Hu et al. 2021.</summary>
 /// <remarks>
 /// In each round the blockchain leader publishes the model (c, cooperate) or withholds it (d, defect), and the task's
-/// requestor then pays in full (c) or does not (d). A zero-determinant strategy of the leader forces the long-run
-/// payoffs of both onto a line. The source "[P]" marks a choice made by this project.
+/// requestor then pays in full (c) or does not (d).
 /// </remarks>
 internal sealed class ZeroDeterminantPayment() : Game(
     "zero-determinant", "A leader publishes models and a requestor pays for them, round by round", Hu)
@@ -45,16 +44,14 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
     public override GameResult? Play(GameFile file)
     {
-        // Each player's payoffs must be ordered as in a prisoner's dilemma. Objections lists each section of the game
-        // file that breaks this rule, together with the required order.
+        // Each player's payoffs must be ordered as in a prisoner's dilemma.
         foreach (var (section, order) in Payoffs.Objections)
         {
             file.Reject(
                 order, [.. Setting.DiscoverKeys(Payoffs).Where(key => key.Section == section).Select(key => key.Path)]);
         }
 
-        // The key chi is the slope of the line, and the key phi scales the leader's probabilities. Together they must
-        // keep these probabilities within [0, 1], so the error names both keys.
+        // Together, chi and phi must keep the leader's probabilities within [0, 1], so the error names both keys.
         if (!file.Diagnostics.HasErrors && Leader == LeaderPolicy.ZeroDeterminant
             && ZeroDeterminant.Objection(Payoffs) is var (key, allowed))
         {
@@ -66,16 +63,12 @@ internal sealed class ZeroDeterminantPayment() : Game(
             return null;
         }
 
-        // The leader's probability of publishing after each outcome of the previous round.
         var leader = Leader.Strategy(Payoffs, ZeroDeterminant);
-        // A "mix" is the requestor's pair of probabilities of paying.
         var start = new RequestorMix(Q1, Q2);
         var plays = Adaptation.Simulate(
-            // Each contract gets the whole initial mix. The argument "start" is Q1, and only labels the results.
             streams => new PaymentContract(Payoffs, leader, Requestor, start, streams, Step),
             start: start.AfterCooperation,
             rounds: Rounds, seed: Seed, replications: Replications);
-        // The expected payoffs if the requestor kept its initial ("first") mix for ever; null if they are not unique.
         var longRun = LongRunPayoffs.Of(Payoffs, leader, start);
         return new GameResult
         {
@@ -111,7 +104,6 @@ internal sealed class ZeroDeterminantPayment() : Game(
 
         if (longRun is null)
         {
-            // "Both last" means that the players never leave mutual cooperation or mutual defection once there.
             findings.Add(
                 "At the first mix the long run depends on the first move: mutual cooperation and mutual "
                     + "defection both last.");
@@ -135,13 +127,11 @@ internal sealed class ZeroDeterminantPayment() : Game(
                     "long run of the first mix, closed form", start.AfterCooperation, ResultCell.Missing,
                     longRun?.Leader, ResultCell.Missing, longRun?.Requestor, ResultCell.Missing,
                 ],
-                // The rounds are divided into 40 windows of equal length.
                 CreateRow("first window", plays.Windows[0].Means),
                 CreateRow("last quarter", plays.Final),
             ]);
     }
 
-    // In both figures, the unit "1" marks a dimensionless axis.
     private static Figure PlotCooperation(Adaptation plays) => CurveChart.Create(
         "cooperation", "Cooperation of the requestor",
         "Probability that the requestor pays after the leader published, against the round. The band is a 95 % "

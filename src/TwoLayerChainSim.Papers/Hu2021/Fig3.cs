@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// </summary>
 /// <remarks>
 /// The server pays the device s + v. The server offers the part s, which the paper calls the profit. The device then
-/// asks for the part v, called the value, by its optimal rule v*(s). Claims are checked under two readings
-/// (interpretations): the paper's formulas, which ignore the bounds on s and v, and the exact optimum.
+/// asks for the part v, called the value, by its optimal rule v*(s). Claims are checked under two readings: the paper's
+/// formulas, which ignore the bounds on s and v, and the exact optimum.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "hu2021/fig3", "Maximized utilities by the cost parameters η and ξ", $"{HuSetting.Paper}, Fig. 3")
@@ -42,20 +42,17 @@ internal sealed class Fig3() : Reproduction(
             [
                 .. CheckShapes(published, exact),
                 CheckLowLosses([.. lowLosses.Select(CreateGame)]),
-                // The paper's general claims about this game, which have no figure of their own.
                 SubmissionClaims.CheckOptimum(settings),
                 SubmissionClaims.CheckTruthfulness(Setting, settings),
                 SubmissionClaims.CheckLeakage(Setting),
                 SubmissionClaims.CheckCommitment(Setting),
             ],
-            // A note shown with the results. U is the paper's total utility over T periods.
             "Only the product ηξ matters; it is swept on a logarithmic axis. Utilities are per period: U / T.");
     }
 
     private static Figure PlotUtilities(Reading<Utilities> published, Reading<Utilities> exact) => CurveChart.Create(
         "hu2021-fig3",
         "Maximized utilities by the cost parameters",
-        // "The published pair" means the profit s and the value v that the paper's formulas give.
         "Utilities per period of server and device against the product of the cost parameters: the published pair "
             + "without bounds, and the optimum within the bounds of the model. At a product of at most 1 the server "
             + "refuses.",
@@ -66,7 +63,6 @@ internal sealed class Fig3() : Reproduction(
     private static Claim[] CheckShapes(Reading<Utilities> published, Reading<Utilities> exact)
     {
         // The paper's text seems to swap the curves of the device and the server, so a third reading swaps them too.
-        // point.At holds both utilities at the loss point.X.
         Reading<Utilities>[] readings =
         [
             published, exact,
@@ -76,8 +72,6 @@ internal sealed class Fig3() : Reproduction(
         const string statistic = "shape of the curve for ηξ > 1";
         return
         [
-            // Each claim is checked under every reading by the shape of one utility's curve. "Behind it" means at
-            // larger ηξ.
             readings.Claim(
                 "Fig. 3", "The utility of the device falls with η and ξ to a stable value", Course.Falls,
                 at => at.Device) with { Statistic = statistic },
@@ -97,7 +91,6 @@ internal sealed class Fig3() : Reproduction(
         return new Claim(
             "Eq. (4)",
             "The rule v*(s) serves all η and ξ of the sweep from 0 on",
-            // The findings count the points at which the paper's Eq. (4) is defined, and those with a sale.
             $"of {lowLosses.Length} points with ηξ ≤ 1: those where (4) is defined, and where a datum is sold",
             Judge.That(Finding.AsPublished, defined == lowLosses.Length, $"defined at {defined}"),
             // v̄ is the upper bound on the value, and K is what the datum is worth to the server.

@@ -8,15 +8,9 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// server that buys it, by the weight ε.
 /// </summary>
 /// <remarks>
-/// <para>
-/// The server pays s + v for the datum. The paper calls s, which the server offers, the "profit". It calls v, which the
-/// device asks, the "value". The device's optimal value is v*(s). ε is the weight of v in the probability that the
-/// datum is submitted. ηξ is the device's privacy loss per unit of value.
-/// </para>
-/// <para>
-/// Claims are checked under two readings (interpretations): the paper's formulas and the exact optimum. Each is also
-/// checked with the curves of server and device swapped, because the paper's text seems to mix them up.
-/// </para>
+/// ε is the weight of the value v in the probability that the datum is submitted. Claims are checked under two
+/// readings: the paper's formulas and the exact optimum. Each is also checked with the curves of server and device
+/// swapped, because the paper's text seems to mix them up.
 /// </remarks>
 internal sealed class Fig4() : Reproduction(
     "hu2021/fig4", "Maximized utilities by the weight ε of the value", $"{HuSetting.Paper}, Fig. 4")
@@ -60,15 +54,11 @@ internal sealed class Fig4() : Reproduction(
                     utilities => utilities.Device),
                 CheckValueFalls(),
             ],
-            // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"ηξ = {string.Join(" and ", Losses)}: the paper does not state it for this figure."),
-            // The "published pair" is the paper's solution (s, v). Outside its range of validity, it has a negative v,
-            // or an offer s that minimises the server's utility instead of maximising it.
             "The published pair has no bounds: its v becomes negative at a small ε or a large ηξ, and below about ε = "
                 + "0.04 its s is a minimum.");
 
-        // For each loss there are four findings: as published and exact, then both with the two curves swapped.
         Claim ClaimShape(string says, Course claimed, Func<Utilities, double> utility) => new(
             "Fig. 4", says, "shape of the curve; at its end at most 5 % of its greatest size",
             [
@@ -104,7 +94,6 @@ internal sealed class Fig4() : Reproduction(
     private static Finding CheckCurve(
         string name, Course claimed, Reading<Utilities> reading, Func<Utilities, double> utility)
     {
-        // A point's At holds the utilities of server and device at one value of ε.
         var shape = reading.Shape(both => utility(both));
         var largest = reading.Points.Max(point => Math.Abs(utility(point.At)));
         var endsAtZero = Math.Abs(utility(reading.Points[^1].At)) <= AlmostZero * largest;

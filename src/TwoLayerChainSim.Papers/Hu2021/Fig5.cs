@@ -14,8 +14,7 @@ internal sealed class Fig5() : Reproduction(
     "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it",
     $"{HuSetting.Paper}, Fig. 5")
 {
-    // The scheme vanilla-ideal is plain federated learning without attackers or a chain. Validation samples serve the
-    // quality check, which plays no role in this figure, so their number is the allowed minimum.
+    // Validation samples serve the quality check, which plays no role in this figure, so their number is the minimum.
     private const string Scenario = """
         scheme: vanilla-ideal
         episodes: 40
@@ -42,11 +41,9 @@ internal sealed class Fig5() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The servers are divided evenly among the scenario's 5 MEC nodes, as their devices.
         string[] CreateOverrides(int samples, int servers) =>
             [$"learning.samples-per-device={samples}", $"network.devices-per-mec={servers / 5}"];
 
-        // Each element of runs holds all replications of one configuration.
         var runs = settings.Run(
             Scenario,
             [
@@ -73,7 +70,6 @@ internal sealed class Fig5() : Reproduction(
                     servers.Zip(byServers)),
             ],
             [
-                // Each claim compares every configuration with the previous one.
                 new Claim(
                     Source: "Fig. 5, left", Says: "The more data, the higher the accuracy",
                     Statistic: "accuracy after the last round minus that with the next smaller amount, paired, with "
@@ -86,8 +82,6 @@ internal sealed class Fig5() : Reproduction(
                         + "paired, with 95 % interval",
                     CheckIncreases(servers, rounds)),
             ],
-            // Notes shown with the results. The images in use have 10 classes, whereas FEMNIST has 62; a server gets
-            // the same number of samples per class as in the paper.
             $"{settings.Images} instead of FEMNIST: 10 classes for 62, with as many samples of each at a server. An "
                 + "MLP instead of a CNN, 40 rounds instead of 2000; at most 5 replications.",
             "No chain: the paper simulates the learning alone, too.");

@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// fill the block, and by the number of blockchain nodes.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under three readings (assumptions about the hardware): dedicated machines, one laptop, and one
-/// laptop where votes carry the block.
+/// Each claim is checked under three readings: dedicated machines, one laptop, and one laptop where votes carry the
+/// block.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
     "hu2021/fig6", "Time of the PBFT consensus by the number of edge servers and of blockchain nodes",
@@ -38,7 +38,6 @@ internal sealed class Fig6() : Reproduction(
         var byNodes = Sweep(Nodes, (nodes, timing) => PbftRound.Time(nodes, edgeServers: 10, timing));
         return new ReproductionResult(
             [
-                // The range "shown" selects the readings to plot. The third reading gets a figure of its own.
                 PlotTimes("edge-servers", ServersAxis, byServers, isLogarithmic: false, shown: ..2),
                 PlotTimes("edge-servers-full-votes", ServersAxis, byServers, isLogarithmic: false, shown: 2..),
                 PlotTimes(
@@ -53,14 +52,12 @@ internal sealed class Fig6() : Reproduction(
                 byNodes.Claim(
                     "Fig. 6, right", "The time grows with the number of blockchain nodes", claimed: Course.Rises,
                     quantity: time => time),
-                // Holds if an exponential fits the times better (has a higher R²) than a power law does.
                 new Claim(
                     "Fig. 6, right", "The time grows nearly exponentially with the number of blockchain nodes",
                     "R² of log time against the number (exponential) above that against its logarithm (power law)",
                     [.. byNodes.Select(CheckExponential)]),
                 CheckQuorum(),
             ],
-            // Notes on the modelling choices, shown with the results.
             "Updates of 300 KB as in the paper; all other sizes and speeds are ours, so only shapes are judged.",
             "The paper ran its nodes on one laptop; dedicated machines are shown for comparison.");
     }
@@ -70,7 +67,6 @@ internal sealed class Fig6() : Reproduction(
     {
         Reading<double> SweepMode(string name, PbftTimingMode mode) => new(
             name, numbers.Select(number => (double)number),
-            // The time ends when the requestor of the task has f+1 replies.
             number => simulate((int)number, Timing with { Mode = mode }).ReplyQuorum.TotalSeconds);
         return
         [
@@ -88,10 +84,8 @@ internal sealed class Fig6() : Reproduction(
             + "machines of their own, on one laptop, or on one laptop with votes that carry the block.",
         x,
         new FigureAxis("delay", "Time of the consensus", "s", isLogarithmic),
-        // The index of a reading selects its colour and line style. The plotted quantity is the time itself.
         readings.Select((reading, i) => reading.Curve(reading.Name, i, (CurveLine)i, time => time)).Take(shown));
 
-    /// <summary>Checks whether the time grows linearly. A <c>Finding</c> is the verdict under one reading.</summary>
     private static Finding CheckLinear(Reading<double> reading)
     {
         var (slope, fit) = FitLine(reading, x => x, y => y);
@@ -114,7 +108,6 @@ internal sealed class Fig6() : Reproduction(
     private static (double Slope, double RSquared) FitLine(
         Reading<double> reading, Func<double, double> x, Func<double, double> y)
     {
-        // A point's At is the result at its X: here, the time in seconds.
         double[] positions = [.. reading.Points.Select(point => x(point.X))];
         double[] heights = [.. reading.Points.Select(point => y(point.At))];
         var (intercept, slope) = Fit.Line(positions, heights);
@@ -129,8 +122,6 @@ internal sealed class Fig6() : Reproduction(
         return new Claim(
             "Sec. IV-C",
             "f + 1 replies at the leader are enough to agree",
-            // Two quorums share at least 2q - n nodes, of which f may lie. The statistic is the rest, 2q - n - f, at
-            // the number of nodes where it is smallest.
             "nodes that two quorums share at least, minus the f that may lie, least over the swept numbers of "
                 + "nodes: at least 1",
             CheckSize("f + 1 replies, as published", faults => faults + 1),
@@ -146,7 +137,6 @@ internal sealed class Fig6() : Reproduction(
 
             var worst = Nodes.MinBy(CountSharedHonest);
 
-            // The text gives the guaranteed number of shared honest nodes at the worst n. It can be negative.
             return Judge.That(
                 reading, CountSharedHonest(worst) >= 1, $"{Judge.Text(CountSharedHonest(worst))} of {worst} nodes");
         }

@@ -21,17 +21,12 @@ internal sealed class Fig7() : PaymentFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Play simulates the game against one strategy of the leader. It returns a Reading, a named series of results,
-        // for each adaptation rule of the requestor. The series has one Adaptation, the simulated course of the game,
-        // for each initial probability of paying ("start"). The property ZeroDeterminant holds χ and φ.
         var zd = Play(ZeroDeterminant.Strategy(Game), settings);
         var tft = Play(LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant), settings);
         var wsls = Play(LeaderPolicy.WinStayLoseShift.Strategy(Game, ZeroDeterminant), settings);
         return new ReproductionResult(
             [.. zd.Select((rule, i) => PlotCooperation(rule.Name, ("ZD", rule), ("TFT", tft[i]), ("WSLS", wsls[i])))],
             [
-                // The statistic is the mean probability of paying in the last quarter of the rounds, for the start at
-                // which it is lowest.
                 Claim(
                     "Fig. 7", "ZD drives the requestor to full cooperation from every start",
                     "cooperation in the last quarter of the rounds, least over the starts, with its 95 % interval: "
@@ -43,7 +38,6 @@ internal sealed class Fig7() : PaymentFigure(
                 CheckTitForTatDiffers(),
                 CheckStableState(),
             ],
-            // Notes shown with the results; 0.02 is the step size with which the requestor adapts its probability.
             RuleNote,
             FormattableString.Invariant(
                 $"ZD with χ = {ZeroDeterminant.Slope}, φ = {ZeroDeterminant.Scale}; steps of 0.02; {Rounds} rounds."));
@@ -100,7 +94,6 @@ internal sealed class Fig7() : PaymentFigure(
             (from slope in (double[])[1, 1.5, 2, 3, 5, 10]
              from scale in (double[])[-0.1, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1]
              select new ZeroDeterminantOptions { Slope = slope, Scale = scale }).ToArray();
-        // Objection is null if the pair gives probabilities within [0, 1].
         var valid = pairs.Count(pair => pair.Objection(Game) is null);
         return new Claim(
             "Theorem IV.2",
@@ -108,7 +101,6 @@ internal sealed class Fig7() : PaymentFigure(
             $"of {pairs.Length} pairs with γ ≠ 0 and χ ≥ 1, those that give probabilities",
             Judge.That(
                 Finding.AsPublished, valid == pairs.Length,
-                // The text gives the number of valid pairs and, as an example, the valid range of γ for χ = 2.
                 FormattableString.Invariant(
                     $"{valid}; for χ = 2: 0 < γ ≤ {ZeroDeterminantOptions.GreatestScale(Game, slope: 2)}")));
     }
@@ -123,13 +115,10 @@ internal sealed class Fig7() : PaymentFigure(
         var maxScale = ZeroDeterminantOptions.GreatestScale(Game, minSlope);
         var zd = new ZeroDeterminantOptions { Slope = minSlope, Scale = maxScale }.Strategy(Game);
         var tft = LeaderPolicy.TitForTat.Strategy(Game, ZeroDeterminant);
-        // Cc to Dd are the leader's probabilities of cooperating after each outcome of a round. The first letter is the
-        // leader's move and the second is the requestor's (c for cooperate, d for defect).
         var distance = new[] { zd.Cc - tft.Cc, zd.Cd - tft.Cd, zd.Dc - tft.Dc, zd.Dd - tft.Dd }.Max(Math.Abs);
         return new Claim(
             "Sec. V-C",
             "TFT is another strategy than those proposed",
-            // "The member" is the candidate, a member of the family of ZD strategies.
             "greatest difference of a probability between TFT and the member with the least χ and the greatest "
                 + "φ: above 1e-9",
             Judge.That(Finding.AsPublished, distance > 1e-9, $"{Judge.Text(distance)} at χ = {Judge.Text(minSlope)}"));

@@ -10,10 +10,8 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// repeated payment game, when the leader plays a zero-determinant (ZD) strategy.
 /// </summary>
 /// <remarks>
-/// A ZD strategy forces a linear relation between the long-run utilities E_b of the leader and E_r of the requestor.
-/// Its parameters are a slope χ and a scale φ. The requestor cooperates by paying in full. It does so with probability
-/// q1 if the leader cooperated, and q2 if the leader defected; this pair is its mix. Simulated claims are checked under
-/// each rule by which the requestor may adapt, from several initial probabilities ("starts").
+/// E_b and E_r are the long-run utilities of the leader and of the requestor. Simulated claims are checked under each
+/// rule by which the requestor may adapt, from several initial probabilities ("starts").
 /// </remarks>
 internal sealed class Fig8() : PaymentFigure(
     "hu2021/fig8", "Utilities of leader and requestor when the leader plays ZD", $"{HuSetting.Paper}, Fig. 8")
@@ -27,9 +25,6 @@ internal sealed class Fig8() : PaymentFigure(
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         var leaderStrategy = ZeroDeterminant.Strategy(Game);
-
-        // There is one Reading for each adaptation rule. It has one point per start, in ascending order. A point's At
-        // is an Adaptation, which summarises the games simulated from that start.
         var playsByRule = Play(leaderStrategy, settings);
         return new ReproductionResult(
             [.. playsByRule.Select(PlotUtilities)],
@@ -53,8 +48,6 @@ internal sealed class Fig8() : PaymentFigure(
                     playsByRule, CheckSpeed),
                 CheckEnforcedLine(leaderStrategy),
             ],
-            // Notes shown with the results. The requestor adapts its probability with step size 0.02, and the curves
-            // show means over 40 windows of rounds.
             RuleNote,
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -69,7 +62,7 @@ internal sealed class Fig8() : PaymentFigure(
         "Utilities of leader and requestor against the round from a low and from a high initial cooperation; the "
             + $"requestor adapts by the rule {rule.Name}. Bands are 95 % intervals of the mean over replications.",
         HuSetting.Round,
-        new FigureAxis("utility", "Utility per round", Unit: "1"), // The unit "1" means dimensionless.
+        new FigureAxis("utility", "Utility per round", Unit: "1"),
         Curve("leader", color: 0, CurveLine.Solid, rule.Points[0].At, means => means.Leader),
         Curve("requestor", color: 1, CurveLine.Solid, rule.Points[0].At, means => means.Requestor),
         Curve("leader", color: 0, CurveLine.Dotted, rule.Points[^1].At, means => means.Leader),
@@ -102,8 +95,7 @@ internal sealed class Fig8() : PaymentFigure(
     /// </summary>
     private Finding CheckSpeed(string rule, IEnumerable<Adaptation> plays)
     {
-        // A replication that never reaches cooperation counts as Rounds. High is the upper end of the confidence
-        // interval of the mean over replications.
+        // A replication that never reaches cooperation counts as Rounds.
         var isAlwaysReached = plays.All(play => play.RoundsToCooperate.High < Rounds);
         if (!isAlwaysReached)
         {

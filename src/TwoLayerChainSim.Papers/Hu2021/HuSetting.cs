@@ -10,12 +10,11 @@ internal static class HuSetting
     public const string Paper = "Hu et al. 2021 (arXiv:2110.08671)";
 
     /// <summary>
-    /// The name of the reading (interpretation) that swaps the server's and the device's curves, as the paper's text
-    /// seems to do.
+    /// The name of the reading that swaps the server's and the device's curves, as the paper's text seems to do.
     /// </summary>
     public const string Exchanged = "server and device exchanged";
 
-    // The axes of the data submission game. The unit "1" marks a dimensionless quantity.
+    // The axes of the data submission game.
     public static FigureAxis Utility { get; } = new("utility", "Maximized utility per period", Unit: "1");
 
     public static FigureAxis Loss { get; } =
@@ -46,9 +45,6 @@ internal static class HuSetting
         double Uniform(double low, double high) => low + (draws.NextDouble() * (high - low));
         return new DataSubmissionOptions
         {
-            // The edge server that buys a datum earns extra by leaking it, to the degree PrivacyLeakage. The datum's
-            // worth to the server is Reward + LeakageSlope × PrivacyLeakage + LeakageConstant. The server pays an
-            // offered "profit" plus a "value" that the device asks. MaxProfit and MaxValue are log-uniform.
             Reward = Uniform(5, 20),
             LeakageSlope = Uniform(0, 5),
             LeakageConstant = Uniform(0, 5),
@@ -56,7 +52,7 @@ internal static class HuSetting
             MaxValue = Math.Pow(10, Uniform(1, 2)),
             MaxProfit = Math.Pow(10, Uniform(1, 3)),
             SensingCost = Uniform(0, 5),
-            // The device's privacy loss per unit of value: 1 plus a log-uniform number from 0.1 to about 32.
+            // 1 plus a log-uniform number from 0.1 to about 32.
             LossPerValue = 1 + Math.Pow(10, Uniform(-1, 1.5)),
             ValueWeight = Uniform(0.05, 1),
         };

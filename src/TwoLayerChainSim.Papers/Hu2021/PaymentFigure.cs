@@ -8,8 +8,7 @@ namespace TwoLayerChainSim.Papers.Hu2021;
 /// <summary>Base class for Figs. 7 and 8 of Hu et al. 2021, which simulate the repeated payment game.</summary>
 /// <remarks>
 /// In each round the blockchain leader publishes a model or withholds it, and the task's requestor pays (cooperates) or
-/// does not. The requestor adapts its probability of cooperating; each adaptation rule is one reading (interpretation)
-/// of the paper.
+/// does not. The requestor adapts its probability of cooperating; each adaptation rule is one reading of the paper.
 /// </remarks>
 internal abstract class PaymentFigure(string id, string title, string source) : Reproduction(id, title, source)
 {
@@ -32,9 +31,7 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     public PaymentGameOptions Game { get; init; } = new();
 
     /// <summary>
-    /// The leader's zero-determinant strategy. It enforces a linear relation between the two players' long-run payoffs.
-    /// The slope of that relation (χ) is 2 by default. A second parameter (φ), 0.1 by default, scales the leader's
-    /// probabilities. The paper states neither value.
+    /// The leader's zero-determinant strategy. Default: slope χ = 2 and scale φ = 0.1. The paper states neither value.
     /// </summary>
     public ZeroDeterminantOptions ZeroDeterminant { get; init; } = new();
 
@@ -46,13 +43,9 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
 
     /// <summary>Simulates the game against a leader's strategy, for each rule and each initial probability.</summary>
     /// <param name="leader">The leader's probability of publishing after each outcome of the previous round.</param>
-    /// <returns>
-    /// One play per rule. A play holds an <c>Adaptation</c> for each initial probability: the simulated course of the
-    /// game, averaged over the replications.
-    /// </returns>
+    /// <returns>One reading per rule, with an <c>Adaptation</c> for each initial probability.</returns>
     protected Reading<Adaptation>[] Play(PerOutcome leader, ReproductionSettings settings)
     {
-        // The mix holds the probabilities of paying after a published and after a withheld model; both start equal.
         Adaptation Simulate(RequestorPolicy policy, double start) => Adaptation.Simulate(
             streams => new PaymentContract(Game, leader, policy, new RequestorMix(start, start), streams),
             start, Rounds, settings.Seed, settings.Replications);
@@ -67,7 +60,6 @@ internal abstract class PaymentFigure(string id, string title, string source) : 
     /// <param name="says">The claim, in one sentence.</param>
     /// <param name="statistic">A description of the statistic by which the claim is checked.</param>
     /// <param name="judge">Checks one rule, given its name and its simulation from each initial probability.</param>
-    /// <remarks>Each point of a play holds an initial probability and, as <c>At</c>, the simulation from it.</remarks>
     protected static Claim Claim(
         string source, string says, string statistic, Reading<Adaptation>[] plays,
         Func<string, IEnumerable<Adaptation>, Finding> judge) =>

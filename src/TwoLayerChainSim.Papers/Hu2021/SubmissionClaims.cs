@@ -36,10 +36,7 @@ internal static class SubmissionClaims
         return new Claim(
             "Sec. IV-B",
             "The pair v*(s), s* gives the maximized utilities",
-            // The claim holds if the published pair is within the bounds and optimal for over 99 % of the parameter
-            // sets. The test uses share.Low, the lower end of the share's confidence interval. In the text, "(exact)"
-            // means a Clopper-Pearson interval, and ηξ is the device's privacy loss per unit of value. The paper's
-            // formulas are defined only for ηξ > 1.
+            // In the text, "(exact)" means a Clopper-Pearson interval.
             "share of random parameters with ηξ > 1 for which it is within 0 ≤ v ≤ v̄, 0 ≤ s ≤ s̄ and best there; 95 % "
                 + "interval (exact)",
             Judge.That(Finding.AsPublished, share.Low > 0.99, FormatShare(share)));
@@ -51,8 +48,6 @@ internal static class SubmissionClaims
     /// </summary>
     public static Claim CheckTruthfulness(DataSubmissionOptions options, ReproductionSettings settings)
     {
-        // The shares of random parameter sets in which lying gains nothing (beyond rounding), if the server computes
-        // its offer exactly and if it uses the paper's formula.
         var exact = EstimateShare(settings, drawn =>
             ComputeLyingGain(drawn, reported => new SubmissionGame(reported).Solve().Profit) <= 1e-12);
         var published = EstimateShare(settings, drawn => ComputeLyingGain(drawn, PublishedOffer) <= 1e-12);
@@ -60,7 +55,6 @@ internal static class SubmissionClaims
         return new Claim(
             "Theorem IV.1",
             "The server gets the greatest utility only by acting on its real privacy leakage θ",
-            // The first finding prints the largest gain with the paper's parameters; the other two print the shares.
             "greatest gain of a reported θ in steps of 0.1 over the real one, at most 1e-12; share of random "
                 + "parameters without a gain",
             Judge.That(
@@ -84,7 +78,6 @@ internal static class SubmissionClaims
             "Sec. III",
             "The mechanism restrains leakage of private data by the server",
             "shape of the utility of the server against its privacy leakage θ: falls",
-            // Check that the curve of the exact utility falls as θ rises.
             new Shape(utilities).Judge(Finding.Exact, Course.Falls));
     }
 

@@ -16,8 +16,8 @@ internal readonly record struct Utilities(double Server, double Device)
     public Utilities Exchanged => new(Device, Server);
 
     /// <summary>
-    /// Returns the utilities at the paper's solution, which ignores the bounds on the two parts of the payment (the
-    /// server's offered "profit" and the device's asked "value"); null if the paper's formula is undefined.
+    /// Returns the utilities at the paper's solution, which ignores the bounds on the two parts of the payment; null if
+    /// the paper's formula is undefined.
     /// </summary>
     public static Utilities? Published(SubmissionGame game) => game.Published() is { } pair
         ? new Utilities(game.ServerUtility(pair.Value, pair.Profit), game.DeviceUtility(pair.Value, pair.Profit))

@@ -27,15 +27,12 @@ internal sealed class ContractFigure() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // "Ironing" forces the order: adjacent types whose frequencies would decrease get one common frequency.
         var published = CreateMenus(Finding.AsPublished, Contract.MakeUnironed);
         var ordered = CreateMenus("in order", Contract.Make);
         Menu[] all = [.. published, .. ordered];
         return new ReproductionResult(
             [PlotChoices(ordered[0].Contract, "kang2019-contract-choices"), PlotFrequencies(published, ordered)],
             [
-                // The conditions are individual rationality (IR: no worker loses), incentive compatibility (IC: each
-                // type prefers its own item), increasing order, the time limit and the budget.
                 new Claim(
                     "Eqs. (18), (19), Fig. 5",
                     "No worker loses, and every worker gets the most from the item of its own type",
@@ -64,7 +61,6 @@ internal sealed class ContractFigure() : Reproduction(
                 CheckPrinted("The utility of all workers is 2810", printed: 2_810, ordered, contract =>
                     contract.TotalWorkerUtility),
             ],
-            // Notes on the modelling choices, shown with the results.
             "The paper does not say which logarithm counts the local iterations, nor how the accuracies of the types "
                 + "lie in [0.2, 0.92]: evenly spaced here, and each claim is judged for three logarithms.");
     }
@@ -75,7 +71,6 @@ internal sealed class ContractFigure() : Reproduction(
         "Utility of workers by the item they choose",
         "Utility of workers of some types against the type for which the chosen item was made. Each is greatest at the "
             + "own type when the contract makes workers choose their own items.",
-        // The unit "1" marks a dimensionless number.
         new FigureAxis("item", "Item made for type", Unit: "1"),
         new FigureAxis("utility", "Utility of the worker", Unit: "1"),
         // Types are numbered from 1 here. A contract with a single type shows that one.
@@ -141,8 +136,6 @@ internal sealed class ContractFigure() : Reproduction(
         new(
             "Fig. 7", says, "the number, within a thousandth of the printed one",
             [
-                // Judge.Level checks that a value lies between low and high. "unstated" names inputs that the paper
-                // omits. Because of them, a value outside the range does not count as a contradiction.
                 .. menus.Select(menu => Judge.Level(
                     menu.Name, quantity(menu.Contract), low: printed * 0.999, high: printed * 1.001,
                     unstated: "accuracies and logarithm are not stated")),

@@ -42,7 +42,6 @@ internal sealed class ReputationFigure() : Reproduction(
                 PlotByGroup("income", "Weekly income (tokens)", permanentTrials, group => group.Income),
             ],
             [.. CompareSchemes(trials), .. CheckUnreliableWorkers(permanentTrials)],
-            // Notes on the modelling choices, shown with the results.
             $"At most {MaxReplications} replications; all schemes see the same workers and tasks.",
             "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of "
                 + "low-quality ones.");
@@ -52,10 +51,7 @@ internal sealed class ReputationFigure() : Reproduction(
         ReputationTrialOptions options, ReputationScheme scheme, ReproductionSettings settings) =>
         settings.Replicate(streams => new ReputationTrial(options, scheme, streams).Run(), MaxReplications);
 
-    /// <summary>
-    /// Plots the weekly reputations under each of the three reputation schemes. A reputation scheme is a way to compute
-    /// reputations from opinions.
-    /// </summary>
+    /// <summary>Plots the weekly reputations under each of the three reputation schemes.</summary>
     private static Figure PlotReputations(IReadOnlyList<ReputationWeek>[][] trials) => CurveChart.Create(
         "kang2019-reputation",
         "Reputation of workers that misbehave for some weeks",
@@ -106,7 +102,6 @@ internal sealed class ReputationFigure() : Reproduction(
                 says: "Misbehaviour costs more reputation under the multi-weight logic than under the traditional one",
                 subject: $"flippers in week {lastAttackWeek}, traditional minus multi-weight", lastAttackWeek,
                 week => week.LabelFlipper.Reputation, sign: 1),
-            // "After it" means after the misbehaviour has ended.
             Compare(
                 source: "Fig. 3", says: "After it the reputation comes back more slowly under the multi-weight logic",
                 subject: $"flippers in week {lastWeek}, traditional minus multi-weight", lastWeek,
@@ -125,8 +120,6 @@ internal sealed class ReputationFigure() : Reproduction(
         {
             var differences = multiWeight.Select((trial, i) =>
                 sign * (reputation(unweighted[i][week - 1]) - reputation(trial[week - 1])));
-            // The reading names the interpretation of the paper that is checked. Here, both logics use the opinions
-            // that other publishers recommend.
             return new Claim(
                 source, says, $"mean reputation of {subject}, paired, with 95 % interval",
                 Judge.Positive(reading: "with recommendations", Estimate.OfMean([.. differences]), what: "difference"));
@@ -148,8 +141,8 @@ internal sealed class ReputationFigure() : Reproduction(
                 week => week.Honest.SelectionRate - week.LowQuality.SelectionRate),
         ];
 
-        // Checks that honest workers lead another group in the last week. The reading names the interpretation of the
-        // paper that is checked: a worker with a reputation below 0.5 is not selected.
+        // Checks that honest workers lead another group in the last week. A worker with a reputation below 0.5 is not
+        // selected.
         Claim ClaimGap(string says, string quantity, string group, Func<ReputationWeek, double> gap) => new(
             "Sec. VII", says, $"{quantity} in week {PermanentAttack.Weeks}, honest minus {group}, with 95 % interval",
             Judge.Positive(

@@ -7,9 +7,8 @@ namespace TwoLayerChainSim.Papers.Kim2018;
 /// mining delays each block, and fast mining causes forks.
 /// </summary>
 /// <remarks>
-/// In this paper, an epoch is one global round of learning. Claims are checked under two readings (interpretations).
-/// The first is the printed Eq. (9), which <c>Setting.AsPublished.EpochSeconds</c> computes. The second is Eq. (4) with
-/// the block's propagation in every mining attempt, which <c>Setting.EpochSeconds</c> computes.
+/// Claims are checked under two readings. The first is the printed Eq. (9). The second is Eq. (4) with the block's
+/// propagation in every mining attempt.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "kim2018/fig3", "Time of an epoch by the block generation rate",
@@ -47,14 +46,11 @@ internal sealed class Fig3() : Reproduction(
                     ]),
             ],
             [
-                // The epoch time must fall to a minimum and then rise again, under both readings.
                 new[] { published, exact }.Claim(
                     "Fig. 3a", "The time falls with the block generation rate to a least value and rises behind it",
                     Course.FallsThenRises, seconds => seconds),
                 CheckChannels(channels), CheckFormulas(settings), CheckProposition(), CheckBestRate(),
             ],
-            // Notes on the modelling choices, shown with the results. The "waiting time" is the fixed time from the
-            // beginning of an epoch to the start of mining.
             "Mean time of an epoch; the paper plots the total training time and does not state its number of epochs.",
             "All miners begin when the waiting time ends, as in the paper's approximation.");
     }
@@ -79,7 +75,6 @@ internal sealed class Fig3() : Reproduction(
     {
         var rate = Setting.OptimalRateHz;
         var simulated = SimulatedEpochs.EstimateSeconds(Setting, rate, settings);
-        // A formula passes if it is within three standard errors of the simulated mean.
         return new Claim(
             "Eq. (9)", "The formula gives the mean time of an epoch", $"{Judge.AgreementInWords} at the best rate",
             Judge.Agrees("as published, Eq. (9)", simulated, Setting.AsPublished.EpochSeconds(rate)),
@@ -112,10 +107,6 @@ internal sealed class Fig3() : Reproduction(
     /// <summary>
     /// Checks the best rate that the paper's figure shows. No printed formula yields it, so a miss counts as undecided.
     /// </summary>
-    /// <remarks>
-    /// <c>Judge.Level</c> checks that a value lies in a range. The argument <c>unstated</c> is the note that explains
-    /// why a miss is undecided.
-    /// </remarks>
     private Claim CheckBestRate() => new(
         "Fig. 3a", "At 10 dB the best rate is about 0.11 Hz", "best rate in Hz",
         Judge.Level(

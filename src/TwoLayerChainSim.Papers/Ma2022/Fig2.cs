@@ -7,10 +7,6 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 /// The reproduction of Fig. 2 of Ma et al. 2022 (BLADE-FL): accuracy by the differential privacy level ε, with constant
 /// and with decaying noise.
 /// </summary>
-/// <remarks>
-/// The results for each kind of noise are one <see cref="Reading{T}"/>, a list of points. In a point, <c>X</c> is ε and
-/// <c>At</c> holds the final accuracy of every replication.
-/// </remarks>
 internal sealed class Fig2() : Reproduction(
     "ma2022/fig2", "Accuracy by the privacy level ε, with constant and with decaying noise",
     $"{MaSetting.Paper}, Fig. 2")
@@ -21,8 +17,7 @@ internal sealed class Fig2() : Reproduction(
     {
         Reading<double[]> Sweep(string name, string decay)
         {
-            // "published" selects the noise formula of the code that the paper's authors released. The last note of the
-            // result, at the end of this method, states the formula.
+            // "published" selects the noise formula of the code that the paper's authors released.
             var runs = MaSetting.Run(settings, [.. Levels.Select(level => (string[])
             [
                 FormattableString.Invariant($"privacy.epsilon={level}"), $"privacy.decay={decay}",
@@ -52,7 +47,6 @@ internal sealed class Fig2() : Reproduction(
                     "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. "
                         + "Bands are 95 % intervals of the mean over replications.",
                     new FigureAxis("epsilon", "Privacy level ε", Unit: "1"), TrainingRuns.Accuracy,
-                    // The index selects the colour and the line: solid for constant noise, dashed for decaying noise.
                     readings.Select((reading, i) => CurveChart.Curve(
                         reading.Name, color: i, (CurveLine)i,
                         reading.Points.Select(point => (point.X, Estimate.OfMean(point.At)))))),
@@ -64,16 +58,14 @@ internal sealed class Fig2() : Reproduction(
                 new Claim(
                     "Fig. 2", "Noise that decays when the accuracy stops rising brings a higher accuracy at the same ε",
                     "accuracy with decaying minus that with constant noise, mean over ε, paired, with 95 % interval",
-                    // The finding's label says that the noise decays by the rule in the authors' released code. That
-                    // rule lowers the noise when the loss stops falling, although the claim speaks of the accuracy.
+                    // The released code lowers the noise when the loss stops falling, although the claim speaks of the
+                    // accuracy.
                     Judge.Positive(
                         "rule of the released code",
                         AverageOverLevels(readings[1]).PairedDifference(AverageOverLevels(readings[0])), "difference")),
             ],
-            // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
-            // T is the number of rounds, and updates are clipped to a norm of 10. The paper itself prints no formula.
-            // The note's last sentence warns that the formula gives too little noise for an ε as large as these.
+            // T is the number of rounds, and updates are clipped to a norm of 10.
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
                 + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
     }

@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Papers.Ma2022;
 /// </summary>
 /// <remarks>
 /// A round consists of local epochs and the mining of one block, so more rounds leave fewer epochs for each. θ is the
-/// time of an epoch divided by that of a block. A <see cref="Reading{T}"/> is a named series of points, and there is
-/// one per θ. Each point holds a number of rounds (X) and the loss of every replication (At).
+/// time of an epoch divided by that of a block. There is one reading per θ, with the loss of every replication at each
+/// number of rounds.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "ma2022/fig3", "Loss by the number of rounds in a fixed time for training and mining", $"{MaSetting.Paper}, Fig. 3")
@@ -34,9 +34,7 @@ internal sealed class Fig3() : Reproduction(
                 CheckOptimum(readings), CheckPrintedSplit(readings[0]), CheckRatioMatters(readings),
                 CheckClosedForm(readings),
             ],
-            // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
-            // "Step" is the learning rate.
             "T_sum = 200 and t_B = 2 as in the paper; each round trains as many epochs as fit; 20 samples per client, "
                 + "step 0.01, loss of the test set.");
     }
@@ -50,7 +48,6 @@ internal sealed class Fig3() : Reproduction(
         var runs = MaSetting.Run(settings, [.. rounds.Select(number => (string[])
         [
             $"episodes={number}", $"learning.local-epochs={MaxEpochs(ratio, number)}", "learning.samples-per-device=20",
-            // The proximal term penalises a local model's distance from the global one, as in FedProx.
             "learning.batch-size=10", "learning.learning-rate=0.01", "learning.proximal=0.01",
         ])]);
         return new Reading<double[]>(
@@ -62,7 +59,7 @@ internal sealed class Fig3() : Reproduction(
     private static int MaxEpochs(double ratio, int rounds) => Enumerable.Range(1, 1000).Last(
         epochs => ResourceSplit.MostRounds(TotalTime, BlockTime, ratio, epochs) >= rounds);
 
-    /// <summary>Plots one curve per θ. The unit "1" marks a number without dimension.</summary>
+    /// <summary>Plots one curve per θ.</summary>
     private static Figure PlotLosses(Reading<double[]>[] readings) => CurveChart.Create(
         "ma2022-fig3", "Loss by the number of rounds",
         "Loss of the global model at the end of a fixed time against the number of rounds into which it is divided, "
@@ -110,7 +107,6 @@ internal sealed class Fig3() : Reproduction(
     /// Checks the paper's optimum of 14 rounds with 15 epochs each: whether it fits into the total time at two values
     /// of θ, and whether 14 is the best number of rounds in the simulation.
     /// </summary>
-    /// <remarks>In the output, "in runs" means "in the simulation", as opposed to a calculation.</remarks>
     private static Claim CheckPrintedSplit(Reading<double[]> reading)
     {
         return new Claim(
@@ -147,11 +143,9 @@ internal sealed class Fig3() : Reproduction(
         return new Claim(
             // The source cited for this claim is a separate preprint, not the paper that has Fig. 3.
             "arXiv 2101.06905", "The best number of rounds follows from a bound of the loss",
-            // This text summarises the test that the remarks above describe. A "closed form" is the formula for K.
             "closed form derived from the bound of Wang 2019, fitted at θ = 0.4: at θ = 2 next to the best "
                 + "number in runs",
-            // Judge.Level checks that a value lies between low and high. The note "unstated" makes a miss count as
-            // undecided instead of contradicted, because the formula is not the authors' own.
+            // A miss counts as undecided, because the formula is not the authors' own.
             Judge.Level(
                 "derived", ResourceSplit.BestRounds(TotalTime, predictedEpochTime, BlockTime, fittedX),
                 low: sweptRounds[Math.Max(0, best - 1)], high: sweptRounds[Math.Min(sweptRounds.Count - 1, best + 1)],

@@ -17,8 +17,6 @@ internal sealed class Fig4() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // Run three configurations, in the order of the names below. Each is a list of overrides of the paper's
-        // scenario; the first list is empty.
         var runs = MaSetting.Run(settings, [], Lazy, [.. Lazy, "aggregation.check=watermark"]);
         string[] names = ["no lazy client", "lazy clients", "lazy clients, watermarks"];
         double[][] finalAccuracies = [.. runs.Select(run => run.GetFinalValues(report => report.Accuracy))];
@@ -43,13 +41,10 @@ internal sealed class Fig4() : Reproduction(
                 new Claim(
                     "Fig. 4", "30 % lazy clients cost 20 % of the accuracy",
                     "the share that is lost, within 0.15 to 0.25",
-                    // The paper used other data and models. The argument "unstated" is a note that says so. With such a
-                    // note, a result outside the range counts as undecided instead of contradicted.
                     Judge.Level(
                         FindingLabel, 1 - (lazy.Average() / honest.Average()), low: 0.15, high: 0.25,
                         unstated: "data and models are others")),
             ],
-            // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings));
     }
 

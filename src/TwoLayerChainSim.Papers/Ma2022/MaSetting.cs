@@ -8,8 +8,7 @@ internal static class MaSetting
     /// <summary>The citation of the paper.</summary>
     public const string Paper = "Ma et al. 2022 (IEEE Computational Intelligence Magazine 17(3))";
 
-    // The 20 clients are 4 cells of 5 devices. Each client's data consists of 4 slices ("shards") of the samples sorted
-    // by label, so it has about 4 classes.
+    // Each client's data consists of 4 slices of the samples sorted by label, so it has about 4 classes.
     private const string Scenario = """
         scheme: blade-fl
         episodes: 15
@@ -28,7 +27,7 @@ internal static class MaSetting
 
     /// <summary>Returns the note on how the scenario differs from the paper's.</summary>
     public static string DescribeDeviations(ReproductionSettings settings) =>
-        // Images names the data set in use, such as "Generated digits". The limit of 5 is TrainingRuns.MaxReplications.
+        // The limit of 5 is TrainingRuns.MaxReplications.
         $"{settings.Images} instead of Fashion-MNIST and CIFAR-10; 20 clients with 4 classes each; at most 5 "
             + $"replications.";
 

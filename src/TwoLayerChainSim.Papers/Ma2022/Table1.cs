@@ -27,8 +27,7 @@ internal sealed class Table1() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // With a stake (deposit) of 0, detected clients lose nothing and keep taking part. The counts call lazy clients
-        // "malicious".
+        // With a stake of 0, detected clients lose nothing and keep taking part.
         var runsBySnr = MaSetting.Run(settings, [.. Printed.Select(row => (string[])
         [
             "episodes=5", "attacks.malicious-fraction=0.3", "attacks.update-attack=copy", "aggregation.check=watermark",
@@ -54,17 +53,13 @@ internal sealed class Table1() : Reproduction(
                     "Share of the lazy clients that are found, against the power of an update over that of its "
                         + "watermark: in runs, as printed, and by theory if only 70 parameters were independent.",
                     new FigureAxis("snr", "Update over watermark", "dB"),
-                    // The unit "1" marks a dimensionless quantity.
                     new FigureAxis("detection_rate", "Lazy clients found", Unit: "1") { Lowest = 0, Highest = 1 },
-                    // "In runs" means simulated, and "printed" means the paper's table.
                     CurveChart.Curve(
                         "in runs", color: 0, CurveLine.Solid, Printed.Zip(detected, (row, rate) => (row.Snr, rate))),
                     CurveChart.Curve("printed", color: 1, CurveLine.Dashed, Printed),
                     CurveChart.Curve("theory, 70 parameters", color: 2, CurveLine.Dotted, Theory(EffectiveParameters))),
             ],
             [
-                // A claim has its place in the paper, its statement, its criterion and its checks. Judge.That checks a
-                // condition, and Judge.Level checks that a value is in a range. Their first argument labels the check.
                 new Claim(
                     "Table I", "At 3 dB nearly all lazy clients are found",
                     "share of the lazy clients that are found, at least 0.99",
@@ -85,7 +80,6 @@ internal sealed class Table1() : Reproduction(
                             falseAlarms, (row, rate) => Judge.That($"{row.Snr} dB", rate.Mean == 0, Judge.Text(rate))),
                     ]),
             ],
-            // Notes on the modelling choices, shown with the results.
             MaSetting.DescribeDeviations(settings),
             // The simulator looks for each client's watermark separately in each update. The paper's detection formula
             // sums over all watermarks instead.

@@ -41,7 +41,6 @@ internal sealed class Eq3() : Reproduction(
         var rounds =
             rates.Select(rate => (rate, Time: SimulatedEpochs.EstimateSeconds(Setting, rate, settings))).ToArray();
 
-        // A Reading is one interpretation of the paper. It holds the predicted time at each rate.
         var published = new Reading<double>(Finding.AsPublished, rates, rate => PredictRound(rate, propagation: 0));
         var withPropagation =
             new Reading<double>(WithPropagation, rates, rate => PredictRound(rate, Setting.BlockTransferSeconds));
@@ -88,8 +87,6 @@ internal sealed class Eq3() : Reproduction(
                     CurveChart.Curve("simulated", color: 2, CurveLine.Dotted, blocks)),
             ],
             [
-                // Judge.Agrees requires a formula to be within three standard errors of the simulated mean.
-                // A point's At is the time that the formula predicts.
                 new Claim(
                     "Eq. (3)", "A round takes (τ_out + T_g) / (1 − p_fork) + τ_global + τ_gdn",
                     $"{Judge.AgreementInWords} at 0.4 Hz",
@@ -98,8 +95,6 @@ internal sealed class Eq3() : Reproduction(
                     Judge.Agrees(
                         withPropagation.Name, rounds[checkedRateIndex].Time,
                         withPropagation.Points[checkedRateIndex].At)),
-
-                // Under each reading, the predicted time must first fall and then rise as the rate grows.
                 new[] { published, withPropagation }.Claim(
                     "Sec. IV-A", "There is a block arrival rate with the least delay", Course.FallsThenRises,
                     seconds => seconds),
@@ -116,9 +111,7 @@ internal sealed class Eq3() : Reproduction(
                     new Shape(blocks.Select(block => (block.Size, block.Time.Mean!.Value)))
                         .Judge("simulated", Course.FallsThenRises)),
             ],
-            // Notes on the modelling choices, shown with the results.
             "τ_out, T_g, p_fork and the transfers are those of BlockFL with its defaults: the survey gives no numbers.",
-            // Why M/M/1 fits and M/M/c does not: all miners work on the same block, not on separate ones.
             "Miners who race for one block are one server, however many they are.");
     }
 

@@ -24,14 +24,13 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
         var queue = new BatchQueue<(int Number, SimTime Arrived)>(simulator, new BatchLimits(BlockSize));
         var miners = new PowMiners(
             RatesHz: [.. Enumerable.Repeat(BlocksHz / Miners, Miners)],
-            Propagation: (_, _) => SimDuration.Zero, // A block reaches the other miners instantly.
+            Propagation: (_, _) => SimDuration.Zero,
             Streams: [.. Enumerable.Range(0, Miners).Select(miner => streams.Stream("queue-mining", miner))]);
         var race = new PowRace(simulator, miners);
         var arrivals = streams.Stream("update-arrivals");
         var measuredCount = 0;
         var totalSeconds = 0.0;
 
-        // Generate updates.
         simulator.Spawn(async () =>
         {
             for (var number = 0; measuredCount < MeasuredUpdates; number++)
@@ -46,8 +45,6 @@ internal sealed record UpdateQueue(double ArrivalsHz, double BlocksHz, int Miner
         {
             while (measuredCount < MeasuredUpdates)
             {
-                // Take waits for a full block of updates. The race starts all miners now and ends when one finds the
-                // block. Leave then removes the updates from the queue.
                 var block = await queue.Take();
                 await race.Run([.. Enumerable.Repeat(simulator.Now, Miners)]);
                 queue.Leave(block);

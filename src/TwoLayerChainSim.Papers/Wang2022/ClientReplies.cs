@@ -11,8 +11,8 @@ internal static class ClientReplies
     private static readonly PaymentBounds Unbounded = new(double.PositiveInfinity, double.PositiveInfinity);
 
     /// <summary>
-    /// Returns the client's replies along a figure's x axis under two readings (interpretations): first by the paper's
-    /// formula, Theorem 3.1, then by exact maximisation of its utility.
+    /// Returns the client's replies along a figure's x axis under two readings: first by the paper's formula, Theorem
+    /// 3.1, then by exact maximisation of its utility.
     /// </summary>
     /// <param name="getPrices">Returns the prices at a position of the figure's x axis.</param>
     public static Reading<ClientReply>[] Replies(

@@ -11,8 +11,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// A client is a device that trains and mines. Each side plays the paper's strategy (Theorem 3.1 for clients, Theorem
-/// 3.2 for the owner), a random one, or its exact optimum. A claim gets one finding per reading (interpretation) of the
-/// paper: <c>AsPublished</c> uses the paper's formulas, and <c>Exact</c> uses the exact optima.
+/// 3.2 for the owner), a random one, or its exact optimum.
 /// </remarks>
 internal sealed class Fig2() : Reproduction(
     "wang2022/fig2", "Utilities for four pairs of strategies, by the number of clients", $"{WangSetting.Paper}, Fig. 2")
@@ -28,7 +27,6 @@ internal sealed class Fig2() : Reproduction(
         int[] clientCounts =
             [.. Enumerable.Range(1, Setting.Clients / ClientCountStep).Select(i => i * ClientCountStep)];
 
-        // Each item holds the utilities of all pairs of strategies at one number of clients.
         var pairs = clientCounts.Select(clients => StrategyPairs.Compute(Setting, clients, settings)).ToArray();
         return new ReproductionResult(
             [PlotUtilities(clientCounts, pairs, isOwner: false), PlotUtilities(clientCounts, pairs, isOwner: true)],
@@ -39,9 +37,8 @@ internal sealed class Fig2() : Reproduction(
                 CheckMiningBound(),
                 CheckIdenticalClients(),
             ],
-            // Notes shown with the results. ψ is the mining work, and f(x) the worth of a model trained with work x.
+            // ψ is the mining work, and f(x) the worth of a model trained with work x.
             "ψ = 5 GHz min and f(x) = x: the paper states neither.",
-            // A payment above the client's share of the budget is reduced to that share.
             "Random strategies are uniform over what is feasible, and payments are cut at the bounds of the budget "
                 + "unless a row says otherwise: the paper defines neither.");
     }
@@ -62,8 +59,6 @@ internal sealed class Fig2() : Reproduction(
                 + "mean over replications.",
             new FigureAxis("clients", "Number of clients", Unit: "1"),
             WangSetting.Utility,
-            // Each label reads "client strategy - owner strategy". A property whose name mentions only one side, such
-            // as RandomClient, has the paper's strategy on the other side.
             Plot("Thm 3.1 - Thm 3.2", color: 0, CurveLine.Solid, pair => pair.Published),
             Plot("random - Thm 3.2", color: 1, CurveLine.Dotted, pair => pair.RandomClient),
             Plot("Thm 3.1 - random", color: 2, CurveLine.Dotted, pair => pair.RandomOwner),
@@ -81,7 +76,6 @@ internal sealed class Fig2() : Reproduction(
             "Fig. 2, left",
             "Clients get the most when both sides play their optimal strategies",
             $"total client utility {at}: both optimal against the best of the other pairs",
-            // Judge.Best checks that its first value is at least as high as each of the named alternatives.
             Judge.Best(
                 Finding.AsPublished, last.Published.Clients,
                 ("random clients, optimal owner", last.RandomClient.Clients),
@@ -117,7 +111,6 @@ internal sealed class Fig2() : Reproduction(
     {
         var last = pairs[^1];
 
-        // Judge.Level checks that a value lies between low and high.
         yield return new Claim(
             "Fig. 2, left",
             "The clients' total utility comes near the top of the axis, 1200",
@@ -127,7 +120,7 @@ internal sealed class Fig2() : Reproduction(
                 "exact clients, Theorem 3.2 prices, cut at the budget", last.ExactClient.Clients.Mean!.Value, low: 1000,
                 high: 1200));
         // The function f gives the worth of the model. Because the paper omits it, a value outside the range does not
-        // contradict the paper. Judge.Level then reports "not reproducible" with this note.
+        // contradict the paper.
         const string unstated = "f is not stated, f(x) = x here";
         yield return new Claim(
             "Fig. 2, right",
@@ -140,12 +133,9 @@ internal sealed class Fig2() : Reproduction(
     /// <summary>Checks whether other prices give the owner more than those of Theorem 3.2.</summary>
     private Claim CheckTheorem32(StrategyPairs last)
     {
-        // The bounds limit one client's payments when all clients share the budget equally.
         var bounds = Setting.EqualBounds(Setting.Clients);
 
         // Theorem 4.1 gives the prices of an owner who does not know the clients' work (incomplete information).
-        // A LeaderRule is a pricing rule of the owner, and Quote returns its prices. Reply returns a client's response.
-        // Setting.Client holds the parameters of one client; all clients are identical.
         var incomplete = LeaderRule.PublishedIncomplete.Quote(Setting.Client, bounds)!.Value;
         var reply = ClientRule.Published.Reply(Setting.Client, incomplete, bounds);
 
@@ -199,7 +189,6 @@ internal sealed class Fig2() : Reproduction(
     /// </remarks>
     private Claim CheckIdenticalClients()
     {
-        // Setting.Training is one client's training work in GHz min.
         const int identicalClients = 10;
         var works = Enumerable.Repeat(Setting.Training, identicalClients).ToArray();
         var game = new ContributionGame(works, new ContributionOptions { TargetGhzMin = Setting.Training });

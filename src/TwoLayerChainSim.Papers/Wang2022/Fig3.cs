@@ -8,14 +8,14 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// their work, by the amount of training work μ and mining work ψ.
 /// </summary>
 /// <remarks>
-/// The game is played under three interpretations, called readings:
+/// The game is played under three readings:
 /// <list type="number">
 /// <item>As published, with complete information: the owner knows the work and prices it by Theorem 3.2.</item>
 /// <item>As published, with incomplete information: clients report their work, and Theorem 4.1 prices it.</item>
 /// <item>Exact: both sides play their true optimum instead of the paper's formulas.</item>
 /// </list>
 /// In the first two, clients choose their CPU frequencies by Theorem 3.1. The function f gives the worth of a model
-/// that is trained with work x; here f(x) = x. One GHz min is the work of one minute at 1 GHz.
+/// that is trained with work x; here f(x) = x.
 /// </remarks>
 internal sealed class Fig3() : Reproduction(
     "wang2022/fig3", "Utilities by the work of training and of mining", $"{WangSetting.Paper}, Fig. 3")
@@ -35,7 +35,6 @@ internal sealed class Fig3() : Reproduction(
                 PlotUtilities("mining", WangSetting.MiningWork, byMining),
             ],
             [.. CheckClaims(byTraining, byMining), CheckTruthfulness()],
-            // Notes on the modelling choices, shown with the results.
             "50 clients with the same work share the budget equally; the work that is not swept is 2.5 GHz min; f(x) = "
                 + "x. The paper states none of them for this figure. Client utilities are those of all clients "
                 + "together.");
@@ -71,7 +70,7 @@ internal sealed class Fig3() : Reproduction(
 
     private static Claim[] CheckClaims(Reading<Utilities>[] byTraining, Reading<Utilities>[] byMining)
     {
-        const int Complete = 0, Incomplete = 1, Exact = 2; // The indices of the readings that Sweep returns.
+        const int Complete = 0, Incomplete = 1, Exact = 2;
 
         // The owner's utility with incomplete information minus that with complete information, at every point of both
         // sweeps. If knowledge never harms the owner, none of these is positive.
@@ -80,8 +79,6 @@ internal sealed class Fig3() : Reproduction(
                 readings[Incomplete].Points, (complete, incomplete) => incomplete.At.Owner - complete.At.Owner))
             .ToArray();
 
-        // Each claim has three texts: its place in the paper, its statement, and the statistic that checks it.
-        // Course is the shape that the paper claims for a curve.
         return
         [
             byTraining.Claim(

@@ -8,10 +8,9 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// minute of training and of mining.
 /// </summary>
 /// <remarks>
-/// A sweep varies one price and keeps the other fixed. The client replies to the prices by choosing its processor
-/// frequencies. Each sweep is computed under two readings (interpretations). Reading 0 uses the reply of the paper's
-/// Theorem 3.1, and reading 1 uses the client's exact optimum. Each point of a reading holds a price (X) and the reply
-/// to it (At). μ and ψ are the training and mining work. f(x) is the worth of a model trained with the work x.
+/// A sweep varies one price and keeps the other fixed. Each sweep is computed under two readings. Reading 0 uses the
+/// reply of the paper's Theorem 3.1, and reading 1 uses the client's exact optimum. μ and ψ are the training and mining
+/// work. f(x) is the worth of a model trained with the work x.
 /// </remarks>
 internal sealed class Fig4() : Reproduction(
     "wang2022/fig4", "Utilities by the unit prices of training and of mining", $"{WangSetting.Paper}, Fig. 4")
@@ -26,7 +25,6 @@ internal sealed class Fig4() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The prices are evenly spaced, from above 0 up to MaxPrice.
         var prices = WangSetting.Positions(MaxPrice, count: 40);
         var byTraining = Setting.Client.Replies(prices, price => new Prices(price, OtherPrice));
         var byMining = Setting.Client.Replies(prices, price => new Prices(OtherPrice, price));
@@ -36,8 +34,6 @@ internal sealed class Fig4() : Reproduction(
                 PlotUtilities("mining", WangSetting.MiningPrice, byMining),
             ],
             [.. CheckClaims(byTraining, byMining), CheckTheorem31()],
-            // Notes on the modelling choices, shown with the results. The paper gives none of these values. One GHz min
-            // is the work of a 1 GHz processor in one minute.
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"One client with μ = 10 and ψ = 5 GHz min, the other price {OtherPrice} per min, f(x) = x: "
@@ -58,14 +54,12 @@ internal sealed class Fig4() : Reproduction(
 
     private Claim[] CheckClaims(Reading<ClientReply>[] byTraining, Reading<ClientReply>[] byMining) =>
     [
-        // Each claim is checked under both readings. Course.Rises claims that a quantity's curve rises.
         byTraining.Claim(
             "Fig. 4, left", "The utility of the model owner rises with the unit price of training", Course.Rises,
             GetOwnerUtility),
         new Claim(
             "Fig. 4, left",
             "The utility of a client does not grow much with the unit price of training",
-            // The upper half of the price range may bring at most a quarter of the utility's growth.
             "share of its growth over the sweep that the second half of the sweep brings, at most 0.25",
             [.. byTraining.Select(CheckSaturation)]),
         byMining.Claim(

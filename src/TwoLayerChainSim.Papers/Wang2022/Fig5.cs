@@ -10,14 +10,14 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// </summary>
 /// <remarks>
 /// Each client trains and mines, and the owner pays for both. The paper leaves open how the budget is shared among the
-/// clients, so there are four readings (interpretations). Three use the paper's formulas, with equal shares, shares by
-/// work, or shares by Shapley value (a client's mean marginal contribution). The fourth, "exact", has equal shares, and
-/// the owner and the clients use their true optima instead of the formulas.
+/// clients, so there are four readings. Three use the paper's formulas, with equal shares, shares by work, or shares by
+/// Shapley value. The fourth, "exact", has equal shares, and the owner and the clients use their true optima instead of
+/// the formulas.
 /// </remarks>
 internal sealed class Fig5() : Reproduction(
     "wang2022/fig5", "Unit prices and CPU frequencies by the work of training", $"{WangSetting.Paper}, Fig. 5")
 {
-    /// <summary>The largest training work of a client. One GHz min is one minute of computing at 1 GHz.</summary>
+    /// <summary>The largest training work of a client.</summary>
     private const double MaxWorkGhzMinutes = 5;
 
     /// <summary>The game's parameters. Default: those of the paper.</summary>
@@ -25,12 +25,8 @@ internal sealed class Fig5() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        // The training works are evenly spaced up to the maximum. Each client has one of them, so the clients are the
-        // points of the x axis.
+        // Each client has one of these works, so the clients are the points of the x axis.
         var works = WangSetting.Positions(MaxWorkGhzMinutes, Setting.Clients);
-
-        // The leader is the model owner. PublishedComplete is the paper's pricing rule for complete information, where
-        // the owner knows each client's work.
         var (published, exact) = (LeaderRule.PublishedComplete, LeaderRule.Exact);
         Reading<Trade>[] readings =
         [
@@ -53,7 +49,7 @@ internal sealed class Fig5() : Reproduction(
                     trade => trade.Reply.TrainingGhz),
             ],
             [.. CheckClaims(readings), CheckShares(works), CheckContributions()],
-            // Notes shown with the results. ψ is the mining work; Eq. (5) defines the value of a set of clients.
+            // ψ is the mining work; Eq. (5) defines the value of a set of clients.
             "50 clients with works of training 0.1, 0.2, ..., 5 GHz min and ψ = 5 GHz min. How shares depend on the "
                 + "work is open in the paper, so each reading of Eq. (5) is judged.",
             "Clients whose Shapley value is not positive get nothing and have no price; Fig. 5 shows the others.");
@@ -157,7 +153,6 @@ internal sealed class Fig5() : Reproduction(
         readings.Claim(
             "Fig. 5, left", "The frequency of training rises with the work of training", Course.Rises,
             trade => trade.Reply.TrainingGhz),
-        // The next two claims compare with the axis ranges of the paper's figure.
         new Claim(
             "Fig. 5, right", "Prices stay within the axis, 0 to 10", "greatest price of training",
             [
@@ -176,10 +171,7 @@ internal sealed class Fig5() : Reproduction(
             [.. readings.Select(CheckMiningIsSteady)]),
     ];
 
-    /// <summary>
-    /// Returns the least and the greatest value of a quantity over all clients. <c>At</c> is the trade at one point of
-    /// the x axis.
-    /// </summary>
+    /// <summary>Returns the least and the greatest value of a quantity over all clients.</summary>
     private static (double Min, double Max) GetRange(Reading<Trade> reading, Func<Trade, double> quantity) =>
         (reading.Points.Min(point => quantity(point.At)), reading.Points.Max(point => quantity(point.At)));
 

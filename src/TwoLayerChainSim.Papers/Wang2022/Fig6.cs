@@ -8,10 +8,8 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// per minute of training.
 /// </summary>
 /// <remarks>
-/// A client's reply is the pair of frequencies that it chooses at given prices. A sweep computes the replies over a
-/// range of training prices, in two ways called readings. Reading 0 follows the paper's Theorem 3.1. Reading 1 is the
-/// client's exact optimum. ρ is the chip constant, which scales the cost of energy. ψ is the number of CPU cycles that
-/// mining needs, in GHz min (1 GHz for one minute). pm is the price of mining.
+/// A sweep computes the client's replies over a range of training prices. Reading 0 follows the paper's Theorem 3.1.
+/// Reading 1 is the client's exact optimum. ρ is the chip constant, ψ the mining work, and pm the price of mining.
 /// </remarks>
 internal sealed class Fig6() : Reproduction(
     "wang2022/fig6", "CPU frequencies by the unit price of training", $"{WangSetting.Paper}, Fig. 6")
@@ -43,7 +41,7 @@ internal sealed class Fig6() : Reproduction(
                 statedChip.Claim(
                     "Fig. 6", "The frequency of mining falls with the unit price of training", Course.Falls,
                     ClientReplies.MiningGhz),
-                // The paper's figure has an axis of 0 to 5 GHz. Index 0 is Theorem 3.1 and index 1 the exact optimum.
+                // Index 0 is Theorem 3.1 and index 1 the exact optimum.
                 new Claim(
                     "Fig. 6",
                     "Frequencies stay within the axis, 0 to 5 GHz",
@@ -52,7 +50,6 @@ internal sealed class Fig6() : Reproduction(
                     CheckAxis(Setting.ChipConstant, statedChip[1])),
                 CheckTheorem31(secondChip[0].Points),
             ],
-            // Notes on the modelling choices, shown with the results.
             FormattableString.Invariant(
                 $"ψ = {Setting.Mining} GHz min and pm = {MiningPrice} per min: the paper states neither."),
             string.Create(
@@ -79,7 +76,6 @@ internal sealed class Fig6() : Reproduction(
             readings[1].Curve("mining, exact", color: 1, CurveLine.Dashed, ClientReplies.MiningGhz));
 
     /// <summary>Checks that the training frequency at the sweep's highest price is between 0 and 5 GHz.</summary>
-    /// <remarks>A point's <c>At</c> is the client's reply at that price.</remarks>
     private static Finding CheckAxis(double chip, Reading<ClientReply> reading) =>
         Judge.Level(
             FormattableString.Invariant($"{reading.Name}, ρ = {chip}"), reading.Points[^1].At.TrainingGhz, low: 0,
@@ -89,10 +85,6 @@ internal sealed class Fig6() : Reproduction(
     /// Checks that the reply of Theorem 3.1 never mines at a loss. The paper's Eq. (9) requires the price of mining to
     /// cover its energy. Prices at which training alone uses up the deadline are not counted.
     /// </summary>
-    /// <remarks>
-    /// "Both payments" are those for training and for mining. <c>AsPublished</c> names the reading that uses the
-    /// paper's formulas as printed.
-    /// </remarks>
     private Claim CheckTheorem31(IReadOnlyList<(double Price, ClientReply Reply)> points)
     {
         var losing =
@@ -105,7 +97,6 @@ internal sealed class Fig6() : Reproduction(
                 $"prices of the sweep at which mining runs at a loss, Eq. (9), with ρ = {SecondChipConstant}: none"),
             Judge.That(
                 Finding.AsPublished, losing.Length == 0,
-                // Prints how many of the counted prices give a loss, and the highest such price.
                 $"at a loss at {losing.Length} of {points.Count - late} prices that leave time, the greatest "
                     + Judge.Text(losing.DefaultIfEmpty(0).Max())));
     }

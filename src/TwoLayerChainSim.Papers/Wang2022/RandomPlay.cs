@@ -32,9 +32,7 @@ internal static class RandomPlay
             {
                 var forTraining = prices.TrainingPerMinute * training;
                 var forMining = prices.MiningPerMinute * mining;
-                // Every reply needs a kind. Interior normally means that the best split of the deadline lies between
-                // its extremes. A random reply is not the best one, so here the kind only says that the client takes
-                // part.
+                // A random reply is no optimum, so the kind Interior only says that the client takes part.
                 return ClientReply.Paid(
                     ReplyKind.Interior,
                     work,

@@ -32,7 +32,7 @@ internal sealed record StrategyPairs(
     /// <summary>Computes the utilities of all pairs.</summary>
     public static StrategyPairs Compute(WangSetting setting, int clients, ReproductionSettings settings)
     {
-        var work = setting.Client; // The workload, deadline and CPU of one client.
+        var work = setting.Client;
         var bounds = setting.EqualBounds(clients);
 
         // The published prices are those of Theorem 3.2, after correcting a misprinted exponent of the chip's energy
@@ -44,7 +44,6 @@ internal sealed record StrategyPairs(
         {
             var reply = strategy.Reply(work, prices, bounds);
 
-            // ClientUtility is the reply's utility, except that a rounding error around 0 becomes exactly 0.
             return new PairUtility(
                 ToExactEstimate(clients * WangSetting.ClientUtility(reply)),
                 ToExactEstimate(clients * setting.OwnerUtility(work, reply)));
@@ -57,7 +56,6 @@ internal sealed record StrategyPairs(
         ClientReply AgainstRandom(ClientRule strategy, RandomStream draws) =>
             RandomPlay.DrawPrices(work, published, bounds, strategy, draws).Reply;
 
-        // ClientRule.Capped maximises a client's utility when its payments are cut at the bounds.
         return new StrategyPairs(
             Published: PlayOnce(ClientRule.Published, published),
             ExactClient: PlayOnce(ClientRule.Capped, published),

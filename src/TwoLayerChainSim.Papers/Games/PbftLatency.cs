@@ -8,11 +8,8 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The game kind <c>pbft-timing</c>: the time of one PBFT round on a block of model updates, for each combination of a
 /// number of blockchain nodes and a number of edge servers.
 /// </summary>
-/// <remarks>
-/// The time ends when the task's requestor has f+1 replies. A setting's source gives the paper's value in parentheses;
-/// "[P]" marks a choice made by this project.
-/// </remarks>
-internal sealed class PbftTimes() : Game(
+/// <remarks>The time ends when the task's requestor has f+1 replies.</remarks>
+internal sealed class PbftLatency() : Game(
     "pbft-timing", "How long blockchain nodes take to agree on a block of edge servers' updates", Hu)
 {
     private const string Hu = "Hu et al. 2021, Fig. 6";
@@ -20,8 +17,6 @@ internal sealed class PbftTimes() : Game(
     /// <summary>The maximum number of curves in the figure. The table still lists every combination.</summary>
     private const int MaxCurves = 5;
 
-    // By default, each node has its own machine. In the two other modes, all nodes share one machine. In one of these,
-    // every vote also carries the whole block.
     [Setting("What the nodes share", "[P]")]
     public PbftTimingMode Mode { get; init; }
 
@@ -44,7 +39,6 @@ internal sealed class PbftTimes() : Game(
         var (first, last) = (times[0], times[^1]);
         List<string> findings =
         [
-            // Compares the first combination with the last: "From <n> nodes and <s> edge servers to <n> and <s> ...".
             $"From {first.Nodes} nodes and {first.EdgeServers} edge servers to {last.Nodes} and {last.EdgeServers} the "
                 + $"requestor waits {Judge.Text(first.Times.ReplyQuorum.TotalSeconds)} to "
                 + $"{Judge.Text(last.Times.ReplyQuorum.TotalSeconds)} s for f+1 replies.",
@@ -70,7 +64,6 @@ internal sealed class PbftTimes() : Game(
                 point.Times.LastCommit.TotalSeconds,
                 point.Times.LeaderCommit.TotalSeconds, point.Times.Messages)),
         ])
-    // The first two columns together identify a row.
     { KeyColumns = 2 };
 
     /// <summary>Plots the time against one of the two numbers, with a curve for each value of the other.</summary>
@@ -83,7 +76,6 @@ internal sealed class PbftTimes() : Game(
                 isByNodes ? $"{points.Key} edge servers" : $"{points.Key} nodes", color: i, CurveLine.Solid,
                 points.Select(point => (GetX(point), point.Times.ReplyQuorum.TotalSeconds))));
 
-        // The unit "1" marks a number without dimension.
         return CurveChart.Create(
             "times", "Time of the consensus",
             "Time until f+1 replies have reached the requestor.",
@@ -95,6 +87,5 @@ internal sealed class PbftTimes() : Game(
     }
 
     /// <summary>One combination of the two numbers, with the times of its PBFT round.</summary>
-    /// <remarks>The type of <c>Times</c> is the model's result, which has the same name as this game.</remarks>
-    private readonly record struct Point(int Nodes, int EdgeServers, Model.Incentives.PbftTiming.PbftTimes Times);
+    private readonly record struct Point(int Nodes, int EdgeServers, PbftTimes Times);
 }
