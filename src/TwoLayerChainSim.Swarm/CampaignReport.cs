@@ -31,14 +31,13 @@ internal sealed class CampaignReport(int failuresMax)
     public long Decisions { get; private set; }
 
     /// <summary>
-    /// The number of scenarios with each verdict (class of outcome), by protocol name. Each array is indexed by
+    /// The number of scenarios with each verdict, by protocol name. Each array is indexed by
     /// <see cref="SwarmVerdict"/>.
     /// </summary>
     public SortedDictionary<string, long[]> Verdicts { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// For each probe (a rare situation that the campaign should cover), the number of scenarios that hit it and the
-    /// index of the first one (-1 for none).
+    /// For each probe, the number of scenarios that hit it and the index of the first one (-1 for none).
     /// </summary>
     public (SwarmProbe Probe, long Count, long First)[] Probes { get; } =
         [.. SwarmProbes.All.Select(probe => (probe, 0L, -1L))];
@@ -55,10 +54,7 @@ internal sealed class CampaignReport(int failuresMax)
     /// </summary>
     public ulong TraceHash { get; private set; }
 
-    /// <summary>
-    /// The share of inconclusive scenarios. Such a scenario decided nothing although a quorum was still possible. It
-    /// had more faults than the protocol tolerates, so the lack of a decision does not prove a bug.
-    /// </summary>
+    /// <summary>The share of inconclusive scenarios, whose verdict is <see cref="SwarmVerdict.Unknown"/>.</summary>
     public double UnknownShare => (double)Count(SwarmVerdict.Unknown) / Math.Max(1, Scenarios);
 
     public long Count(SwarmVerdict verdict) => Verdicts.Values.Sum(counts => counts[(int)verdict]);
@@ -160,8 +156,6 @@ internal static class CampaignTables
         [
             new("scenario", failure => failure.Number),
             new("protocol", failure => failure.Record.Protocol),
-            // Signature is a short text that identifies the kind of failure: the violated rule or, without a violation,
-            // the verdict.
             new("what is wrong", failure => failure.Result.Signature),
         ],
         report.Failures);

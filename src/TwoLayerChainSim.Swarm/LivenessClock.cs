@@ -75,11 +75,11 @@ internal sealed class LivenessClock(SwarmRecord record, int faults)
     /// </summary>
     private static long GetHealTimeUs(SwarmRecord record)
     {
-        var partitionEnds = record.Partitions.Where(partition => partition.StopUs != PartitionEpisode.Never)
+        var partitionEnds = record.Partitions.Where(partition => partition.StopUs != PartitionPeriod.Never)
             .Select(partition => partition.StopUs);
         var recoveries = record.Faults.Where(fault => fault is { IsByzantine: false, IsPermanentCrash: false })
             .Select(fault => fault.StopUs);
-        var permanentPartitionStarts = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never)
+        var permanentPartitionStarts = record.Partitions.Where(partition => partition.StopUs == PartitionPeriod.Never)
             .Select(partition => partition.StartUs);
         return partitionEnds.Concat(recoveries).Concat(permanentPartitionStarts).Append(record.HealUs).Max();
     }

@@ -10,10 +10,7 @@ namespace TwoLayerChainSim.Swarm;
 /// The YAML reader and writer for a C# record type that describes a campaign scenario or an item of it, such as a
 /// fault.
 /// </summary>
-/// <remarks>
-/// In this file, "record" means an instance of <typeparamref name="T"/>. Its fields are the writable scalar properties,
-/// which are found by reflection.
-/// </remarks>
+/// <remarks>The fields are the writable scalar properties, which are found by reflection.</remarks>
 /// <param name="defaults">The default values. Fields that equal them are not written.</param>
 internal sealed class RecordFields<T>(T defaults)
     where T : class
@@ -95,7 +92,7 @@ internal sealed class RecordFields<T>(T defaults)
             return false;
         }
 
-        // The old name may imply the value of a second field. Adds then holds that field as text, e.g. "pause: true".
+        // The old name may imply the value of a second field, e.g. "pause: true".
         if (renamed.Adds.Split(": ") is [var impliedKey, var impliedValue])
         {
             return Find(impliedKey)?.TrySet(record, impliedValue) ?? false;
@@ -198,7 +195,7 @@ internal sealed class RecordField(PropertyInfo property)
     /// True for the field that holds the replicas on one side of a network partition. It is a bit set, which is written
     /// as a list of indices.
     /// </summary>
-    private bool IsReplicaSet => property.Name == nameof(PartitionEpisode.Side);
+    private bool IsReplicaSet => property.Name == nameof(PartitionPeriod.Side);
 
     private long Low => _range?.Low ?? 0;
 

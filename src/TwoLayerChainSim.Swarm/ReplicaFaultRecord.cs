@@ -2,24 +2,19 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>
-/// The fault of one replica in a campaign scenario. The attribute <c>Between</c> gives a field's allowed range in
-/// files.
-/// </summary>
+/// <summary>The fault of one replica in a campaign scenario.</summary>
 internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica, MisbehaviourEntry Kind)
 {
     /// <summary>The misbehaviours that change how a single replica acts, as opposed to network faults.</summary>
-    /// <remarks>An entry's <c>Behaviour</c> creates the faulty replica; network faults have none.</remarks>
     public static ImmutableArray<MisbehaviourEntry> Kinds { get; } =
         [.. MisbehaviourCatalog.Entries.Where(entry => entry.Behaviour is not null)];
 
     /// <summary>Start time in µs. Default 0.</summary>
     public long StartUs { get; init; }
 
-    /// <summary>End time in µs; <see cref="PartitionEpisode.Never"/> (the default) for a permanent fault.</summary>
-    /// <remarks>The constant is shared with <c>PartitionEpisode</c>, a period of network partition.</remarks>
-    [Between(0, PartitionEpisode.Never)]
-    public long StopUs { get; init; } = PartitionEpisode.Never;
+    /// <summary>End time in µs; <see cref="PartitionPeriod.Never"/> (the default) for a permanent fault.</summary>
+    [Between(0, PartitionPeriod.Never)]
+    public long StopUs { get; init; } = PartitionPeriod.Never;
 
     /// <summary>Delay of a late replica's messages in µs. Default 0.</summary>
     public long DelayUs { get; init; }
@@ -43,7 +38,7 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
 
     /// <summary>
     /// The form of the misbehaviour, from 0 to 7. Default 0. Each <see cref="Kind"/> defines its own forms; "mutant",
-    /// for example, has eight. They are unrelated to a study's variants.
+    /// for example, has eight.
     /// </summary>
     [Between(0, 7)]
     public int Variant { get; init; }
@@ -52,7 +47,7 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
     public bool IsByzantine => Kind != CrashedReplica.Entry;
 
     /// <summary>True for a permanent crash.</summary>
-    public bool IsPermanentCrash => !IsByzantine && StopUs == PartitionEpisode.Never;
+    public bool IsPermanentCrash => !IsByzantine && StopUs == PartitionPeriod.Never;
 
     /// <summary>Returns the fault as the model's <see cref="FaultSpec"/>.</summary>
     public FaultSpec ToSpec() => new()
@@ -60,7 +55,7 @@ internal sealed record ReplicaFaultRecord([property: Between(0, 63)] int Replica
         Kind = Kind,
         Window = new FaultWindow(
             Start: Microseconds.ToTime(StartUs),
-            End: StopUs == PartitionEpisode.Never ? FaultWindow.Never : Microseconds.ToTime(StopUs)),
+            End: StopUs == PartitionPeriod.Never ? FaultWindow.Never : Microseconds.ToTime(StopUs)),
         Delay = Microseconds.ToDuration(DelayUs),
         Pauses = Pause,
         AfterInputs = AfterInputs,

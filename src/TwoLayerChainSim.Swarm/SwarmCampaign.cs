@@ -50,8 +50,7 @@ internal sealed record CampaignOptions
 /// report does not depend on the number of threads.
 /// </summary>
 /// <remarks>
-/// Each scenario enables a random subset of the optional features, such as the kinds of fault. This method is called
-/// swarm testing. A <c>SwarmRecord</c>, or record, is the description of one scenario.
+/// Each scenario enables a random subset of the optional features, such as the kinds of fault (swarm testing).
 /// </remarks>
 internal sealed class SwarmCampaign(CampaignOptions options)
 {
@@ -102,7 +101,6 @@ internal sealed class SwarmCampaign(CampaignOptions options)
 
         var again = SwarmRunner.Run(record, runOptions);
 
-        // The trace hash covers all events of a run.
         if (again.TraceHash == result.TraceHash)
         {
             return result;

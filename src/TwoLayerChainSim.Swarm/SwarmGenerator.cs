@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>The generator of random fault-injection scenarios (records) from seeds.</summary>
+/// <summary>The generator of random records from seeds.</summary>
 /// <remarks>
 /// Each feature is off in half of the records, so that features occur in all combinations (swarm testing: Groce et al.,
 /// ISSTA 2012). Times are in µs. The numeric ranges are chosen for variety, not to model a real network.
@@ -22,7 +22,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     /// <summary>One record in this many has a large committee.</summary>
     private const int LargeOneIn = 40;
 
-    /// <summary>Numbers of heights (consecutive decisions) to draw from.</summary>
+    /// <summary>Numbers of heights to draw from.</summary>
     private static readonly int[] HeightCounts = [1, 1, 1, 2, 2, 3, 5, 8];
 
     /// <summary>Maximum checkpoint interval; short, so that runs with few heights have checkpoints.</summary>
@@ -43,7 +43,6 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
     public SwarmRecord Draw(ulong seed)
     {
-        // draws.IsOn() is true with probability 1/2, and draws.IsRare() with 1/10 unless other odds are given.
         var draws = new SwarmDraws(new RandomStream(StableHash.Combine(seed, Version)));
         var name = draws.OneOf(protocols);
         var replicas = draws.OneOf(draws.IsRare(LargeOneIn) ? LargeSizes : Sizes);
@@ -70,17 +69,14 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         record = WithNetworkFaults(record, draws, horizon);
         record = WithReplicaFaults(record, draws, horizon);
 
-        // An interval of 0 means no checkpoints.
         return draws.IsOn() ? record with { CheckpointInterval = draws.NextInt(0, MaxCheckpointInterval) } : record;
     }
 
     /// <summary>
-    /// Makes the links unequal in up to three ways: one replica is slow; the replicas from the index
-    /// <c>ClusterSplit</c> on form a distant cluster; messages to a lower index take <c>BackFactor</c> times as long.
+    /// Makes the links unequal in up to three ways: a slow replica, a distant cluster, and asymmetric delays.
     /// </summary>
     private static SwarmRecord WithTopology(SwarmRecord record, SwarmDraws draws)
     {
-        // An index of -1 means that no replica is slow. A split of 0 means that there is no distant cluster.
         var slowReplica = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : -1;
         var split = draws.IsOn() ? draws.NextInt(0, record.Replicas - 1) : 0;
         return record with
@@ -93,10 +89,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         };
     }
 
-    /// <summary>
-    /// Draws the network's faults. Until <c>HealUs</c>, messages are randomly lost, duplicated or held. A held message
-    /// gets an extra delay of at most <c>HoldMaxUs</c>.
-    /// </summary>
+    /// <summary>Draws the network's faults: partitions, and messages that are lost, duplicated or held.</summary>
     private static SwarmRecord WithNetworkFaults(SwarmRecord record, SwarmDraws draws, long horizon) => record with
     {
         HealUs = horizon,
@@ -107,13 +100,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         Partitions = draws.IsOn() && record.Replicas > 1 ? DrawPartitions(record, draws, horizon) : [],
     };
 
-    /// <summary>
-    /// Draws the periods in which the network is split in two. A <c>PartitionEpisode</c> is one such period, and is
-    /// unrelated to an episode of learning.
-    /// </summary>
-    private static ImmutableArray<PartitionEpisode> DrawPartitions(SwarmRecord record, SwarmDraws draws, long horizon)
+    /// <summary>Draws the periods in which the network is split in two.</summary>
+    private static ImmutableArray<PartitionPeriod> DrawPartitions(SwarmRecord record, SwarmDraws draws, long horizon)
     {
-        var partitions = ImmutableArray.CreateBuilder<PartitionEpisode>();
+        var partitions = ImmutableArray.CreateBuilder<PartitionPeriod>();
         var temporaryCount = draws.NextInt(1, 6);
         for (var i = 0; i < temporaryCount; i++)
         {
@@ -124,7 +114,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
                 ? 1UL << draws.NextInt(0, record.Replicas - 1)
                 : draws.NextBitSet(record.Replicas);
             partitions.Add(
-                new PartitionEpisode(start, StopUs: draws.NextLong(start, horizon), IsOneWay: draws.IsOn(), side));
+                new PartitionPeriod(start, StopUs: draws.NextLong(start, horizon), IsOneWay: draws.IsOn(), side));
         }
 
         if (draws.IsRare())
@@ -132,8 +122,8 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
             // One permanent partition.
             var start = draws.IsOn() ? 0 : draws.NextLong(0, horizon);
             partitions.Add(
-                new PartitionEpisode(
-                    start, PartitionEpisode.Never, IsOneWay: false, draws.NextBitSet(record.Replicas)));
+                new PartitionPeriod(
+                    start, PartitionPeriod.Never, IsOneWay: false, draws.NextBitSet(record.Replicas)));
         }
 
         return partitions.DrainToImmutable();
@@ -142,7 +132,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     private static SwarmRecord WithReplicaFaults(SwarmRecord record, SwarmDraws draws, long horizon)
     {
         var entry = ConsensusCatalog.Find(record.Protocol);
-        var tolerated = entry.Committee!.Faults(record.Replicas); // The number f of tolerated faulty replicas.
+        var tolerated = entry.Committee!.Faults(record.Replicas);
 
         // The replicas are assigned in this order: Byzantine ones, permanently crashed ones, then recovering ones.
         var order = draws.NextPermutation(record.Replicas);
@@ -186,7 +176,6 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
         foreach (var replica in order.Skip(byzantine + crashed).Take(recovering))
         {
-            // With Pause, messages and timers wait for the end of the outage instead of being lost.
             faults.Add(DrawOutage(replica, CrashedReplica.Entry, draws, horizon) with { Pause = draws.IsOn() });
         }
 
@@ -198,14 +187,11 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     {
         var kind = draws.OneOf(ByzantineKinds);
 
-        // Amnesia is an outage after which the replica has lost its state.
         if (kind == Amnesia.Entry)
         {
             return DrawOutage(replica, kind, draws, horizon);
         }
 
-        // Needs lists a kind's required parameters, and Takes its optional ones. Variant selects one form of a
-        // misbehaviour that has several.
         return new ReplicaFaultRecord(replica, kind)
         {
             DelayUs = kind.Needs.Contains("delay") ? draws.NextLong(1, record.BaseTimeoutUs * 2) : 0,
@@ -217,7 +203,6 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     {
         var crash = new ReplicaFaultRecord(replica, CrashedReplica.Entry);
 
-        // The replica crashes at the start, at a later time, or after a number of inputs or sent messages.
         return draws.NextInt(0, 3) switch
         {
             0 => crash,
@@ -227,10 +212,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         };
     }
 
-    /// <summary>
-    /// Draws a period in which a replica is down. With <c>AfterInputs</c>, it goes down after that many messages and
-    /// timers.
-    /// </summary>
+    /// <summary>Draws a period in which a replica is down.</summary>
     private static ReplicaFaultRecord DrawOutage(int replica, MisbehaviourEntry kind, SwarmDraws draws, long horizon)
     {
         var start = draws.NextLong(0, horizon);

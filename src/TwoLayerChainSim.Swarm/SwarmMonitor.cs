@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
 /// The observer of one campaign scenario. It feeds the safety checkers, hashes all events, restarts the liveness
-/// deadline, and records probes: rare situations whose coverage the campaign counts.
+/// deadline, and records probes.
 /// </summary>
 /// <param name="correct">The bit set of the replicas that are not Byzantine.</param>
 /// <param name="clock">The liveness deadline, by which the protocol must make its next decision.</param>
@@ -17,15 +17,11 @@ internal sealed class SwarmMonitor(
     SwarmProbes probes, ICommitteeObserver? extraObserver) : ICommitteeObserver
 {
     /// <summary>
-    /// The first value that a Byzantine replica sent for each kind, height and view. A second, different value is an
-    /// equivocation.
+    /// The first value that a Byzantine replica sent for each kind, height and view, to detect equivocation.
     /// </summary>
     private readonly Dictionary<(int From, MessageKind Kind, int Height, int View), Digest> _firstValues = [];
 
-    /// <summary>
-    /// For each height, the first prepared value that a correct replica reported in a view change. A value is prepared
-    /// once a quorum has voted for it, before it is decided.
-    /// </summary>
+    /// <summary>For each height, the first prepared value that a correct replica reported in a view change.</summary>
     private readonly Dictionary<int, Digest> _prepared = [];
 
     // For each replica, its last received message and the time at which its last timer expired.
@@ -127,7 +123,6 @@ internal sealed class SwarmMonitor(
     /// <summary>Returns true if a replica is within a crash that has a fixed start time and a fixed end time.</summary>
     private bool IsTemporarilyDown(int replica, SimTime now)
     {
-        // With AfterInputs above 0, the crash starts after that many messages and timers instead of at a fixed time.
         var crash = _crashes[replica];
         return crash is not null
             && !crash.IsPermanentCrash
@@ -137,8 +132,7 @@ internal sealed class SwarmMonitor(
 
     private void AddToHash(SimTime now, EventKind kind, int receiver, in ConsensusMessage message)
     {
-        // Pack the event into 64 bits. The odd multiplier spreads height and view over all of them. Value.Prefix is the
-        // first 64 bits of the value's digest.
+        // Pack the event into 64 bits. The odd multiplier spreads height and view over all of them.
         const ulong goldenRatioMultiplier = 0x9E3779B97F4A7C15UL;
         var header =
             ((ulong)kind << 56) ^ ((ulong)message.From << 48) ^ ((ulong)receiver << 40) ^ ((ulong)message.Kind << 32);
@@ -151,8 +145,6 @@ internal sealed class SwarmMonitor(
     private void ProbeCrashWithinBroadcast(int receiver, in ConsensusMessage message)
     {
         var sender = message.From;
-
-        // AfterOutputs is the number of sent messages after which the replica crashes; 0 means no such crash.
         var messagesUntilCrash = _crashes[sender]?.AfterOutputs ?? 0;
         if (messagesUntilCrash > 0)
         {

@@ -3,11 +3,10 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm;
 
-/// <summary>The network of one campaign scenario (record), with its delays, partitions and message faults.</summary>
+/// <summary>The network of one campaign scenario, with its delays, partitions and message faults.</summary>
 /// <remarks>
 /// A message's random draws are hashes of the seed, its link and its sequence number on that link. They do not depend
 /// on other messages, so removing a fault while a failing scenario is minimized leaves the other draws unchanged.
-/// Names that end in "Us" or "Ns" are times in microseconds or nanoseconds.
 /// </remarks>
 internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
 {
@@ -25,27 +24,26 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
     private readonly int[] _sentCounts;
 
     /// <summary>The message faults that the record lists, which override the drawn ones; null for none.</summary>
-    private readonly Dictionary<(int LinkIndex, int Number), MessageDecision>? _listedFaults;
+    private readonly Dictionary<(int LinkIndex, int Number), MessageFault>? _listedFaults;
 
-    private readonly List<MessageDecision>? _log;
+    private readonly List<MessageFault>? _log;
 
     /// <param name="log">The list that receives every message fault; null to record none.</param>
-    public SwarmNetwork(SwarmRecord record, List<MessageDecision>? log)
+    public SwarmNetwork(SwarmRecord record, List<MessageFault>? log)
     {
         _record = record;
         _log = log;
         _seed = StableHash.Combine(record.Seed, StableHash.Of("network"));
         _sentCounts = new int[record.Replicas * record.Replicas];
 
-        // In a record, a "decision" is the fault of one message, not a consensus decision.
-        _listedFaults = record.Decisions.IsEmpty ? null : record.Decisions.ToDictionary(
+        _listedFaults = record.MessageFaults.IsEmpty ? null : record.MessageFaults.ToDictionary(
             fault => (GetLinkIndex(fault.From, fault.To), fault.Number));
     }
 
     /// <summary>Number of duplicates made so far.</summary>
     public long Copies { get; private set; }
 
-    /// <summary>Decides whether a message passes or is dropped, held (delayed further) or duplicated.</summary>
+    /// <summary>Decides whether a message passes or is dropped, held or duplicated.</summary>
     public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now)
     {
         var link = GetLinkIndex(from, receiver);
@@ -62,7 +60,7 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         }
 
         var delayUs = fate == MessageFate.Drop ? 0 : listedFault?.DelayUs ?? DrawExtraDelayUs(link, number, fate);
-        _log?.Add(new MessageDecision(from, receiver, number, fate, delayUs));
+        _log?.Add(new MessageFault(from, receiver, number, fate, delayUs));
         Copies += fate == MessageFate.Duplicate ? 1 : 0;
         return new MessageVerdict(fate, Microseconds.ToDuration(delayUs));
     }
@@ -132,13 +130,10 @@ internal sealed class SwarmNetwork : ICommitteeTransport, IMessageRule
         var drawnNs =
             (long)(_record.MeanDelayUs * Microseconds.NanosecondsEach * DrawMultipleOfMean(_record.Delay, bits));
         var delayNs = Math.Min(_record.MaxDelayUs * Microseconds.NanosecondsEach, drawnNs);
-
-        // SlowFactor slows all links of one replica. BackFactor slows one direction, which makes links asymmetric.
         var isSlow = from == _record.SlowReplica || receiver == _record.SlowReplica;
         var goesToLowerIndex = receiver < from;
         delayNs *= (isSlow ? _record.SlowFactor : 1) * (goesToLowerIndex ? _record.BackFactor : 1);
 
-        // The replicas form two clusters: those below the index ClusterSplit, and the rest.
         var crossesClusters = (from < _record.ClusterSplit) != (receiver < _record.ClusterSplit);
         return new SimDuration(delayNs) + Microseconds.ToDuration(crossesClusters ? _record.ClusterDelayUs : 0);
     }

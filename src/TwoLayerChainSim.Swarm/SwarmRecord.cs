@@ -28,8 +28,8 @@ internal enum DelayShape
 /// <remarks>
 /// Every random draw depends only on <see cref="Seed"/> and on the replica or message that it concerns. A message is
 /// identified by its link and its sequence number. Removing one fault from the record therefore does not change the
-/// draws of the others. Times are in whole microseconds. The attribute <c>Between</c> gives a field's allowed range in
-/// files. <c>SwarmRecordRules</c> further limits replica indices to the replicas that exist.
+/// draws of the others. Times are in whole microseconds. <c>SwarmRecordRules</c> limits replica indices to the replicas
+/// that exist.
 /// </remarks>
 internal sealed record SwarmRecord
 {
@@ -121,7 +121,7 @@ internal sealed record SwarmRecord
     /// </summary>
     public long HealUs { get; init; }
 
-    public ImmutableArray<PartitionEpisode> Partitions { get; init; } = [];
+    public ImmutableArray<PartitionPeriod> Partitions { get; init; } = [];
 
     /// <summary>The replica faults, at most one per replica. Default none.</summary>
     public ImmutableArray<ReplicaFaultRecord> Faults { get; init; } = [];
@@ -131,20 +131,17 @@ internal sealed record SwarmRecord
 
     /// <summary>
     /// Explicit faults of single messages (dropped, held or duplicated), which override the drawn ones for messages
-    /// sent before <see cref="HealUs"/>. These are not consensus decisions. Default none.
+    /// sent before <see cref="HealUs"/>. Default none.
     /// </summary>
-    public ImmutableArray<MessageDecision> Decisions { get; init; } = [];
+    public ImmutableArray<MessageFault> MessageFaults { get; init; } = [];
 }
 
-/// <summary>
-/// A network partition: a period in which messages between two sides of the committee are lost. "Episode" means that
-/// period here, not a round of learning.
-/// </summary>
+/// <summary>A period in which messages between two sides of the committee are lost.</summary>
 /// <param name="StopUs">End in µs; <see cref="Never"/> for a partition that does not heal.</param>
 /// <param name="IsOneWay">True if only the messages from the replicas in <c>Side</c> to the others are lost.</param>
 /// <param name="Side">The replicas on one side, as a bit set: bit i stands for replica i.</param>
-internal sealed record PartitionEpisode(
-    long StartUs, [property: Between(0, PartitionEpisode.Never)] long StopUs, bool IsOneWay, ulong Side)
+internal sealed record PartitionPeriod(
+    long StartUs, [property: Between(0, PartitionPeriod.Never)] long StopUs, bool IsOneWay, ulong Side)
 {
     /// <summary>The end time of a permanent fault.</summary>
     public const long Never = long.MaxValue;
@@ -161,7 +158,7 @@ internal sealed record PartitionEpisode(
 /// <summary>The explicit fault of one message, which is identified by its link and its sequence number.</summary>
 /// <param name="Number">Number of earlier messages on the link.</param>
 /// <param name="DelayUs">The additional delay of a held message or of a duplicate, in µs.</param>
-internal sealed record MessageDecision(
+internal sealed record MessageFault(
     [property: Between(0, 63)] int From,
     [property: Between(0, 63)] int To,
     [property: Between(0, int.MaxValue)] int Number,
@@ -205,14 +202,13 @@ internal static class SwarmRecordRules
             yield return "at least one replica must be correct";
         }
 
-        // Every fault that is not Byzantine is a crash. The message below calls a temporary crash an outage.
         var temporaryCrashes = record.Faults.Where(fault => !fault.IsByzantine && !fault.IsPermanentCrash);
         if (temporaryCrashes.Any(crash => crash.StopUs < crash.StartUs))
         {
             yield return "an outage that ends before it begins";
         }
 
-        var messageFaults = record.Decisions;
+        var messageFaults = record.MessageFaults;
         if (messageFaults.Any(fault => fault.From >= n || fault.To >= n))
         {
             yield return $"a message between replicas that do not exist; {validIndices}";
@@ -220,7 +216,6 @@ internal static class SwarmRecordRules
 
         if (messageFaults.DistinctBy(fault => (fault.From, fault.To, fault.Number)).Count() < messageFaults.Length)
         {
-            // "Decisions" is the record's field for explicit message faults; it does not mean consensus decisions.
             yield return "two decisions about one message";
         }
 
@@ -230,7 +225,7 @@ internal static class SwarmRecordRules
             yield return $"a partition of replicas that do not exist; {validIndices}";
         }
 
-        var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionEpisode.Never).ToList();
+        var permanent = record.Partitions.Where(partition => partition.StopUs == PartitionPeriod.Never).ToList();
         if (permanent.Count > 1 || permanent.Exists(partition => partition.IsOneWay))
         {
             yield return "at most one partition may last for ever, and it must cut both ways";

@@ -8,30 +8,24 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Swarm;
 
 /// <summary>
-/// The YAML format of fault-injection scenarios (records), used for replays and regression tests. Omitted fields have
-/// their defaults.
+/// The YAML format of records, used for replays and regression tests. Omitted fields have their defaults.
 /// </summary>
 internal static class SwarmRecordText
 {
     private const string PartitionsKey = "partitions";
     private const string FaultsKey = "faults";
-    private const string DecisionsKey = "decisions";
+    private const string MessageFaultsKey = "decisions";
 
     private static readonly RecordFields<SwarmRecord> ScenarioFields = new(defaults: new SwarmRecord());
 
-    /// <summary>
-    /// The fields of a network partition. In <c>PartitionEpisode</c>, "episode" means the period for which the
-    /// partition lasts, not a round of learning.
-    /// </summary>
-    private static readonly RecordFields<PartitionEpisode> PartitionFields =
-        new(defaults: new PartitionEpisode(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
+    private static readonly RecordFields<PartitionPeriod> PartitionFields =
+        new(defaults: new PartitionPeriod(StartUs: 0, StopUs: 0, IsOneWay: false, Side: 0));
 
     private static readonly RecordFields<ReplicaFaultRecord> ReplicaFaultFields =
         new(defaults: new ReplicaFaultRecord(Replica: 0, Kind: CrashedReplica.Entry));
 
-    /// <summary>The fields of the faults of single messages, which records and files call "decisions".</summary>
-    private static readonly RecordFields<MessageDecision> MessageFaultFields =
-        new(defaults: new MessageDecision(From: 0, To: 0, Number: 0, MessageFate.Pass));
+    private static readonly RecordFields<MessageFault> MessageFaultFields =
+        new(defaults: new MessageFault(From: 0, To: 0, Number: 0, MessageFate.Pass));
 
     /// <summary>Returns a record as YAML, preceded by the remark as comment lines.</summary>
     /// <param name="remark">Free text for the top of the file, such as the reason why the scenario failed.</param>
@@ -54,7 +48,7 @@ internal static class SwarmRecordText
 
         PartitionFields.WriteList(text, PartitionsKey, record.Partitions);
         ReplicaFaultFields.WriteList(text, FaultsKey, record.Faults);
-        MessageFaultFields.WriteList(text, DecisionsKey, record.Decisions);
+        MessageFaultFields.WriteList(text, MessageFaultsKey, record.MessageFaults);
         return text.ToString();
     }
 
@@ -108,25 +102,21 @@ internal static class SwarmRecordText
     private static SwarmRecord ReadSection(SectionNode section, DiagnosticList diagnostics)
     {
         var withoutLists =
-            ScenarioFields.Read(section, diagnostics, otherKeys: [PartitionsKey, FaultsKey, DecisionsKey]);
+            ScenarioFields.Read(section, diagnostics, otherKeys: [PartitionsKey, FaultsKey, MessageFaultsKey]);
         return withoutLists with
         {
             Partitions = PartitionFields.ReadList(section, PartitionsKey, diagnostics),
             Faults = [.. ReplicaFaultFields.ReadList(section, FaultsKey, diagnostics).Select(UpgradeLegacyDelay)],
-            Decisions = MessageFaultFields.ReadList(section, DecisionsKey, diagnostics),
+            MessageFaults = MessageFaultFields.ReadList(section, MessageFaultsKey, diagnostics),
         };
     }
 
     /// <summary>
     /// Converts the older format, which stored the delay of a permanently late replica in <c>stop-us</c>.
     /// </summary>
-    /// <remarks>
-    /// <c>Kind.Needs</c> lists the parameters that a kind of fault requires. <c>Never</c> is the end time of a
-    /// permanent fault.
-    /// </remarks>
     private static ReplicaFaultRecord UpgradeLegacyDelay(ReplicaFaultRecord fault) =>
-        fault.Kind.Needs.Contains("delay") && fault.DelayUs == 0 && fault.StopUs != PartitionEpisode.Never
-            ? fault with { DelayUs = fault.StopUs, StopUs = PartitionEpisode.Never }
+        fault.Kind.Needs.Contains("delay") && fault.DelayUs == 0 && fault.StopUs != PartitionPeriod.Never
+            ? fault with { DelayUs = fault.StopUs, StopUs = PartitionPeriod.Never }
             : fault;
 
     private static InputException ToException(DiagnosticList diagnostics) =>

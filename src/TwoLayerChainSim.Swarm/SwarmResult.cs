@@ -41,7 +41,7 @@ internal enum SwarmVerdict
     Unknown,
 }
 
-/// <summary>The result of running and checking one scenario (record).</summary>
+/// <summary>The result of running and checking one record.</summary>
 internal sealed record SwarmResult
 {
     public required SwarmVerdict Verdict { get; init; }
@@ -64,7 +64,7 @@ internal sealed record SwarmResult
     public required ulong Probes { get; init; }
 
     /// <summary>All dropped, held and duplicated messages; empty unless the run's options asked for them.</summary>
-    public ImmutableArray<MessageDecision> Fates { get; init; } = [];
+    public ImmutableArray<MessageFault> MessageFaults { get; init; } = [];
 
     /// <summary>True if the scenario's faults can explain the verdict, so that it shows no bug.</summary>
     public bool IsAsExpected => Verdict is
@@ -73,7 +73,7 @@ internal sealed record SwarmResult
 
     /// <summary>
     /// The identity of a failure, without run-specific numbers: the checker and rule of the first violation, or else
-    /// the verdict. The shrinker, which simplifies a failing scenario, accepts only changes that keep the signature.
+    /// the verdict.
     /// </summary>
     public string Signature => Violations.IsEmpty ? $"{Verdict}" : $"{Violations[0].Checker}: {Violations[0].Clause}";
 }
@@ -102,10 +102,9 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
             silent |= IsSilentFromTheStart(fault) ? bit : 0;
         }
 
-        // After a permanent partition, only the side with more live replicas must decide. StartUs and StopUs are times
-        // in microseconds. Side is the set of the replicas on one side of the partition.
+        // After a permanent partition, only the side with more live replicas must decide.
         var live = all & ~byzantine & ~crashed;
-        var permanent = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionEpisode.Never);
+        var permanent = record.Partitions.FirstOrDefault(partition => partition.StopUs == PartitionPeriod.Never);
         var inside = permanent is null ? all : permanent.Side & all; // Without a partition, all are on one side.
         var outside = all & ~inside;
         var majoritySide = Count(inside & live) > Count(outside & live) ? inside : outside;
@@ -131,12 +130,7 @@ internal sealed record SwarmExpectation(bool MayBreak, bool MayStall, bool MustS
     }
 
     /// <summary>Returns true if the fault keeps its replica from ever sending a message.</summary>
-    /// <remarks>
-    /// If <c>AfterInputs</c> is above 0, a crash begins only after that many received messages and expired timers.
-    /// <c>AfterOutputs</c> counts sent messages in the same way. <c>SilentReplica.Entry</c> is the kind of fault in
-    /// which a replica listens but sends nothing.
-    /// </remarks>
     private static bool IsSilentFromTheStart(ReplicaFaultRecord fault) =>
-        fault is { StartUs: 0, StopUs: PartitionEpisode.Never, AfterInputs: 0, AfterOutputs: 0 }
+        fault is { StartUs: 0, StopUs: PartitionPeriod.Never, AfterInputs: 0, AfterOutputs: 0 }
         && (fault.IsPermanentCrash || fault.Kind == SilentReplica.Entry);
 }

@@ -20,7 +20,7 @@ internal sealed class SwarmValue
     public static Proposal CreateProposal(int replica, int height) => FromSeed(((ulong)replica << 32) | (uint)height);
 
     /// <summary>Returns a different valid proposal, for an equivocating leader.</summary>
-    /// <remarks>Its seed is the first 64 bits (<c>Prefix</c>) of the given proposal's digest.</remarks>
+    /// <remarks>Its seed is the first 64 bits of the given proposal's digest.</remarks>
     public static Proposal CreateAlternative(Proposal proposal) => FromSeed(proposal.Value.Prefix);
 
     /// <summary>Returns true if a proposal's content matches its digest.</summary>

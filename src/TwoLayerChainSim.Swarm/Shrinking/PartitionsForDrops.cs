@@ -3,10 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>
-/// A shrinking step that replaces several individually dropped messages with one network partition. Shrinking
-/// simplifies a failing scenario while keeping its failure.
-/// </summary>
+/// <summary>A shrinking step that replaces several individually dropped messages with one network partition.</summary>
 /// <remarks>The partition may drop more messages, but it is a single fault and thus easier to understand.</remarks>
 internal static class PartitionsForDrops
 {
@@ -17,8 +14,8 @@ internal static class PartitionsForDrops
     private const int MaxReplicasForAllPartitions = 4;
 
     /// <summary>
-    /// Returns copies of the failing scenario (record), in each of which one partition replaces several drops. The copy
-    /// that replaces the most drops comes first.
+    /// Returns copies of the record, in each of which one partition replaces several drops. The copy that replaces the
+    /// most drops comes first.
     /// </summary>
     public static IEnumerable<SwarmRecord> GenerateCandidates(SwarmRecord record, SendTimes times) =>
         from candidate in FindPartitions(record, times)
@@ -26,20 +23,17 @@ internal static class PartitionsForDrops
         select record with
         {
             Partitions = record.Partitions.Add(candidate.Partition),
-
-            // Decisions lists the faults of single messages, not consensus decisions.
-            Decisions = record.Decisions.RemoveRange(candidate.ReplacedDrops),
+            MessageFaults = record.MessageFaults.RemoveRange(candidate.ReplacedDrops),
         };
 
     /// <summary>
     /// Returns every partition that covers at least two of the record's dropped messages, together with these messages.
     /// Each period from one such message's send time to another's is tried.
     /// </summary>
-    /// <remarks>A <c>PartitionEpisode</c> is a period with a network partition, not a round of learning.</remarks>
-    private static IEnumerable<(PartitionEpisode Partition, List<MessageDecision> ReplacedDrops)> FindPartitions(
+    private static IEnumerable<(PartitionPeriod Partition, List<MessageFault> ReplacedDrops)> FindPartitions(
         SwarmRecord record, SendTimes times)
     {
-        var drops = record.Decisions
+        var drops = record.MessageFaults
             .Where(fault => fault.Fate == MessageFate.Drop)
             .Select(fault => (Message: fault, SentUs: times.GetSendTimeUs(fault)))
             .Where(drop => drop.SentUs is not null)
@@ -47,7 +41,7 @@ internal static class PartitionsForDrops
         foreach (var (side, isOneWay) in EnumerateSides(record.Replicas))
         {
             // The period is set below; the links that the partition cuts do not depend on it.
-            var partition = new PartitionEpisode(StartUs: 0, StopUs: 0, isOneWay, side);
+            var partition = new PartitionPeriod(StartUs: 0, StopUs: 0, isOneWay, side);
             var dropsOnCutLinks = drops.Where(drop => partition.Cuts(drop.Message.From, drop.Message.To)).ToList();
             var sendTimesUs = dropsOnCutLinks.Select(drop => drop.SentUs!.Value).Distinct().Order().ToList();
             for (var first = 0; first < sendTimesUs.Count; first++)
@@ -69,10 +63,7 @@ internal static class PartitionsForDrops
         }
     }
 
-    /// <summary>
-    /// Returns the partitions to try, each as the bit set of the replicas on one side. A one-way partition drops only
-    /// the messages that leave that side.
-    /// </summary>
+    /// <summary>Returns the partitions to try, each as the bit set of the replicas on one side.</summary>
     private static IEnumerable<(ulong Side, bool IsOneWay)> EnumerateSides(int replicas)
     {
         var all = (1UL << replicas) - 1;
@@ -103,7 +94,7 @@ internal sealed class SendTimes(int replicas) : ICommitteeObserver
     private readonly int[] _sent = new int[replicas * replicas];
 
     /// <summary>Returns the send time in µs of the message that a fault concerns; null if it was never sent.</summary>
-    public long? GetSendTimeUs(MessageDecision fault) =>
+    public long? GetSendTimeUs(MessageFault fault) =>
         _times.TryGetValue((fault.From, fault.To, fault.Number), out var time) ? time : null;
 
     public void Sent(SimTime now, int receiver, in ConsensusMessage message)

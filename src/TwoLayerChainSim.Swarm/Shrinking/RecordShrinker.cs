@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
-/// <summary>The minimizer of a failing record (a fault-injection scenario).</summary>
+/// <summary>The minimizer of a failing record.</summary>
 /// <remarks>
 /// It first removes replicas, heights, faults and partitions, and simplifies links and numbers. It then lists the
 /// randomly drawn message faults explicitly and removes as many as possible (ddmin: Zeller and Hildebrandt, IEEE TSE
@@ -24,7 +24,6 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     /// <exception cref="ArgumentException">The record does not fail.</exception>
     public ShrunkRecord Shrink(SwarmRecord record)
     {
-        // A record fails if its injected faults cannot explain the verdict. Such a record shows a bug.
         var result = Run(record, listMessageFaults: true);
         if (result.IsAsExpected)
         {
@@ -45,7 +44,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
     private SwarmResult Run(SwarmRecord record, bool listMessageFaults, ICommitteeObserver? observer = null)
     {
         var options = optionsOf?.Invoke(record) ?? new SwarmRunOptions();
-        return SwarmRunner.Run(record, options with { KeepFates = listMessageFaults, Observer = observer });
+        return SwarmRunner.Run(record, options with { ListMessageFaults = listMessageFaults, Observer = observer });
     }
 
     private sealed class Search(RecordShrinker shrinker, SwarmRecord record, SwarmResult result)
@@ -75,11 +74,9 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
                 RemoveItems(Best.Partitions, (best, partitions) => best with { Partitions = partitions });
                 RemoveItems(Best.Faults, (best, replicaFaults) => best with { Faults = replicaFaults });
 
-                // Decisions lists the faults of single messages, not consensus decisions.
-                RemoveItems(Best.Decisions, (best, messageFaults) => best with { Decisions = messageFaults });
+                RemoveItems(Best.MessageFaults, (best, messageFaults) => best with { MessageFaults = messageFaults });
                 ApplyGreedily(ReplaceDropsWithPartitions);
 
-                // SmallerRecords above removes replicas and heights; SimplerRecords resets delays and rounds numbers.
                 ApplyGreedily(SimplerRecords.GenerateCandidates);
             }
             while (Best != before && !IsBudgetSpent);
@@ -91,7 +88,6 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
             var resultWithFaults = shrinker.Run(Best, listMessageFaults: true);
             Runs++;
 
-            // Freeze copies the message faults of that run into the record.
             var recordWithListedFaults = SwarmRunner.Freeze(Best, resultWithFaults);
             TryAccept(recordWithListedFaults);
         }
@@ -123,7 +119,7 @@ internal sealed class RecordShrinker(Func<SwarmRecord, SwarmRunOptions>? options
         /// </summary>
         private IEnumerable<SwarmRecord> ReplaceDropsWithPartitions(SwarmRecord record)
         {
-            if (record.Decisions.Length < 2)
+            if (record.MessageFaults.Length < 2)
             {
                 return [];
             }
@@ -178,5 +174,5 @@ internal sealed record ShrunkRecord(SwarmRecord Record, SwarmResult Result, int 
     /// <summary>
     /// Number of injected faults that remain: faulty replicas, partitions, and dropped, held or duplicated messages.
     /// </summary>
-    public int Decisions => Record.Faults.Length + Record.Partitions.Length + Record.Decisions.Length;
+    public int FaultCount => Record.Faults.Length + Record.Partitions.Length + Record.MessageFaults.Length;
 }

@@ -23,8 +23,7 @@ internal static class ReproFile
 
     public static string GetFileName(ShrunkRecord shrunk)
     {
-        // The signature identifies the failure. It is "CHECKER: RULE" if a checker (a test of a consensus guarantee)
-        // found a violation, and otherwise just the verdict.
+        // The signature is "CHECKER: RULE" or just the verdict.
         var checkerOrVerdict = shrunk.Result.Signature.Split(':')[0].ToLowerInvariant();
 
         // The upper 32 bits of the record's hash give the eight hexadecimal digits of the name.

@@ -74,7 +74,7 @@ internal sealed class ShortEventLog : ICommitteeObserver
     public void Dropped(SimTime now, int receiver, in ConsensusMessage message) =>
         Add(now, $"{receiver} never gets {Describe(message)} of {message.From}");
 
-    /// <summary>Logs that a replica's timer has expired. The log words this as "waits no longer".</summary>
+    /// <summary>Logs that a replica's timer has expired.</summary>
     public void TimerExpired(SimTime now, int replica) => Add(now, $"{replica} waits no longer");
 
     public void Committed(SimTime now, int replica, Decision decision) => Add(

@@ -5,9 +5,6 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
 /// <summary>A shrinking step for failing scenarios that generates records with fewer replicas or heights.</summary>
-/// <remarks>
-/// Shrinking searches for a smaller scenario (record) that still fails. Each step proposes candidates to try.
-/// </remarks>
 internal static class SmallerRecords
 {
     /// <summary>Committees up to this size are tried first, because they would be the largest reduction.</summary>
@@ -60,7 +57,6 @@ internal static class SmallerRecords
             // If the first leader is removed, replica 0 leads. If the slow replica is removed, -1 means that none is.
             FirstLeader = Math.Max(0, Renumber(record.FirstLeader)),
             SlowReplica = Renumber(record.SlowReplica),
-            // The replicas form two network clusters; ClusterSplit is the number of replicas in the first.
             ClusterSplit = Math.Min(kept.Count(replica => replica < record.ClusterSplit), kept.Length - 1),
             Faults = [.. record.Faults.Where(fault => Renumber(fault.Replica) >= 0)
                 .Select(fault => fault with { Replica = Renumber(fault.Replica) })],
@@ -68,8 +64,8 @@ internal static class SmallerRecords
             [
                 .. record.Partitions.Select(partition => partition with { Side = RenumberSide(partition.Side, kept) }),
             ],
-            // Decisions lists the faults of single messages, not consensus decisions.
-            Decisions = [.. record.Decisions.Where(message => Renumber(message.From) >= 0 && Renumber(message.To) >= 0)
+            MessageFaults = [.. record.MessageFaults
+                .Where(message => Renumber(message.From) >= 0 && Renumber(message.To) >= 0)
                 .Select(message => message with { From = Renumber(message.From), To = Renumber(message.To) })],
         };
     }
@@ -116,7 +112,6 @@ internal static class SimplerRecords
     /// </summary>
     private static readonly ImmutableArray<Func<SwarmRecord, SwarmRecord>> Steps =
     [
-        // These are the rates at which messages are lost, duplicated, or held (delayed further).
         record => record with { LossPermille = 0, DuplicatePermille = 0, HoldPermille = 0 },
         record => record with { LossPermille = 0 },
         record => record with { DuplicatePermille = 0 },
@@ -136,8 +131,6 @@ internal static class SimplerRecords
         record => record with { BaseTimeoutUs = Defaults.BaseTimeoutUs },
         record => record with { SlowReplica = Defaults.SlowReplica, SlowFactor = Defaults.SlowFactor },
         record => record with { ClusterSplit = Defaults.ClusterSplit, ClusterDelayUs = Defaults.ClusterDelayUs },
-
-        // BackFactor makes links asymmetric: it multiplies the delay of messages to a replica with a lower index.
         record => record with { BackFactor = Defaults.BackFactor },
         record => record with { ProcessingUs = Defaults.ProcessingUs },
         record => record with { CheckpointInterval = Defaults.CheckpointInterval },
@@ -161,7 +154,7 @@ internal static class SimplerRecords
         var earlierHealing = GetSmallerValues(record.HealUs).Select(heal => record with { HealUs = heal });
         var faults = ReplaceEach(record.Faults, Simplify, items => record with { Faults = items });
         var partitions = ReplaceEach(record.Partitions, Simplify, items => record with { Partitions = items });
-        var messageFaults = ReplaceEach(record.Decisions, Simplify, items => record with { Decisions = items });
+        var messageFaults = ReplaceEach(record.MessageFaults, Simplify, items => record with { MessageFaults = items });
         return steps.Concat(seeds).Concat(earlierHealing).Concat(faults).Concat(partitions).Concat(messageFaults)
             .Where(candidate => candidate != record);
     }
@@ -173,7 +166,7 @@ internal static class SimplerRecords
     /// </remarks>
     private static long GetLongestHoldUs(SwarmRecord record) => record.HoldPermille > 0
         ? record.HoldMaxUs
-        : record.Decisions
+        : record.MessageFaults
             .Where(message => message.Fate == MessageFate.Hold)
             .Select(message => message.DelayUs)
             .DefaultIfEmpty()
@@ -195,12 +188,12 @@ internal static class SimplerRecords
             .Concat(GetSmallerValues(fault.StopUs).Select(stop => fault with { StopUs = stop }));
     }
 
-    private static IEnumerable<PartitionEpisode> Simplify(PartitionEpisode partition) =>
+    private static IEnumerable<PartitionPeriod> Simplify(PartitionPeriod partition) =>
         GetSmallerValues(partition.StartUs).Select(start => partition with { StartUs = start })
             .Concat(GetSmallerValues(partition.StopUs).Select(stop => partition with { StopUs = stop }));
 
     /// <summary>Returns simpler faults of a message: a plain drop first, then smaller delays.</summary>
-    private static IEnumerable<MessageDecision> Simplify(MessageDecision message)
+    private static IEnumerable<MessageFault> Simplify(MessageFault message)
     {
         if (message.Fate != MessageFate.Drop)
         {
@@ -216,8 +209,7 @@ internal static class SimplerRecords
     /// <summary>Returns smaller, rounder values to try, e.g. 0, 4000, 4300 and 4320 for 4321.</summary>
     private static IEnumerable<long> GetSmallerValues(long number)
     {
-        // Never is the stop time of a permanent fault, which stays permanent.
-        if (number <= 0 || number == PartitionEpisode.Never)
+        if (number <= 0 || number == PartitionPeriod.Never)
         {
             yield break;
         }

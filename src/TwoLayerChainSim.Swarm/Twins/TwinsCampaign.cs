@@ -3,9 +3,6 @@ using TwoLayerChainSim.Model.Consensus;
 namespace TwoLayerChainSim.Swarm.Twins;
 
 /// <summary>The totals of a Twins campaign.</summary>
-/// <remarks>
-/// A schedule is one test case. It fixes the leader and the network partition of each view, encoded as an integer.
-/// </remarks>
 /// <param name="Events">Number of simulation events executed in all schedules.</param>
 /// <param name="AllDecided">Number of schedules in which all three correct replicas decided.</param>
 /// <param name="SomeDecided">Number of schedules in which only one or two of them decided.</param>
@@ -41,7 +38,6 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
             new TwinsReport(Schedules: 0, Events: 0, AllDecided: 0, SomeDecided: 0, Broken: 0, FirstBroken: null);
         var totalLock = new Lock();
 
-        // The chunks are consecutive ranges of indices, which run in parallel.
         Chunks.ForEach(schedules.Length, threads, (first, end) =>
         {
             var chunk = schedules[(int)first..(int)end].Select(schedule => RunSchedule(schedule, views)).Aggregate(Sum);
@@ -59,7 +55,7 @@ internal sealed class TwinsCampaign(CommitteeProtocol protocol, CommitteeProtoco
     {
         var result = new TwinsRun(schedule, views).Run(protocol, judge);
 
-        // Each replica has one identity. The replica that runs as two nodes is the only faulty one.
+        // The replica that runs as two nodes is the only faulty one.
         const int correctReplicas = TwinsSpace.Identities - 1;
         return new TwinsReport(
             Schedules: 1,

@@ -50,12 +50,12 @@ public class ShrinkerTests
         var record = new SwarmRecord
         {
             HealUs = 1_000_000,
-            Decisions = [.. Enumerable.Range(0, 3).Select(to => new MessageDecision(3, to, 0, MessageFate.Drop))],
+            MessageFaults = [.. Enumerable.Range(0, 3).Select(to => new MessageFault(3, to, 0, MessageFate.Drop))],
         };
         var times = new SendTimes(record.Replicas);
         SwarmRunner.Run(record, new() { Observer = times });
         var plainest = PartitionsForDrops.GenerateCandidates(record, times).First();
-        Assert.Empty(plainest.Decisions);
+        Assert.Empty(plainest.MessageFaults);
         Assert.Equal([100_000, 100_001], plainest.Partitions.SelectMany(cut => new[] { cut.StartUs, cut.StopUs }));
         Assert.All(Enumerable.Range(0, 3), to => Assert.True(plainest.Partitions[0].Cuts(3, to)));
     }

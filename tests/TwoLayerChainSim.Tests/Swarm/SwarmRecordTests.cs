@@ -26,9 +26,9 @@ public class SwarmRecordTests
     public void Message_decisions_survive_a_round_trip()
     {
         var record =
-            new SwarmRecord { Decisions = [new(0, 1, 2, MessageFate.Hold, 5), new(3, 2, 0, MessageFate.Drop)] };
-        Assert.Equal<MessageDecision>(
-            record.Decisions, SwarmRecordText.Read(SwarmRecordText.Write(record), "x").Decisions);
+            new SwarmRecord { MessageFaults = [new(0, 1, 2, MessageFate.Hold, 5), new(3, 2, 0, MessageFate.Drop)] };
+        Assert.Equal<MessageFault>(
+            record.MessageFaults, SwarmRecordText.Read(SwarmRecordText.Write(record), "x").MessageFaults);
     }
 
     [Fact]

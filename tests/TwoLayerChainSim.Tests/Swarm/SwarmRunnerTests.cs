@@ -28,7 +28,7 @@ public class SwarmRunnerTests
     [Fact]
     public void A_minority_that_is_cut_off_for_ever_does_not_keep_the_rest_from_deciding()
     {
-        var record = new SwarmRecord { Partitions = [new(0, PartitionEpisode.Never, false, 0b0001)] };
+        var record = new SwarmRecord { Partitions = [new(0, PartitionPeriod.Never, false, 0b0001)] };
         var result = SwarmRunner.Run(record);
         Assert.Equal((SwarmVerdict.SafeLive, 3), (result.Verdict, result.Decisions));
     }
@@ -127,7 +127,7 @@ public class SwarmRunnerTests
         for (var seed = 0UL; seed < 200; seed++)
         {
             var drawn = generator.Draw(seed);
-            var result = SwarmRunner.Run(drawn, new() { KeepFates = true });
+            var result = SwarmRunner.Run(drawn, new() { ListMessageFaults = true });
             var frozen = SwarmRunner.Freeze(drawn, result);
             Assert.Equal(result.TraceHash, SwarmRunner.Run(frozen).TraceHash);
         }

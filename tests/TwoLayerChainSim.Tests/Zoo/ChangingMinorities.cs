@@ -18,7 +18,7 @@ internal static class ChangingMinorities
     public static SwarmRecord In(SwarmRecord record)
     {
         var draws = new SwarmDraws(new(record.Seed));
-        var partitions = new List<PartitionEpisode>();
+        var partitions = new List<PartitionPeriod>();
         var (start, lone) = (0L, 0);
         for (var window = 1; window <= Windows; window++)
         {

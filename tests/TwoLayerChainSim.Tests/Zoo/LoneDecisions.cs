@@ -32,7 +32,7 @@ internal static class LoneDecisions
         };
     }
 
-    private static IEnumerable<PartitionEpisode> Window(SwarmDraws draws, int view)
+    private static IEnumerable<PartitionPeriod> Window(SwarmDraws draws, int view)
     {
         var lone = draws.NextInt(0, Replicas - 1);
         var start = (view * Timeout) + draws.NextLong(0, 10 * Hop);

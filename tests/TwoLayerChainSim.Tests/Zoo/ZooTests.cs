@@ -50,7 +50,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
         var shrunk = hunts.Shrunk(bug);
         Assert.Equal(bug.Signature, shrunk.Result.Signature);
         Assert.InRange(shrunk.Record.Replicas, 2, bug.ReplicasMost);
-        Assert.InRange(shrunk.Decisions, 0, 12);
+        Assert.InRange(shrunk.FaultCount, 0, 12);
         Assert.True(bug.RunCorrect(shrunk.Record).IsAsExpected, "the small record fails without the bug");
     }
 
@@ -105,7 +105,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
             text.Append(CultureInfo.InvariantCulture, $"| {needed} | {(bug.Direct is null ? "default" : "directed")} ");
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"| {hunts.Shrunk(bug).Record.Replicas}, {hunts.Shrunk(bug).Decisions} |\n");
+                $"| {hunts.Shrunk(bug).Record.Replicas}, {hunts.Shrunk(bug).FaultCount} |\n");
         }
 
         text.Append(
