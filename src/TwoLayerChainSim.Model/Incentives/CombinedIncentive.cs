@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The contract and the Stackelberg incentive applied together.</summary>
 /// <remarks>
-/// The contract admits devices and rewards each by its type, which is its class of data quality. The Stackelberg
-/// pricing game then prices the CPU time of the admitted devices. A device trains at the higher of the two agreed
-/// frequencies, must meet the game's deadline, and is paid by both incentives.
+/// The contract admits devices and rewards each by its type. The Stackelberg pricing game then prices the CPU time of
+/// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
+/// and is paid by both incentives.
 /// </remarks>
 public sealed class CombinedIncentive : IIncentive
 {

@@ -4,12 +4,10 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// The direct opinion of one task publisher about one worker, averaged over time slots (Kang et al. 2019, Eq. (7)).
 /// </summary>
 /// <remarks>
-/// An opinion consists of belief, disbelief and uncertainty. It is direct if it rests on the publisher's own
-/// interactions with the worker, and not on the recommendations of other publishers.
-/// An interaction is one update, accepted (positive) or rejected (negative). Each slot yields one opinion. With every
-/// later slot, its weight is multiplied by the setting <c>Freshness</c>, which is at most 1.
-/// The paper does not cover slots without interactions: here they add no opinion, and a worker without any interaction
-/// has the vacuous (fully uncertain) opinion.
+/// An opinion is direct if it rests on the publisher's own interactions with the worker, and not on the recommendations
+/// of other publishers. Each slot yields one opinion. With every later slot, its weight is multiplied by the setting
+/// <c>Freshness</c>, which is at most 1. The paper does not cover slots without interactions: here they add no opinion,
+/// and a worker without any interaction has the vacuous (fully uncertain) opinion.
 /// </remarks>
 public sealed class OpinionHistory(SubjectiveLogicOptions options)
 {

@@ -3,10 +3,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <summary>The settings of the plain deadline, the unpaid baseline with which incentives are compared.</summary>
 public sealed record PlainDeadlineOptions
 {
-    // The candidates are the devices that may train in an episode. A comparison of incentives adds this baseline by
-    // itself, unless the share is 1. The default, 0.75, is the share of the default devices that are fast enough for
-    // the Stackelberg incentive's default deadline (stackelberg.pace). Results stored before revision 2 of the
-    // simulation model lack this key and are read as if it were 1.
+    // The default, 0.75, is the share of the default devices that are fast enough for the Stackelberg incentive's
+    // default deadline (stackelberg.pace).
     [Setting(
         "Share of the candidates that can finish training by the deadline; with 1, a comparison of incentives does "
             + "not add this baseline",

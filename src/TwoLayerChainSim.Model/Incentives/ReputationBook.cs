@@ -110,7 +110,6 @@ public sealed class ReputationBook
     /// </summary>
     public double Reputation(int mec, int device)
     {
-        // Without a history, the opinion is vacuous: it consists of uncertainty alone.
         var direct = Find(mec, device)?.Current ?? Opinion.Vacuous;
         var recommended =
             _options.Recommendations == Recommendations.Ignored ? null : AverageRecommendations(mec, device);

@@ -2,10 +2,10 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>Parameters of the reputation model of Kang et al. 2019 (multi-weight subjective logic), Table II.</summary>
 /// <remarks>
-/// A task publisher, the owner of a task, rates devices by its interactions with them. An interaction is one update of
-/// a device: positive if accepted, negative if rejected. A time slot is a fixed number of consecutive interactions.
-/// Each slot gives an opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet
-/// loss. A reputation is the belief plus a share of the uncertainty. The source "[P]" marks a choice of this project.
+/// A task publisher rates devices by its interactions with them. An interaction is one update of a device: positive if
+/// accepted, negative if rejected. A time slot is a fixed number of consecutive interactions. Each slot gives an
+/// opinion made of belief, disbelief and uncertainty; the uncertainty is the probability of packet loss. A reputation
+/// is the belief plus a share of the uncertainty.
 /// </remarks>
 public sealed record SubjectiveLogicOptions
 {

@@ -38,7 +38,6 @@ internal sealed class Autoencoder
             AddGradient(points);
             foreach (var layer in _layers)
             {
-                // One Adam update, which also resets the layer's gradient to 0.
                 layer.Step(step, LearningRate);
             }
         }

@@ -3,8 +3,6 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// <summary>The feature space in which k-means clusters the devices.</summary>
 public enum ClusteringMethod
 {
-    // The features are reputation, share of accepted updates, similarity to the median update, training time, number of
-    // samples and share of completed rounds. See DeviceFeatures.
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
     KMeans,
 
@@ -15,10 +13,9 @@ public enum ClusteringMethod
 }
 
 /// <summary>Settings for clustering devices into the types of the contract incentive.</summary>
-/// <remarks>The papers do not specify the clustering. The source "[P]" marks a choice made by this project.</remarks>
+/// <remarks>The papers do not specify the clustering.</remarks>
 public sealed record ClusteringOptions
 {
-    // Kang et al. 2019 use 10 types. The two numbers after the source are the minimum and the maximum.
     [Setting("Maximum number of device types, clustered by reputation and behaviour",
         "[P]; Kang 2019: 10", 1, 100)]
     public int Types { get; init; } = 3;

@@ -16,8 +16,6 @@ public sealed class Contract
     {
         Options = options;
 
-        // FrequencyProgram is the optimisation problem for the frequencies. A block here is a range of adjacent types,
-        // from First to Last, with one frequency.
         (Blocks, BudgetMultiplier) = new FrequencyProgram(options).Solve(isIroned);
         var frequencyOfType =
             Blocks.SelectMany(block => Enumerable.Repeat(block.Frequency, block.Last - block.First + 1));

@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// Exhaustive check of a contract, a menu with one item (CPU frequency and reward) for each type of worker.
 /// </summary>
 /// <remarks>
-/// A worker is a training device. All workers of one type have the same data quality; a higher type has better data.
 /// The conditions are those of Kang et al. 2019. Individual rationality (IR), Eq. (18): no type loses by its own item.
 /// Incentive compatibility (IC), Eq. (19): no type gains by another item. Frequencies and rewards do not decrease with
 /// the type, and the budget and the time limit T_max are kept.

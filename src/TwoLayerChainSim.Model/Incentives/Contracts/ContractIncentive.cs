@@ -9,9 +9,9 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Before each episode, devices are clustered into types by reputation and behaviour. The reputation is a score from 0
-/// to 1 that the scheme records. The behaviour includes how often a device's recent updates were accepted and on time.
-/// The contract is computed for the share of devices in each type, and each device takes its best item.
+/// Before each episode, devices are clustered into types by reputation and behaviour. The behaviour includes how often
+/// a device's recent updates were accepted and on time. The contract is computed for the share of devices in each type,
+/// and each device takes its best item.
 /// </para>
 /// <para>
 /// After the episode, every device whose update was used gets its item's reward. Rewards for proposing blocks and for
@@ -142,12 +142,10 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     {
         var seconds = job.TrainingCycles / ToHertz(item);
 
-        // RewardUnit is the number of tokens per unit of the contract's reward.
         _agreed[job.Device] = (Tokens.FromTokens(options.RewardUnit * item.Reward), seconds);
         return new DeviceTerms(job.Device)
         {
             TrainingHz = ToHertz(item),
-            // Patience is the factor by which a device may exceed its expected time for training and consensus.
             DeadlineSeconds = options.Patience * (seconds + (job.ConsensusCycles / job.FrequencyMaxHz)),
             Reason = reason,
         };

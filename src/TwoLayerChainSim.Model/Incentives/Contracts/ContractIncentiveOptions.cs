@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// <remarks>
 /// Devices are grouped into types by the quality of their data, which the paper calls "local accuracy". A higher
 /// accuracy means better data. The task publisher offers each type an item of the contract: a CPU frequency at which to
-/// train, and a reward for doing so. The source "[P]" marks a choice made by this project.
+/// train, and a reward for doing so.
 /// </remarks>
 public sealed record ContractIncentiveOptions
 {
@@ -58,7 +58,6 @@ public sealed record ContractIncentiveOptions
         "[P] with measured speeds, 1.4 times that of the slowest device", "1 kHz", "1000 GHz")]
     public double FrequencyUnitHz { get; init; } = 2e9;
 
-    // Tokens are the money of the simulation.
     [Setting("Tokens per reward unit of the contract", "[P]", 1e-6, 1e6)]
     public double RewardUnit { get; init; } = 0.01;
 

@@ -11,7 +11,6 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// the "local accuracy". A higher ε means better data, which need less training: log(1/ε) local iterations per global
 /// iteration (one round of federated learning). The lowest type has the worst data. A task publisher offers each type
 /// an item: a CPU frequency f and a reward R. The paper gives numbers without units, so any consistent units will do.
-/// The source "[P]" marks a choice made by this project.
 /// </remarks>
 public sealed record ContractOptions
 {
@@ -22,7 +21,6 @@ public sealed record ContractOptions
     /// </summary>
     public IReadOnlyList<ContractType> Types { get; init; } = EvenTypes(count: 10);
 
-    // This setting chooses the base of the logarithm in log(1/ε).
     [Setting("Logarithm of the number log(1/epsilon) of local iterations", "[P] the paper does not say")]
     public IterationLogarithm Logarithm { get; init; } = IterationLogarithm.Base10;
 
@@ -136,8 +134,7 @@ public sealed record ContractOptions
                 return ("longest-time", Invariant($"greater than the communication time {CommunicationTime}"));
             }
 
-            // The budget must exceed the least budget by more than a rounding error (a relative 1e-9). In the message,
-            // type 1 is the lowest type (index 0), and T_max is the time limit.
+            // The budget must exceed the least budget by more than a rounding error (a relative 1e-9).
             return Budget <= LeastBudget() * (1 + 1e-9)
                 ? ("budget", Invariant($"greater than {LeastBudget():g6}: what type 1 needs to finish by T_max"))
                 : null;

@@ -20,12 +20,10 @@ public readonly record struct ContractItem(double Frequency, double Reward);
 /// <summary>The base of the logarithm in log(1/ε), which the paper leaves open.</summary>
 /// <remarks>
 /// A contract must give types with better data at least as high a CPU frequency. With some bases, the types' optimal
-/// frequencies break this order. Adjacent types are then <em>pooled</em>: they get one common frequency. The source
-/// "[P]" marks a choice made by this project.
+/// frequencies break this order. Adjacent types are then <em>pooled</em>: they get one common frequency.
 /// </remarks>
 public enum IterationLogarithm
 {
-    // Each description says how the base affects the optimal frequencies of the types.
     [Choice("Frequencies of items come out in order", "[P]")]
     Base10,
 

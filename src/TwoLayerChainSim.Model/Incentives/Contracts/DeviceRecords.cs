@@ -4,10 +4,7 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
-/// <summary>
-/// The recent behaviour of each device. The contract incentive clusters devices by it; in contract theory, such a class
-/// of similar devices is called a type.
-/// </summary>
+/// <summary>The recent behaviour of each device, by which the contract incentive clusters devices into types.</summary>
 /// <param name="rounds">Number of rounds (episodes) kept per device, at least 1.</param>
 internal sealed class DeviceRecords(int rounds)
 {

@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>One or more adjacent worker types to which a contract assigns the same CPU frequency.</summary>
-/// <remarks>A worker is a training device. All workers of a type have the same data quality.</remarks>
 /// <param name="First">Number of the first type, from 0.</param>
 /// <param name="Last">Number of the last type.</param>
 public readonly record struct FrequencyBlock(int First, int Last, double Frequency);
@@ -58,9 +57,7 @@ internal sealed class FrequencyProgram
             return (blocks, 0);
         }
 
-        // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget. The upper end of
-        // the search is only a first guess: Bisection doubles it as often as needed. It returns the last value at which
-        // the condition holds and the first at which it fails.
+        // A larger multiplier lowers the rewards. Find the smallest one at which they fit the budget.
         bool ExceedsBudget(double trial) => TotalReward(SolveBlocks(trial, isIroned)) > _options.Budget;
         var (_, multiplier) = Bisection.Of(low: 0, high: 1, ExceedsBudget);
         return (SolveBlocks(multiplier, isIroned), multiplier);
@@ -113,8 +110,7 @@ internal sealed class FrequencyProgram
         var computingTime = _options.LongestTime - _options.CommunicationTime;
         var cost = 2 * (_options.RewardCost + multiplier) * _options.EnergyCost * _options.EnergyCoefficient
             * _options.IterationCycles * _weights[first..(last + 1)].Sum();
-        // At this frequency the first type of the range would use up the whole time limit. Bisection doubles the upper
-        // end of the search as often as needed.
+        // At this frequency the first type of the range would use up the whole time limit.
         var minimum = _cycles[first] / computingTime;
         var (_, root) = Bisection.Of(minimum, 2 * minimum, frequency => Slope(frequency) > 0);
         return root;

@@ -41,9 +41,9 @@ public readonly record struct SubmissionRule(double Greatest, double Slope, doub
             return new SubmissionRule(options.MaxValue, slope, offset, JumpsAbove: double.NaN);
         }
 
-        // Asking v̄ instead of 0 changes the device's utility by netIncome (ε + (1-ε) s/s̄) + (s - SensingCost) ε.
-        // Here netIncome is the payment v̄ minus its privacy loss, and SensingCost is the cost of sensing a datum.
-        // This advantage is linear in s, and the rule jumps where it becomes positive.
+        // Asking v̄ instead of 0 changes the device's utility by netIncome (ε + (1-ε) s/s̄) + (s - SensingCost) ε. Here
+        // netIncome is the payment v̄ minus its privacy loss. This advantage is linear in s, and the rule jumps where
+        // it becomes positive.
         var netIncome = -netLossPerValue * options.MaxValue;
         var advantageSlope = weight + ((1 - weight) * netIncome / options.MaxProfit);
         var jump = advantageSlope > 0

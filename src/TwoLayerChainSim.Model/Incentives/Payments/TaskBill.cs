@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
 /// Flat rewards of a learning task, in tokens. Hu et al. 2021 pay for learning, aggregation and blocks (Sec. IV-D) but
-/// give no rates, so this project chose them (source "[P]").
+/// give no rates, so this project chose them.
 /// </summary>
 public sealed record TaskRates
 {

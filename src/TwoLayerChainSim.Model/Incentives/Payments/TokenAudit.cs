@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.Incentives.Payments;
 
 /// <summary>
-/// An incremental audit of a token ledger. It replays each entry of the ledger's journal (its list of mints and
-/// transfers) once. It checks that no account was ever overdrawn, that every balance matches the journal, and that the
-/// supply equals the amount minted.
+/// An incremental audit of a token ledger. It replays each entry of the ledger's journal once. It checks that no
+/// account was ever overdrawn, that every balance matches the journal, and that the supply equals the amount minted.
 /// </summary>
 public sealed class TokenAudit
 {
@@ -19,7 +18,6 @@ public sealed class TokenAudit
         {
             var (payer, payee, amount) = ledger.Journal[_nextEntry];
 
-            // An entry must move a positive amount between two different accounts. Micro is the amount in micro-tokens.
             if (amount.Micro <= 0 || payer == payee)
             {
                 return $"entry {_nextEntry} moves {amount} from {payer} to {payee}";
@@ -27,7 +25,6 @@ public sealed class TokenAudit
 
             if (payer is null)
             {
-                // An entry without a payer mints money.
                 _supply += amount.Micro;
             }
             else

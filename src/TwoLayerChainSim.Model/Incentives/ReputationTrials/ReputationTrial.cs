@@ -11,7 +11,6 @@ namespace TwoLayerChainSim.Model.Incentives.ReputationTrials;
 /// </remarks>
 public sealed class ReputationTrial
 {
-    // The numbers of publishers and workers, and GetGroup, are static members of ReputationTrialOptions.
     private const int HonestPublishers = Publishers - CompromisedPublishers;
 
     private static readonly int GroupCount = Enum.GetValues<WorkerGroup>().Length;
@@ -30,8 +29,7 @@ public sealed class ReputationTrial
         _options = options;
         _streams = streams;
 
-        // Draw each worker's probability that a packet arrives. An opinion is a publisher's belief, disbelief and
-        // uncertainty about a worker. Its uncertainty is the worker's probability of packet loss.
+        // An opinion's uncertainty is the worker's probability of packet loss.
         var success = Enumerable.Range(0, Workers).Select(worker =>
             SuccessProbabilityMin
             + ((1 - SuccessProbabilityMin) * streams.Stream("reputation-link", worker).NextDouble()));
@@ -53,8 +51,7 @@ public sealed class ReputationTrial
             var (accepted, rejected) = SimulateTasks(publisher, worker, week);
             if (publisher < HonestPublishers)
             {
-                // The reputation model counts good and bad interactions per period (slot). Here a slot is one week.
-                // Each accepted update is paid one token.
+                // A slot is one week. Each accepted update is paid one token.
                 _book.RecordSlot(publisher, worker, accepted, rejected);
                 selected[(int)group]++;
                 paid[(int)group] += accepted;
@@ -123,10 +120,7 @@ public sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
     /// </summary>
     public static ReputationScheme MultiWeight { get; } = new("multi-weight", new());
 
-    /// <summary>
-    /// The multi-weight logic without recommendations, which are the opinions of other publishers. Each publisher uses
-    /// only its own opinions.
-    /// </summary>
+    /// <summary>The multi-weight logic without recommendations: each publisher uses only its own opinions.</summary>
     public static ReputationScheme DirectOnly { get; } =
         new("direct-only", new() { Recommendations = Recommendations.Ignored });
 

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// <summary>The way in which a set of clients is valued: by how close its training work comes to a target.</summary>
 /// <remarks>
 /// Each choice is one reading (interpretation) of Eq. (5) of Wang et al. 2022 (arXiv:2202.10938), which cannot be used
-/// as printed. The source "[P]" marks a reading proposed by this project.
+/// as printed.
 /// </remarks>
 public enum ContributionReading
 {

@@ -1,8 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>
-/// Exact Shapley values of a <see cref="ContributionGame"/> in which every client's work is a whole number. A client's
-/// work is the computation that it spends on training, in GHz min.
+/// Exact Shapley values of a <see cref="ContributionGame"/> in which every client's work is a whole number.
 /// </summary>
 /// <remarks>
 /// A set's value depends only on its size and its total work, so it suffices to count the subsets of the other clients

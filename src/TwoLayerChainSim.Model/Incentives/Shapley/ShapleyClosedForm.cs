@@ -5,10 +5,9 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// of its work from a target.
 /// </summary>
 /// <remarks>
-/// A client's work is the computing that it spends on training. A set's value is a constant minus its distance from the
-/// target, and the empty set has the work 0. A client's Shapley value is its expected marginal contribution to a random
-/// set of other clients, averaged over the N possible sizes of that set. N is the number of clients.
-/// The game's <c>Reading</c> says which distance counts. A formula exists for:
+/// A set's value is a constant minus its distance from the target, and the empty set has the work 0. A client's Shapley
+/// value is its expected marginal contribution to a random set of other clients, averaged over the N possible sizes of
+/// that set. N is the number of clients. The game's <c>Reading</c> says which distance counts. A formula exists for:
 /// <list type="bullet">
 /// <item>Squared, the squared distance of the set's mean work: always.</item>
 /// <item>Sum, the distance of (the set's total work) / N: if the clients' mean work is at most the target.</item>

@@ -17,7 +17,6 @@ public static class ShapleySampling
     {
         Require.That(orders >= 2, $"a standard error needs at least 2 orders, not {orders}");
 
-        // Works holds each client's amount of training work. A set's value depends on its size and its total work.
         var players = game.Works.Count;
         var order = Enumerable.Range(0, players).ToArray();
         var means = new double[players];

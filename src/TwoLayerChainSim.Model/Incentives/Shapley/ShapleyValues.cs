@@ -19,10 +19,6 @@ public enum ShapleyMethod
 }
 
 /// <summary>The Shapley values of clients and their resulting shares of the training budget.</summary>
-/// <remarks>
-/// A <see cref="ContributionGame"/> values a set of clients by how close its training work comes to a target. A
-/// client's Shapley value is its mean marginal contribution to that value.
-/// </remarks>
 /// <param name="Values">The value of each client; negative if it tends to move sets away from the target.</param>
 /// <param name="StandardErrors">Standard errors of the values; 0 when they are exact.</param>
 public sealed record ShapleyValues(
@@ -78,8 +74,8 @@ public sealed record ShapleyValues(
     private static ShapleyValues FromExactValues(ContributionGame game, double[] values, ShapleyMethod method)
     {
         // The rounding error scales with the largest number in the computation. A closed form only adds up amounts of
-        // work, unless the game values a set by its squared distance from the target (the reading Squared). All other
-        // cases handle values of sets, which are at most game.Ceiling.
+        // work, unless the game values a set by its squared distance from the target. All other cases handle values of
+        // sets, which are at most game.Ceiling.
         var addsOnlyWork = method == ShapleyMethod.ClosedForm && game.Reading != ContributionReading.Squared;
         var rounding = 1e-12 * (addsOnlyWork ? game.Works.Max() : game.Ceiling);
         double[] cleaned = [.. values.Select(value => Math.Abs(value) > rounding ? value : 0)];

@@ -77,7 +77,6 @@ public readonly record struct ClientReply(
             prices.MiningPerMinute * miningMinutes);
 
     /// <summary>Creates a reply from durations and payments, and derives the frequencies and the utility.</summary>
-    /// <param name="work">The client's amounts of work. One GHz minute is one minute of computing at 1 GHz.</param>
     public static ClientReply Paid(
         ReplyKind kind, ClientWork work, double trainingMinutes, double miningMinutes, double trainingPaid,
         double miningPaid) =>

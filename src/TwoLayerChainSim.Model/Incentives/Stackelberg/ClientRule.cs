@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
 /// The rule by which a client, the follower of the Stackelberg game, responds to prices: it chooses its CPU frequencies
-/// or takes no part. The source "[P]" marks a rule of this project.
+/// or takes no part.
 /// </summary>
 /// <remarks>
 /// A client's two tasks are training and mining. Problem 1 and Theorem 3.1 are those of Wang et al. 2022; see
@@ -62,8 +62,6 @@ public static class ClientStrategy
     {
         // A minute moved from mining to training changes the payment by the price difference.
         var priceDifference = prices.TrainingPerMinute - prices.MiningPerMinute;
-
-        // The result holds the minutes of training and of mining. Its kind says which case applies, such as OutOfTime.
         var (kind, training, mining) = DeadlineSplit.FindBest(
             work, shortestTraining, shortestMining, paymentSlope: _ => priceDifference);
         return kind == ReplyKind.OutOfTime

@@ -40,7 +40,6 @@ public readonly record struct ClientWork
         {
             if (TrainingGhzMinutes + MiningGhzMinutes == 0)
             {
-                // The two "works" are the training work and the mining work.
                 return "works are 0 and 0 GHz min, must be at least 0 and not both 0";
             }
 

@@ -18,7 +18,7 @@ internal static class DeadlineSplit
     private const double RelativeSlack = 1e-12;
 
     /// <summary>Returns the optimal minutes of training and of mining, given a minimum duration for each.</summary>
-    /// <param name="work">The client's deadline and its work. One GHz minute is a minute of computing at 1 GHz.</param>
+    /// <param name="work">The client's deadline and its work.</param>
     /// <param name="paymentSlope">
     /// Derivative of the total payment with respect to the training time; must be non-increasing.
     /// </param>
@@ -58,8 +58,8 @@ internal static class DeadlineSplit
         var training = 0.5 * (lastRising + firstFalling);
         return (ReplyKind.Interior, training, deadline - training);
 
-        // Derivative of the utility with respect to the training time t.
-        // The energy for work w in time t costs ρ · w³ / t², where ρ (ChipConstant) is a property of the processor.
+        // Derivative of the utility with respect to the training time t. The energy for work w in time t costs ρ · w³ /
+        // t².
         double Slope(double t) => paymentSlope(t)
             + (2 * work.ChipConstant * ClientWork.Cube(work.TrainingGhzMinutes / t))
             - (2 * work.ChipConstant * ClientWork.Cube(work.MiningGhzMinutes / (deadline - t)));

@@ -54,8 +54,7 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
             return work;
         }
 
-        // The shortest durations grow with the share, so the feasible shares are an interval. The bisection searches
-        // from shareMin to 1. Its result Last is the last, and so the largest, share that is feasible.
+        // The shortest durations grow with the share, so the feasible shares are an interval.
         return IsFeasible(shareMin) ? Cut(Bisection.Of(shareMin, 1, IsFeasible).Last) : null;
 
         ClientWork Cut(double share) => work with { TrainingGhzMinutes = share * work.TrainingGhzMinutes };
@@ -70,7 +69,6 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         var training = work.ShortestAffordableMinutes(work.TrainingGhzMinutes, bounds.Training);
         var mining = work.ShortestAffordableMinutes(work.MiningGhzMinutes, bounds.Mining);
 
-        // The message gives work in "GHz min", a frequency times a duration. A payment bound follows "for at most".
         return string.Create(
             CultureInfo.InvariantCulture,
             $"training {work.TrainingGhzMinutes:g6} GHz min for at most {bounds.Training:g6} takes {training:g6} min "

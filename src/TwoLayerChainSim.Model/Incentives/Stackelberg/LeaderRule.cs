@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// </summary>
 /// <remarks>
 /// The owner pays for training and for mining, and each payment has an upper bound. Theorems refer to Wang et al. 2022
-/// (arXiv:2202.10938), whose Problem 2 is the owner's optimisation. The source "[P]" marks a rule of this project.
+/// (arXiv:2202.10938), whose Problem 2 is the owner's optimisation.
 /// </remarks>
 public enum LeaderRule
 {
@@ -97,7 +97,6 @@ public static class LeaderPricing
     /// Returns the prices of Theorem 4.1, for a client that reports its own work: pm just covers the energy of mining,
     /// Eq. (20). A truthful client gains nothing, and one that overstates its work gains.
     /// </summary>
-    /// <remarks><c>PriceAtCost</c> is the price per minute that just covers the energy of some work.</remarks>
     private static Prices? QuoteWithIncompleteInformation(ClientWork work, PaymentBounds bounds) =>
         TrainingPrice(work, bounds) is { } training
             ? new Prices(

@@ -20,10 +20,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// </summary>
     private const int ShapleyOrders = 4000;
 
-    /// <summary>
-    /// The largest training work of any client. The pricing rule <c>PostedPrice</c>, which offers all clients the same
-    /// price, needs it because that price must cover this work.
-    /// </summary>
+    /// <summary>The largest training work of any client, which a posted price must cover.</summary>
     private readonly double _largestGhzMinutes = clients.Max(client => client.TrainingGhzMinutes);
 
     /// <summary>Plays a round.</summary>
@@ -60,8 +57,8 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// </summary>
     private ClientOutcome Negotiate(ClientWork work, PaymentBounds bounds)
     {
-        // Only the pricing rule Exact uses the margin, as a markup on the prices of LeaderOptimum. There is no quote if
-        // no prices within the bounds let the client meet its deadline. That case counts as OutOfTime.
+        // There is no quote if no prices within the bounds let the client meet its deadline. That case counts as
+        // OutOfTime.
         var quote = options.Leader.Quote(work, bounds, options.Margin, _largestGhzMinutes);
         var reply =
             quote is { } prices ? options.Client.Reply(work, prices, bounds) : ClientReply.Decline(ReplyKind.OutOfTime);

@@ -38,7 +38,6 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         var jobsWithWork = jobs.Where(job => TotalCycles(job) > 0).ToArray();
         if (jobsWithWork.Length == 0)
         {
-            // There is nothing to price. Each device gets the default terms, which are those without an incentive.
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
@@ -82,12 +81,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         return new DeviceTerms(device)
         {
             Reason = outcome.Reason,
-
-            // A frequency of null leaves the device at its own frequency.
             TrainingHz = reply.TrainingGhz > 0 ? reply.TrainingGhz * 1e9 : null,
             ConsensusHz = reply.MiningGhz > 0 ? reply.MiningGhz * 1e9 : null,
-
-            // The share of its samples that the device trains on. Without training work, it keeps the default of 1.
             TrainingShare =
                 offered.TrainingGhzMinutes > 0 ? outcome.Work.TrainingGhzMinutes / offered.TrainingGhzMinutes : 1,
             DeadlineSeconds = offered.DeadlineMinutes * 60,
@@ -96,11 +91,10 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     private StackelbergOptions CreateGameOptions(ClientWork[] clients)
     {
-        // The budget is split by contribution: a set of devices is worth more, the closer its work is to a target.
         var contribution = new ContributionOptions
         {
             TargetGhzMin = options.ContributionTarget * clients.Max(client => client.TrainingGhzMinutes),
-            Reading = options.Reading, // How the distance from the target is measured.
+            Reading = options.Reading,
         };
 
         // The model's worth saturates with the training work: fullWorth × (1 - exp(-work / referenceWork)).

@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// </summary>
 /// <remarks>
 /// Money is in tokens, and work in GHz min (one minute of computing at 1 GHz). The paper's amounts are for 10 GHz min
-/// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. The second argument of each
-/// setting is its source. A number in parentheses there is the paper's value, and "[P]" marks a choice of this project.
+/// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. A number in parentheses in a
+/// source is the paper's value.
 /// </remarks>
 public sealed record StackelbergIncentiveOptions
 {
@@ -25,14 +25,12 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (0.01)", 1e-9, 1e9, Name = "rho")]
     public double ChipConstant { get; init; } = 1;
 
-    // The "exact" leader pays the lowest prices that devices accept. The "published" leaders use the paper's formulas.
     [Setting(
         "Tokens per episode and task. For the exact leader only a cap, with no effect until payments reach it "
             + "(the default is far above them); the published leaders spend it",
         Wang + " (1500 for works of 10 GHz min)", 1e-6, 1e9)]
     public double Budget { get; init; } = 150;
 
-    // A device's Shapley share measures its contribution to the training and bounds its payment for it.
     [Setting(
         "Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
             + "only a cap for the exact leader",
@@ -52,8 +50,7 @@ public sealed record StackelbergIncentiveOptions
         "[P]", 1e-6, 1e9)]
     public double ModelValue { get; init; } = 100;
 
-    // The model's value saturates as the training work grows, and this setting says how fast. Like ModelValue, it has
-    // no effect until a device costs more than it adds.
+    // The model's value saturates as the training work grows, and this setting says how fast.
     [Setting(
         "Number of average devices whose training yields 1 - 1/e of stackelberg.model-value; matters only "
             + "when that does", "[P]",
@@ -77,8 +74,6 @@ public sealed record StackelbergIncentiveOptions
     [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    // A set of devices is worth more, the closer its training work is to a target (see ContributionTarget). This
-    // setting selects how that distance is measured. The budget "binds" when it is small enough to limit payments.
     [Setting(
         "How to value a set of devices for the Shapley shares of the budget; no effect unless workloads differ and the "
             + "budget binds",
@@ -93,8 +88,6 @@ public sealed record StackelbergIncentiveOptions
         Wang + " (1)", 0.001, 1000)]
     public double ContributionTarget { get; init; } = 1;
 
-    // A device may train on fewer samples to fit the deadline and the budget. With 1, it uses all its samples or does
-    // not take part.
     [Setting("Smallest share of its samples a device may train on to fit deadline and budget; 1 never cuts",
         "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;

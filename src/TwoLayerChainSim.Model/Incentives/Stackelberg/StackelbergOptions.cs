@@ -7,8 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
 public enum ModelValue
 {
-    // Each description is the formula; "value-scale X" means value-scale times X. The keys value-scale and
-    // value-reference set ValueScale and ValueReference of StackelbergOptions.
+    // Each description is the formula; "value-scale X" means value-scale times X.
     [Choice("value-scale X", "[P]")]
     Linear,
 
@@ -25,7 +24,7 @@ public enum ModelValue
 /// </summary>
 /// <remarks>
 /// A round is one episode. Work is in GHz min: one minute of computing at 1 GHz. The names "eta" and "xi" are the
-/// paper's symbols. A source gives the paper's value in parentheses; "[P]" marks a choice made by this project.
+/// paper's symbols. A source gives the paper's value in parentheses.
 /// </remarks>
 public sealed record StackelbergOptions
 {
@@ -48,7 +47,6 @@ public sealed record StackelbergOptions
     [Section]
     public ContributionOptions Contribution { get; init; } = new();
 
-    // The owner moves first, so it is the leader of the game. Exact offers the lowest prices that a client accepts.
     [Setting("How the model owner sets prices", Wang)]
     public LeaderRule Leader { get; init; } = LeaderRule.Exact;
 
@@ -57,7 +55,6 @@ public sealed record StackelbergOptions
     [Setting("Markup on the exact prices", "[P] no knife's edge", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
-    // Exact chooses the processor frequencies that maximise the client's utility.
     [Setting("How a client responds to prices", Wang)]
     public ClientRule Client { get; init; } = ClientRule.Exact;
 
@@ -73,8 +70,6 @@ public sealed record StackelbergOptions
     [Setting("Whether to turn away clients that cost more than they add", "[P]", Name = "selective")]
     public bool IsSelective { get; init; } = true;
 
-    // A client that would abstain may be offered a part of its training work, small enough for the budget to cover.
-    // This setting is the smallest such part.
     [Setting("Smallest share to which a client's training may be cut; 1 never cuts", "[P]", 0.001, 1)]
     public double WorkShareMin { get; init; } = 1;
 

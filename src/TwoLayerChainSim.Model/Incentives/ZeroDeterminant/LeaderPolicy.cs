@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <summary>The leader's policy in the repeated payment game of Hu et al. 2021.</summary>
 /// <remarks>
 /// In each round the blockchain leader publishes the model (cooperates) or withholds it (defects); the task's requestor
-/// then pays in full or does not. The source "[P]" marks a policy added by this project.
+/// then pays in full or does not.
 /// </remarks>
 public enum LeaderPolicy
 {

@@ -15,7 +15,6 @@ public readonly record struct PaymentRound(PaymentOutcome Outcome, double Leader
 /// pays in full (cooperates) or does not. The leader changes with every block. The contract holds the state, and random
 /// draws are keyed by requestor and round, so the result does not depend on which node runs it. Play starts as if after
 /// mutual cooperation, so zero-determinant, tit-for-tat and win-stay-lose-shift leaders open by cooperating.
-/// An outcome such as <c>Cd</c> names the leader's move and then the requestor's: c is cooperate, and d is defect.
 /// </remarks>
 /// <param name="leader">The leader's probability of cooperating after each outcome.</param>
 /// <param name="firstMix">

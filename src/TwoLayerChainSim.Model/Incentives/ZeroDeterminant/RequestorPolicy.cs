@@ -8,11 +8,9 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <remarks>
 /// In a round the blockchain leader publishes the model (cooperates) or withholds it, and the requestor then pays in
 /// full (cooperates) or does not. Hu et al. 2021 give no rule, so their Figs. 7 and 8 are checked under each of these.
-/// The source "[P]" marks a rule of this project.
 /// </remarks>
 public enum RequestorPolicy
 {
-    // To "climb" a payoff is to take a gradient step on it.
     [Choice("Climbs its long-run payoff", "Press 2012")]
     LongRunGradient,
 
@@ -65,9 +63,7 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
             RequestorPolicy.LongRunGradient => Climb(game, leader, rate, isShared),
             RequestorPolicy.FairnessAdaptive => StepByLead(round, rate),
 
-            // In Cc, Cd, Dc and Dd, the first letter is the leader's move and the second is the requestor's: C for
-            // cooperate, D for defect. Within a single round, not paying is always better, so this rule ends in
-            // defection.
+            // Within a single round, not paying is always better, so this rule ends in defection.
             RequestorPolicy.Myopic =>
                 Step(rate * (game.Requestor.Cc - game.Requestor.Cd), rate * (game.Requestor.Dc - game.Requestor.Dd)),
             _ => this,
@@ -76,8 +72,7 @@ public readonly record struct RequestorMix(double AfterCooperation, double After
     /// <summary>Raises both probabilities by the requestor's lead in payoff; a negative lead lowers them.</summary>
     /// <remarks>
     /// This rule reproduces Fig. 7 of Hu et al. 2021: the mix goes to 1 against a zero-determinant leader, stays near
-    /// its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift. A zero-determinant strategy
-    /// enforces a linear relation between the two players' long-run payoffs.
+    /// its start against tit-for-tat, and ends near 1/2 against win-stay-lose-shift.
     /// </remarks>
     private RequestorMix StepByLead(PaymentRound round, double rate)
     {

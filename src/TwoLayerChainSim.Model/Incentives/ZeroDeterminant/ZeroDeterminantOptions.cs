@@ -4,11 +4,10 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// The leader's zero-determinant strategy in the repeated payment game (Hu et al. 2021, Theorem IV.2).
 /// </summary>
 /// <remarks>
-/// The players are the leader, which finalises a model, and the requestor, which pays for it.
-/// Let x and y be the payoffs of the leader and the requestor for the outcomes cc, cd, dc and dd (the leader's move
-/// first; c is cooperate, d is defect). Against any requestor, the strategy forces the long-run means onto the line
-/// mean(x) - x_cc = χ (mean(y) - y_cc). χ (chi) is the slope; φ (phi, the paper's γ) scales the probabilities. The
-/// source "[P]" marks a value chosen by this project.
+/// The players are the leader, which finalises a model, and the requestor, which pays for it. Let x and y be the
+/// payoffs of the leader and the requestor for the outcomes cc, cd, dc and dd (the leader's move first; c is cooperate,
+/// d is defect). Against any requestor, the strategy forces the long-run means onto the line mean(x) - x_cc = χ
+/// (mean(y) - y_cc). χ (chi) is the slope; φ (phi, the paper's γ) scales the probabilities.
 /// </remarks>
 public sealed record ZeroDeterminantOptions
 {
