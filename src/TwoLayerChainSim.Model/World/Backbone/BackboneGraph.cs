@@ -5,7 +5,7 @@ using QuikGraph.Algorithms;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A node of the backbone, the wired network between the MEC nodes (edge servers).</summary>
+/// <summary>A node of the backbone, the wired network between the MEC nodes.</summary>
 /// <param name="Name">Unique name. It also names the random streams of the node's links.</param>
 /// <param name="Location">Position on the Earth; null if unknown.</param>
 public sealed record BackboneNode(string Name, GeoLocation? Location = null)

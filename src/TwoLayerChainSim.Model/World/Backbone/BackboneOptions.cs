@@ -17,7 +17,7 @@ public enum PortSharing
 /// <remarks>
 /// The backbone is read from the graph in backbone.file, or built from measured round-trip times between places such as
 /// cloud regions, or else is a full mesh with normally distributed delays. Those delays are multiples of the scenario's
-/// time unit t. The source "[P]" marks a choice of this project.
+/// time unit t.
 /// </remarks>
 public sealed record BackboneOptions
 {
@@ -29,9 +29,6 @@ public sealed record BackboneOptions
     /// built if there is no file or the file only lists base-station positions (<c>site-list</c>). It can also apply to
     /// a file's link if the position of one of its nodes is unknown. It never applies with measured round trips.
     /// </summary>
-    /// <remarks>
-    /// In a condition, "|" separates the values that a key may have, and "or" binds more tightly than "and".
-    /// </remarks>
     private const string WhenDelayIsNormal =
         "backbone.file=none|site-list or backbone.missing-position=delay-mean and backbone.regions=none and "
         + "backbone.round-trips=none";
@@ -68,7 +65,6 @@ public sealed record BackboneOptions
     /// <summary>True if the MEC nodes are at named places with measured round-trip times.</summary>
     public bool HasPlaces => RoundTripsFile is not null || !Regions.IsEmpty;
 
-    // This chooses whether each link of a MEC node has its own queue of outgoing messages, or all its links share one.
     [Setting("What a MEC node's message queues behind", "[P]")]
     public PortSharing Port { get; init; }
 

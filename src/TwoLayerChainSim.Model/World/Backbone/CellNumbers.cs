@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// A parser for the numbers in a CSV table of latencies, which may end with the unit "ms". The decimal separator may be
-/// a point or a comma. A "cell" here is a field of the table, not a radio cell.
+/// a point or a comma.
 /// </summary>
 /// <remarks>
 /// The decimal separator is inferred from all table cells: 12,5 implies a decimal comma, 1,234.5 a decimal point. If no

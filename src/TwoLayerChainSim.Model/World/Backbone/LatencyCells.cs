@@ -2,7 +2,7 @@ using CsvHelper;
 
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A row of a latency file, a CSV table of round-trip times between places such as cities.</summary>
+/// <summary>A row of a latency file.</summary>
 /// <param name="Line">Line in the file, from 1.</param>
 internal sealed record LatencyRow(int Line, string[] Cells)
 {
@@ -109,17 +109,12 @@ internal sealed class LatencyCells
     }
 
     /// <summary>Returns true for a row with a single filled cell, unless the row begins with the number 0.</summary>
-    /// <remarks>
-    /// A lone 0 is the first row of a matrix that has no names and fills only its lower triangle. <c>Read</c> returns
-    /// null for text, so text passes the test against 0.
-    /// </remarks>
+    /// <remarks>A lone 0 is the first row of a matrix that has no names and fills only its lower triangle.</remarks>
     private bool IsTitle(LatencyRow row) =>
         row.Cells.Count(cell => cell.Length > 0) == 1 && Numbers.Read(row[0]) != 0;
 
     private static (List<LatencyRow> Rows, char Separator) ReadRows(string text)
     {
-        // A spreadsheet error, such as #N/A, begins with the comment prefix. SpreadsheetText keeps the parser from
-        // skipping a row that begins with such an error.
         using var table = new SpreadsheetText(new StringReader(text));
         using var csv = CsvReader.Create(table, new()
         {

@@ -1,8 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>
-/// The columns of source, target and delay in a latency file, a CSV table of delays between places such as cities.
-/// </summary>
+/// <summary>The columns of source, target and delay in a latency file.</summary>
 /// <remarks>
 /// This type handles files that list one pair of places per row. The other layout, which it must not mistake for such a
 /// list, is a <em>square</em>: a matrix with a row and a column per place.
@@ -17,7 +15,6 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
     private const int SampleSize = 5_000;
 
     /// <summary>Finds the columns by their headings, or else by their content.</summary>
-    /// <param name="cells">The rows of the file, split into fields (table cells).</param>
     /// <returns>Null if the file is no list of pairs.</returns>
     /// <exception cref="FormatException">No column, or more than one, could hold the delays.</exception>
     public static LatencyColumns? Find(LatencyCells cells)
@@ -47,7 +44,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         Column[] candidates = others.Length == 1 ? others : [.. others.Where(column => column.HasNumbers)];
 
         // The first row is a header if none of its fields in the candidate columns is a number. It is also a header if
-        // it holds the default column labels of the Python library pandas: 0, 1, 2, ...
+        // it holds the default column labels of pandas: 0, 1, 2, ...
         var hasDefaultLabels = from.IsText && LatencyCells.AreConsecutiveLabels(first.Cells[..first.Length]);
         var hasHeader = hasDefaultLabels || !candidates.Any(column => cells.IsNumber(column.FirstCell));
         var delay = ChooseDelay(candidates, hasHeader, first.Line);
@@ -140,7 +137,6 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
             return chosen;
         }
 
-        // The message calls the delays round trips, because a latency file usually gives round-trip times (rtt).
         var names = candidates.Take(6)
             .Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
         var found =

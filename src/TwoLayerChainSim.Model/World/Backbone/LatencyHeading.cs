@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The meaning of a column heading or title in a latency file, guessed from its words. A latency file is a CSV table of
-/// delays between places such as cities. Typical headings are <c>avg_rtt</c> and <c>One-way delay (ms)</c>.
+/// The meaning of a column heading or title in a latency file, guessed from its words. Typical headings are
+/// <c>avg_rtt</c> and <c>One-way delay (ms)</c>.
 /// </summary>
 internal sealed partial class LatencyHeading
 {
@@ -15,7 +15,7 @@ internal sealed partial class LatencyHeading
     public LatencyHeading(string text)
     {
         _words = WordBoundary().Replace(text, " ").Trim().ToLowerInvariant();
-        var heading = ColumnHeading.Parse(text); // Splits off a unit at the end, as in "rtt (ms)".
+        var heading = ColumnHeading.Parse(text);
         _hasLengthUnit = heading.Metres is not null;
 
         // A last word "US" in capitals is the country, not microseconds.
@@ -23,7 +23,7 @@ internal sealed partial class LatencyHeading
         var isCountry = lastWord == "US";
 
         // Units longer than a second are ignored, because the "min" of rtt_min means minimum, not minutes.
-        var unitSeconds = heading.Seconds; // The length of the unit; null if the heading has no time unit.
+        var unitSeconds = heading.Seconds;
         UnitMs = unitSeconds <= 1 && !isCountry ? unitSeconds * 1e3 : null;
     }
 

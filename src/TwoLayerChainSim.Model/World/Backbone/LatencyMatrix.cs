@@ -59,7 +59,6 @@ public sealed class LatencyMatrix
         int[] placeOfNode =
             [.. Enumerable.Range(0, count).Select(node => Places.IndexOf(places[node % places.Length]))];
 
-        // The delays are constant: normal distributions with a deviation of 0.
         var links =
             from a in Enumerable.Range(0, count)
             from b in Enumerable.Range(a + 1, count - a - 1)

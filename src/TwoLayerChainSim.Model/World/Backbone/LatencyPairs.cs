@@ -1,18 +1,14 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The reader for latency files that list one pair of places, such as cities, and their delay per row. A pair may occur
-/// many times; the table averages its values.
+/// The reader for latency files that list one pair of places and their delay per row. A pair may occur many times; the
+/// table averages its values.
 /// </summary>
 internal static class LatencyPairs
 {
     /// <summary>Reads the round trips of all pairs into a table.</summary>
     /// <param name="columns">The columns of the two places and of the delay.</param>
-    /// <param name="cells">The content of the file, split into rows and table cells.</param>
-    /// <param name="scale">
-    /// The converter to round trips in ms. It learns the unit, and whether delays are one-way, from the heading of the
-    /// delay column and from free text in the file, such as a title.
-    /// </param>
+    /// <param name="scale">The converter to round trips in ms.</param>
     /// <exception cref="FormatException">A row lacks a place or has no valid delay.</exception>
     public static LatencyTable Read(LatencyColumns columns, LatencyCells cells, LatencyScale scale)
     {
@@ -30,7 +26,6 @@ internal static class LatencyPairs
             RequireOneQuantity(header, rows);
         }
 
-        // Notes are rows without numbers inside the table. Like a title, a note in the delay column may name the unit.
         foreach (var note in cells.Notes)
         {
             scale.AddTitle(note[columns.Delay], note.Line);
@@ -92,7 +87,6 @@ internal static class LatencyPairs
         if (FindColumn(header, heading => heading.IsQuantityColumn) is { } column
             && Array.Find(rows, row => row[column] != rows[0][column]) is { } other)
         {
-            // For example: "expected one metric in all rows, found 'jitter' after 'rtt'; keep only ...".
             throw LatencyError.Expected(
                 other.Line,
                 $"one {header[column]} in all rows, found '{LatencyError.Echo(other[column])}' after "

@@ -1,13 +1,10 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// Converts the values of a latency file, a CSV table of delays between places, to round trips in ms. Values are taken
-/// as round trips in ms unless a title or a column heading names another unit or one-way delays.
+/// Converts the values of a latency file to round trips in ms. Values are taken as round trips in ms unless a title or
+/// a column heading names another unit or one-way delays.
 /// </summary>
-/// <remarks>
-/// A heading names the column of the values. A title is free text that accompanies the table. Here, a cell is one
-/// field of the table, not a radio cell.
-/// </remarks>
+/// <remarks>A heading names the column of the values. A title is free text that accompanies the table.</remarks>
 /// <param name="numbers">The parser for the numbers in the table's cells.</param>
 internal sealed class LatencyScale(CellNumbers numbers)
 {
@@ -69,7 +66,6 @@ internal sealed class LatencyScale(CellNumbers numbers)
             return null;
         }
 
-        // The cell is like 1,234, and the table does not show whether the comma is a decimal separator.
         if (numbers.IsAmbiguous(cell))
         {
             var shortenedCell = LatencyError.Echo(cell);
@@ -117,8 +113,6 @@ internal sealed class LatencyScale(CellNumbers numbers)
         }
     }
 
-    // The message ends with a hint for users who gave positions or link speeds: these belong in the file that the
-    // setting backbone.file names.
     private static FormatException OtherQuantityError(string text, int line) => LatencyError.Expected(
         line,
         $"round trips or one-way delays, but '{LatencyError.Echo(text)}' names another quantity; if the values are "

@@ -2,17 +2,13 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// The reader for latency files that are a square matrix of round-trip times, with one row and one column for each
-/// place, such as a city.
+/// place.
 /// </summary>
-/// <remarks>
-/// A <em>cell</em> is a table cell here, and the <em>corner</em> is the top left one. Errors read "&lt;line&gt;:
-/// expected &lt;text&gt;", and <c>LatencyError.Echo</c> shortens a cell for quoting in them.
-/// </remarks>
 internal static class LatencySquare
 {
     /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
     /// <param name="cells">The cleaned table of the whole file, which also tells numbers from text.</param>
-    /// <param name="scale">The converter to round trips in ms, which learns the unit from headings and titles.</param>
+    /// <param name="scale">The converter to round trips in ms.</param>
     /// <exception cref="FormatException">The rows do not form such a square.</exception>
     public static LatencyTable Read(ImmutableArray<LatencyRow> rows, LatencyCells cells, LatencyScale scale)
     {
@@ -200,8 +196,6 @@ internal static class LatencySquare
     private static string ReadPlace(string cell, int line, HashSet<string> rowNames, LatencyScale scale)
     {
         var heading = ColumnHeading.Parse(cell);
-        // Seconds is the length of the heading's unit, or null if that is no unit of time. Round trips are given in
-        // seconds or in a shorter unit.
         var isUnitOfRoundTrip = heading.Seconds <= 1;
         var endsWithUnit = isUnitOfRoundTrip && (rowNames.Contains(heading.Name) || heading.Unit == "ms");
         if (rowNames.Contains(cell) || !endsWithUnit)

@@ -31,12 +31,11 @@ internal sealed class LatencyTable
     /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyTable Read(string text)
     {
-        var cells = new LatencyCells(text); // The text, split into rows and table cells.
+        var cells = new LatencyCells(text);
 
-        // The scale converts the table's values to round trips in ms. cells.Numbers parses the table's number format.
         var scale = new LatencyScale(cells.Numbers);
 
-        // Titles are the rows above the table. They may name the unit. A title's text is the last cell of its row.
+        // Titles may name the unit. A title's text is the last cell of its row.
         foreach (var title in cells.Titles)
         {
             scale.AddTitle(title[title.Length - 1], title.Line);
@@ -97,7 +96,6 @@ internal sealed class LatencyTable
             return;
         }
 
-        // For example: "12: expected a round trip from Paris to Rome, or back; add it, or list only measured ...".
         var pair = $"a round trip from {LatencyError.Echo(Places[from])} to {LatencyError.Echo(Places[to])}, or back";
         const string Advice = "add it, or list only measured places in backbone.regions";
         if (hasZero)

@@ -15,23 +15,21 @@ public enum SiteRule
     [Choice("The nodes with the most links; ties go to the first", "[P]")]
     ByDegree,
 
-    // The setting backbone.site-names lists the nodes by id or label.
     [Choice("Those in backbone.site-names", "[P]")]
     ByName,
 
     [Choice("Drawn uniformly in each replication", "[P]")]
     Random,
 
-    // Nearby sites get consecutive MEC node numbers. A shard is a committee of consecutive MEC nodes, so its members
-    // are then geographically close.
+    // Nearby sites get consecutive MEC node numbers. A shard consists of consecutive MEC nodes, so its members are then
+    // geographically close.
     [Choice("Spread evenly over the network and numbered region by region, so that a shard is a region", "[P]")]
     Spread,
 }
 
 /// <summary>
-/// Settings that place the MEC nodes (edge servers) on nodes of the backbone, called sites. Other nodes only forward.
+/// Settings that place the MEC nodes on nodes of the backbone, called sites. Other nodes only forward.
 /// </summary>
-/// <remarks>The source "[P]" marks a choice of this project.</remarks>
 public sealed record MecSites(
     [property: Setting("Which nodes of backbone.file host MEC nodes; the others only forward", "[P]", Name = "sites")]
     SiteRule Rule = SiteRule.First)
@@ -61,7 +59,7 @@ public sealed record MecSites(
     /// <param name="streams">The random streams of the replication, for the rule <see cref="SiteRule.Random"/>.</param>
     public ImmutableArray<int> In(BackboneGraph graph, int mecNodes, RandomStreams streams)
     {
-        int[] nodes = [.. graph.Places]; // The candidates: all nodes that are able to host a MEC node.
+        int[] nodes = [.. graph.Places];
         switch (Rule)
         {
             case SiteRule.ByDegree:

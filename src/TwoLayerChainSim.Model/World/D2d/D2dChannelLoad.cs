@@ -1,12 +1,10 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>
-/// The transmission times and interference on one device-to-device (D2D) channel that several devices share.
-/// </summary>
+/// <summary>The transmission times and interference on one D2D channel that several devices share.</summary>
 /// <remarks>
 /// Two transmitters conflict if they are in range of each other or of a common member. Transmitters that conflict,
 /// directly or through others, form a <em>turn set</em> and send one at a time. Different turn sets send simultaneously
-/// and interfere. All calculations use each link's mean gain, that is, its channel gain averaged over fading.
+/// and interfere. All calculations use each link's mean gain, averaged over fading.
 /// </remarks>
 /// <param name="group">The devices of one cell's local chain, called members, and the links between them.</param>
 /// <param name="bandwidthHz">Bandwidth of a channel in Hz.</param>
@@ -54,7 +52,6 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
         var sum = 0.0;
         for (var i = 0; i < members.Length; i++)
         {
-            // CarrierToNoiseHz is the mean power received over a link, also divided by N₀.
             sum += labels[i] == ownLabel ? 0 : group.Link(members[i], receiver).CarrierToNoiseHz;
         }
 

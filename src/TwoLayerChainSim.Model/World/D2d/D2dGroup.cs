@@ -1,8 +1,7 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The devices of an LMUC (the local chain of one cell) and their device-to-device links. Members are numbered from 0
-/// in the order given. Immutable.
+/// The devices of an LMUC and their device-to-device links. Members are numbered from 0 in the order given. Immutable.
 /// </summary>
 /// <remarks>
 /// Two members <em>conflict</em> if they are in range of each other. They also conflict if a third member is in range
@@ -29,7 +28,6 @@ public sealed class D2dGroup
         {
             for (var to = 0; to < count; to++)
             {
-                // A member has no link to itself, so that entry stays empty.
                 _links[from, to] = from == to ? default : budget.DeviceToDevice(members[from], members[to]);
             }
 

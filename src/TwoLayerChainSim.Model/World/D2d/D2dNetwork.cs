@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The simulated device-to-device (D2D) transport within an LMUC (the local chain of one cell). A broadcast is one
-/// transmission at the rate of the worst member in range; each receiver then adds its own propagation delay.
-/// Transmitters that take turns on a channel are served first in, first out.
+/// The simulated D2D transport within an LMUC. A broadcast is one transmission at the rate of the worst member in
+/// range; each receiver then adds its own propagation delay. Transmitters that take turns on a channel are served first
+/// in, first out.
 /// </summary>
 /// <remarks>
 /// A busy D2D channel takes its bandwidth from the cell's uplink, unless D2D has its own band. A device can receive on
@@ -67,7 +67,6 @@ public sealed class D2dNetwork : IEventHandler
         _hearers = schedule.Group.Hearers;
         _broadcastPaths = schedule.BroadcastPaths;
 
-        // Busy D2D channels borrow their bandwidth from the uplink.
         var spectrum = uplink is null
             ? null
             : new D2dSpectrum(options.Channels, options.ChannelBandwidthHz / radio.UplinkBandwidthHz, uplink);
@@ -79,8 +78,6 @@ public sealed class D2dNetwork : IEventHandler
             _memberOf.Add(members[member], member);
 
             // Members that must take turns share one RadioChannel, which is created for the first of them.
-            // schedule.Turns gives the index of that first member.
-            // The channel's listener tells the spectrum whenever a transmission starts or stops.
             var firstSharingMember = schedule.Turns[member];
             _channels[member] = firstSharingMember < member
                 ? _channels[firstSharingMember]
@@ -187,15 +184,12 @@ public sealed class D2dNetwork : IEventHandler
         var delay = _propagation.Sample(stream);
         if (delivery.Receiver.Listens(_members[delivery.To]))
         {
-            // A what-if may scale the delays of this link. Changed returns the delay after that scaling.
             delay = _simulator.Causes?.Changed(DescribeHop(delivery), delay) ?? delay;
             _simulator.After(delay, _arrivals, _deliveries.Add(delivery));
         }
     }
 
-    /// <summary>
-    /// Returns the label of a propagation delay for reports: a text, the two devices, and the link's name.
-    /// </summary>
+    /// <summary>Returns the label of a propagation delay for reports.</summary>
     private Cause DescribeHop(in Delivery delivery) => new(
         "a message travelled from device {0} to device {1}",
         _members[delivery.From], _members[delivery.To],

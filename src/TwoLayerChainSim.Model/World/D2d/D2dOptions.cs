@@ -39,7 +39,6 @@ public enum D2dRelays
     [Choice("Nobody; the base station delivers them", "[P]")]
     None,
 
-    // These are the devices that were selected to train in this episode.
     [Choice("The devices that train", "Feng 2022: D2D-assisted LMUC")]
     Members,
 
@@ -49,13 +48,10 @@ public enum D2dRelays
     All,
 }
 
-/// <summary>Settings of device-to-device (D2D) communication within an LMUC, the local chain of one cell.</summary>
-/// <remarks>
-/// Delays are multiples of the scenario's time unit t. The source "[P]" marks a choice of this project.
-/// </remarks>
+/// <summary>Settings of D2D communication within an LMUC.</summary>
 public sealed record D2dOptions
 {
-    /// <summary>The source of the two delay settings. N(mean, standard deviation) is a normal distribution.</summary>
+    /// <summary>The source of the two delay settings.</summary>
     private const string DelaySource = "Feng 2022, Simulation setting: N(0.5t, 0.25t)";
 
     [Setting("Whether LMUC messages may go from device to device", "Feng 2022, D2D-assisted LMUC")]
@@ -78,7 +74,6 @@ public sealed record D2dOptions
         When = "d2d.enabled=true")]
     public double ChannelBandwidthHz { get; init; } = 1e6;
 
-    // Before is the value for stored results that lack this key.
     [Setting("Which band D2D channels use", "Feng 2022, D2D resource scheduling", Before = "uplink")]
     public D2dSpectrumUse Spectrum { get; init; }
 

@@ -4,11 +4,9 @@ namespace TwoLayerChainSim.Model.World;
 /// An assignment of device-to-device channels to the members of a group, with the resulting interference. Immutable.
 /// </summary>
 /// <remarks>
-/// A group is the devices of one cell's local chain. A member's <em>hearers</em> are the members in its radio range;
-/// without any, it does not transmit. Two members conflict if they hear each other or have a common hearer. Members on
-/// one channel that are connected by a chain of conflicts form a <em>turn set</em>, and send one at a time. Other turn
-/// sets on that channel are assumed to interfere all the time, which is conservative. Their signals count at the mean
-/// channel gain, without random fading.
+/// A member without hearers does not transmit. Members on one channel that are connected by a chain of conflicts form a
+/// <em>turn set</em>, and send one at a time. Other turn sets on that channel are assumed to interfere all the time,
+/// which is conservative. Their signals count at the mean channel gain, without random fading.
 /// </remarks>
 public sealed class D2dSchedule
 {
@@ -28,8 +26,6 @@ public sealed class D2dSchedule
             .Select(members => members.ToArray());
         foreach (var transmitters in transmittersByChannel)
         {
-            // Label each transmitter with its turn set. A label is the index, in this array of transmitters, of the
-            // set's first member.
             var labels = new int[transmitters.Length];
             D2dChannelLoad.AssignTurnSets(group, transmitters, labels);
             SlowestSecondsPerBit = Math.Max(SlowestSecondsPerBit, load.SlowestSecondsPerBit(transmitters));
@@ -39,8 +35,6 @@ public sealed class D2dSchedule
                 turns[member] = transmitters[labels[i]];
                 var links = group.Hearers[member].Select(hearer => group.Link(member, hearer) with
                 {
-                    // The power (W) that the hearer receives from the other turn sets, divided by the noise density
-                    // (W/Hz). The quotient has the unit Hz.
                     InterferenceToNoiseHz =
                         D2dChannelLoad.InterferenceHz(group, hearer, transmitters, labels, labels[i]),
                 });

@@ -1,14 +1,12 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The scheduler that assigns device-to-device (D2D) channels to the members of a group, the devices of one cell's
-/// local chain (Feng et al. 2022, "D2D resource scheduling").
+/// The scheduler that assigns channels to the members of a <see cref="D2dGroup"/> (Feng et al. 2022, "D2D resource
+/// scheduling").
 /// </summary>
 /// <remarks>
 /// <para>
-/// A member transmits only if it has <em>hearers</em>, that is, other members in its range. Two transmitters on a
-/// channel <em>conflict</em> if they are in range of each other or of a common member. Transmitters that conflict,
-/// directly or through others, form a <em>turn set</em> and send one at a time.
+/// A member transmits only if it has hearers. <see cref="D2dChannelLoad"/> defines turn sets.
 /// </para>
 /// <para>
 /// The <em>time</em> of a turn set is the number of seconds in which each of its transmitters sends one bit. Different

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The sharing of a cell's uplink spectrum with its device-to-device (D2D) channels. While a D2D channel is busy, the
-/// uplink lends it bandwidth and is narrower by that amount.
+/// The sharing of a cell's uplink spectrum with its D2D channels. While a D2D channel is busy, the uplink lends it
+/// bandwidth and is narrower by that amount.
 /// </summary>
 /// <param name="channels">Number of D2D channels.</param>
 /// <param name="channelShare">The bandwidth of one D2D channel, as a fraction of the uplink's.</param>

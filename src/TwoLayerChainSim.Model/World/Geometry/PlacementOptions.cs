@@ -12,7 +12,6 @@ public enum PlacementKind
 }
 
 /// <summary>Settings for the placement of devices around their base station.</summary>
-/// <remarks>D2D means device-to-device. The source "[P]" marks a choice of this project.</remarks>
 public sealed record PlacementOptions
 {
     [Setting("Radius of a cell", "[P] usual macro cell", "10 m", "50 km")]
@@ -21,7 +20,6 @@ public sealed record PlacementOptions
     [Setting("Minimum distance between a device and its base station", "[P] usual macro cell", "1 m", "1 km")]
     public double MinDistanceMetres { get; init; } = 35;
 
-    // WINNER+ B1 is a path-loss model for D2D links, which is valid only for distances of 3 m or more.
     [Setting("Minimum distance between two devices", "[P] the WINNER+ B1 model holds from 3 m", "0.1 m", "100 m")]
     public double DeviceSpacingMetres { get; init; } = 3;
 

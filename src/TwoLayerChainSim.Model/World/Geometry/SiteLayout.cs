@@ -4,7 +4,6 @@ namespace TwoLayerChainSim.Model.World;
 /// The projection of the backbone nodes' geographic positions onto a plane, so that radio distances and link delays
 /// come from one map.
 /// </summary>
-/// <remarks>A <em>place</em> is a backbone node that can host a MEC node; <c>graph.Places</c> lists them.</remarks>
 public static class SiteLayout
 {
     /// <summary>Returns true if every node that can host a MEC node has a geographic position.</summary>

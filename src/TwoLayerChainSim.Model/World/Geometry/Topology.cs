@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>A cell: a base station with its MEC node (edge server).</summary>
+/// <summary>A cell: a base station with its MEC node.</summary>
 /// <param name="Id">Number of the cell and of its MEC node, from 0.</param>
 /// <param name="BackboneNode">The backbone node that hosts the MEC node.</param>
 public sealed record Cell(int Id, Position BaseStation, int BackboneNode);
@@ -45,7 +45,6 @@ public sealed class Topology
         Devices = devices;
         Backbone = backbone;
 
-        // Each cell and device must have its index ("place") in the array as its Id.
         for (var id = 0; id < cells.Length; id++)
         {
             Require.That(cells[id].Id == id, $"cell {cells[id].Id} is at place {id}");
@@ -91,7 +90,6 @@ public sealed class Topology
     {
         var siteRule = sites ?? new MecSites();
 
-        // The method "In" applies the rule to the backbone and returns the backbone node of each MEC node.
         var backboneNodeOfCell = siteRule.In(backbone, mecNodes: devicesPerCell.Count, streams);
         var cells = backboneNodeOfCell.Select(
             (node, cell) => new Cell(cell, HexagonalGrid.Centre(cell, placement.CellRadiusMetres), node));
@@ -112,7 +110,6 @@ public sealed class Topology
         Require.That(cells.Length == devicesPerCell.Count, "the number of devices is needed for every cell");
         var devices = ImmutableArray.CreateBuilder<Device>(devicesPerCell.Sum());
 
-        // Draw the cells' devices in parallel, unless there are at most 100 cells.
         var positions = ParallelLoop.Array(
             cells.Length,
             cell => Placement.Draw(placement, cell, cells[cell].BaseStation, devicesPerCell[cell], streams),

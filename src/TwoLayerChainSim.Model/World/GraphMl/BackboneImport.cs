@@ -14,9 +14,7 @@ public sealed record BackboneImportNotes(
     public int DefaultedDelays { get; init; }
 }
 
-/// <summary>
-/// A backbone (the wired network between MEC nodes) imported from a GraphML file, with the assumptions made.
-/// </summary>
+/// <summary>A backbone imported from a GraphML file, with the assumptions made.</summary>
 /// <remarks>
 /// Node ids become names. Nodes are sorted by id (numbers by value) and links by their ends, so the order in the file
 /// does not matter. Parallel links are kept.
@@ -44,8 +42,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         FileLink[] unmerged = [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))];
         FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged, errors)];
 
-        // Read the node positions. The option MissingPosition says whether missing ones are estimated, rejected, or
-        // left unknown (DelayMean), in which case the links of such nodes get the default delay.
         var locations = nodes.Select(attributes.ReadLocation).ToArray();
         var estimatedPositions = options.MissingPosition == MissingPosition.MedianOfNeighbours
             ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
@@ -63,8 +59,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             [.. nodes.Select((node, number) => new BackboneNode(node.Id, locations[number])
             {
                 Label = attributes.ReadLabel(node),
-
-                // A shared-line node is not a real site. It is the junction of a line that several sites share.
                 IsSharedLine = attributes.IsSharedLine(node),
             })],
             CreateLinks(edges, locations, latencies, options));
@@ -100,8 +94,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var components = graph.Components();
         if (components.Length > 1 && !options.LargestComponent)
         {
-            // For example: "the network is disconnected: 2 components, largest 7 (sizes 7, 2), node 12 is outside the
-            // largest; connect them, or ...".
             var sizes = components.Take(10).Select(members => members.Length.ToString(CultureInfo.InvariantCulture));
             var summary =
                 $"{components.Length} components, largest {components[0].Length} (sizes {string.Join(", ", sizes)}"
@@ -150,7 +142,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         const string Attributes = "the attributes Latitude and Longitude, or lat and lon";
         if (missing.Length > 0 && locations.All(place => place is null))
         {
-            // The advice is to choose delay-mean, with which links get the delay of the key backbone.delay-mean.
             const string Advice = "set backbone.missing-position to delay-mean for links with backbone.delay-mean";
             errors.Add(document.Line, $"no node has a position ({Attributes}); {Advice}");
             return;
@@ -171,7 +162,6 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             return edge.Latency;
         }
 
-        // RouteFactor is the ratio of the cable's length to the great-circle distance.
         var seconds = options.RouteFactor * LengthMetres(edge, locations) / options.PropagationMetresPerSecond;
         return Math.Max(options.MinimumLatency.TotalSeconds, seconds);
     }
@@ -183,14 +173,15 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
     private static ImmutableArray<BackboneLink> CreateLinks(
         FileLink[] edges, GeoLocation?[] locations, double?[] latencies, BackboneImportOptions options)
     {
-        // A known latency is constant: a normal distribution with a deviation of 0, in units of one second.
         var second = SimDuration.FromSeconds(1);
         var links = edges
             .Select((edge, i) => new BackboneLink(
                 edge.From,
                 edge.To,
                 edge.Rate ?? options.DefaultRateBitsPerSecond,
-                latencies[i] is { } latency ? new(new NormalDistribution(latency, 0), second) : options.DefaultDelay)
+                latencies[i] is { } latency
+                    ? new(new NormalDistribution(mu: latency, sigma: 0), Unit: second)
+                    : options.DefaultDelay)
             {
                 LengthMetres = LengthMetres(edge, locations),
                 LossProbability = edge.Loss ?? 0,

@@ -17,8 +17,7 @@ public enum MissingPosition
     DelayMean,
 }
 
-/// <summary>Settings for importing a GraphML file as the backbone, the wired network between MEC nodes.</summary>
-/// <remarks>The source "[P]" marks a choice of this project.</remarks>
+/// <summary>Settings for importing a GraphML file as the backbone.</summary>
 public sealed record BackboneImportOptions
 {
     [Setting("Whether to keep the largest component of a disconnected backbone.file instead of refusing the file",

@@ -3,8 +3,8 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>A GraphML attribute that the backbone import supports.</summary>
 /// <param name="Domain">The kind of element that has the attribute: "node" or "edge".</param>
 /// <param name="Names">
-/// Accepted names, case-insensitive, in order of precedence. If the Internet Topology Zoo (a public collection of real
-/// networks in GraphML) has the attribute, its name comes first.
+/// Accepted names, case-insensitive, in order of precedence. If the Internet Topology Zoo has the attribute, its name
+/// comes first.
 /// </param>
 /// <param name="Meaning">Description for the documentation, with the unit.</param>
 public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
@@ -23,7 +23,6 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     internal static readonly NetworkAttribute SpeedRaw = new("edge", ["LinkSpeedRaw"], "Speed of the link in bit/s");
 
-    // The speed of the link as well, but in another unit.
     internal static readonly NetworkAttribute Speed = new(
         "edge", ["LinkSpeed"], "The same in the unit of LinkSpeedUnits; read where there is no LinkSpeedRaw");
 
@@ -43,9 +42,9 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
     /// <remarks>
-    /// A GraphML key declares an attribute's name, type and domain. A file may have several keys for one attribute,
-    /// because the graph library networkx declares one per value type. The tool Cytoscape declares edge attributes with
-    /// the domain "node". A key with the wrong domain is therefore accepted last, and its default value is ignored.
+    /// A file may have several keys for one attribute, because networkx declares one per value type. Cytoscape declares
+    /// edge attributes with the domain "node". A key with the wrong domain is therefore accepted last, and its default
+    /// value is ignored.
     /// </remarks>
     internal GraphMlKey[] FindKeys(GraphMlDocument document) =>
     [
@@ -73,8 +72,8 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
     public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 
     /// <summary>
-    /// Returns true for a node that is no real site but the junction of a line between several sites. Any value of the
-    /// attribute except blank, 0 and false marks such a node.
+    /// Returns true for the junction of a shared line. Any value of the attribute except blank, 0 and false marks such
+    /// a node.
     /// </summary>
     public bool IsSharedLine(GraphMlNode node) =>
         Value(NetworkAttribute.Hyperedge, node.Data)?.Trim() is { Length: > 0 } text
@@ -166,7 +165,6 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= minimum && number <= maximum))
         {
-            // Echo shortens any text for an error message. It is not specific to latencies.
             var shortenedText = LatencyError.Echo(text);
             errors.Add(
                 line, $"{attribute.Names[0]} is '{shortenedText}', which is not a number from {minimum} to {maximum}");

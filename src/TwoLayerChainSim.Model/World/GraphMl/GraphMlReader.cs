@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// A file has one graph. A node that contains a nested graph is a <em>group node</em>; its content is flattened into
-/// the top graph. A <em>key</em> declares an attribute, and a <c>data</c> element gives its value. Descriptions,
-/// drawings, foreign XML elements and self-loops are ignored. All errors are reported together, with their lines.
+/// the top graph. Descriptions, drawings, foreign XML elements and self-loops are ignored. All errors are reported
+/// together, with their lines.
 /// </remarks>
 public sealed class GraphMlReader
 {
@@ -59,7 +59,6 @@ public sealed class GraphMlReader
         ReadChildren(root, ("key", Ignore), ("graph", ReadTopLevelGraph), ("data", Ignore));
         if (_graphLine == 0)
         {
-            // Add takes a FormattableString, so even a constant message needs the $.
             _errors.Add(root.Line(), $"there is no <graph>");
         }
 
@@ -81,7 +80,6 @@ public sealed class GraphMlReader
     {
         var id = RequireAttribute(element, "id");
 
-        // The domain is the kind of element that the key applies to, such as "node" or "edge".
         var domain = (string?)element.Attribute("for") ?? "all";
 
         // The editor yEd stores a node's label inside the node's graphics, so the key for graphics stands for the
@@ -161,7 +159,6 @@ public sealed class GraphMlReader
         {
             var id = RequireAttribute(data, "key");
 
-            // Add returns true only for a new id, so a missing declaration is supplied only once.
             var isUndeclared = _keyIds.Add(id);
             if (isUndeclared)
             {
@@ -184,7 +181,6 @@ public sealed class GraphMlReader
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
         {
-            // Echo is a general helper that shortens a text for quoting and replaces its control characters.
             var shortenedText = LatencyError.Echo(text.Value.Trim());
             _errors.Add(parent.Line(), $"text '{shortenedText}' where elements are expected");
         }

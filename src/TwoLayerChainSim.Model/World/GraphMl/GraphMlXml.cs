@@ -60,7 +60,7 @@ internal static class GraphMlXml
         }
         catch (XmlException exception)
         {
-            // An exception without a position has line 0. Add takes a FormattableString, hence the interpolation.
+            // An exception without a position has line 0.
             errors.Add(Math.Max(1, exception.LineNumber), $"{Explain(exception)}");
         }
 

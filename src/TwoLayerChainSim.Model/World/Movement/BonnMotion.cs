@@ -15,7 +15,7 @@ internal static class BonnMotion
         var hasHeights = false;
         for (var line = 1; text.ReadLine() is { } content; line++)
         {
-            var numbers = content.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries); // at any whitespace
+            var numbers = content.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
             if (numbers.Length > 0 && numbers[0].StartsWith('#'))
             {
                 hasHeights |= content.Replace(" ", "", StringComparison.Ordinal)
@@ -53,10 +53,9 @@ internal static class BonnMotion
     private static void ThrowIfPositionLog(List<(string FileAndLine, string[] Numbers)> lines)
     {
         var hasOnePositionPerLine = lines.TrueForAll(line => line.Numbers.Length is 3 or 4 or 5);
-        var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any(); // at least two distinct times
+        var timesDiffer = lines.DistinctBy(line => line.Numbers[0]).Skip(1).Any();
         if (hasOnePositionPerLine && timesDiffer)
         {
-            // The message explains the BonnMotion format, and asks for a header row so that a log is read as a table.
             throw new TraceException(
                 $"{lines[1].FileAndLine}: each line has one record, and their times differ; in a file of BonnMotion a "
                     + "line is all that a node does (time x y time x y ...). "

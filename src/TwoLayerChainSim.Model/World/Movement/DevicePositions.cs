@@ -11,8 +11,8 @@ public class DevicePositions
     private readonly Simulator? _simulator;
 
     /// <summary>
-    /// True if even stationary devices may be closer than the minimum distances. This holds for listed devices, whose
-    /// positions come from the user's list. It also holds for sybils, the fake identities at their owner's position.
+    /// True if even stationary devices may be closer than the minimum distances. This holds for listed devices, and for
+    /// sybils, which are at their owner's position.
     /// </summary>
     private readonly bool _mayBeTooClose;
 
@@ -47,7 +47,7 @@ public class DevicePositions
         _topology = topology;
         _placement = placement;
 
-        // A sybil follows the path of its owner, the physical device behind it.
+        // A sybil follows the path of its owner.
         _tracks = options.Moves
             ? [.. topology.Devices.Select(device => new Track(Walk(topology.GetPhysicalDevice(device.Id))))]
             : [];
@@ -116,7 +116,6 @@ public class DevicePositions
             return [new Waypoint(Seconds: 0, device.Position)];
         }
 
-        // A device's StableId, unlike its Id, does not change when devices are added to other cells.
         var stream = streams.Stream("movement", device.StableId);
         return options.Model == MovementModel.GaussMarkov
             ? GaussMarkov.Walk(area, options, stream, origin)

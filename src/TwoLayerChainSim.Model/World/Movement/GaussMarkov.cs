@@ -22,7 +22,6 @@ internal static class GaussMarkov
         var position = origin ?? area.Draw(stream);
         for (var second = 0; ; second++)
         {
-            // The position itself moves without bounds; Reflect folds it into the area.
             yield return new Waypoint(second, area.Reflect(position));
             position = new Position(position.XMetres + eastVelocity, position.YMetres + northVelocity);
             eastVelocity = (options.Memory * eastVelocity) + (noiseDeviation * stream.NextNormal());

@@ -10,11 +10,9 @@ public enum MovementModel
         "Johnson & Maltz 1996; Le Boudec & Vojnovic 2005")]
     RandomWaypoint,
 
-    // The "walls" are the edges of the area. A device that reaches one bounces back.
     [Choice("The velocity changes gradually; walls reflect", "Liang & Haas 1999")]
     GaussMarkov,
 
-    // SUMO and BonnMotion are programs that generate movement. FCD (floating car data) is SUMO's format of positions.
     [Choice("Follow movement.trace-file", "SUMO FCD output; BonnMotion")]
     Trace,
 }
@@ -30,7 +28,6 @@ public enum HandoverPolicy
 }
 
 /// <summary>Settings of device movement, handover and churn (temporary absence).</summary>
-/// <remarks>The source "[P]" marks a choice of this project.</remarks>
 public sealed record MovementOptions
 {
     [Setting("How devices move; at speed 0 they stand still", "[P]")]
@@ -40,9 +37,8 @@ public sealed record MovementOptions
         When = "movement.model=random-waypoint|gauss-markov")]
     public double SpeedMetresPerSecond { get; init; } = 1.4;
 
-    // A leg is the straight way to the next point. Its speed is drawn uniformly from mean · (1 ± spread). The spread
-    // must stay below 1. With speeds near 0, the walk has no stationary distribution, and its mean speed decays forever
-    // (Yoon et al. 2003).
+    // A leg's speed is drawn uniformly from mean · (1 ± spread). The spread must stay below 1. With speeds near 0, the
+    // walk has no stationary distribution, and its mean speed decays forever (Yoon et al. 2003).
     [Setting(
         "Relative spread of random-waypoint speeds around the mean, drawn uniformly per leg",
         "Yoon 2003: none may be near 0", 0, 0.95,
@@ -57,7 +53,7 @@ public sealed record MovementOptions
         When = "movement.model=gauss-markov")]
     public double Memory { get; init; } = 0.9;
 
-    // A table is a CSV file with time, id, x and y. MovementModel.Trace explains the other two formats.
+    // A table is a CSV file with time, id, x and y.
     [Setting("Device positions over time: SUMO FCD, BonnMotion or a table, plain or .gz, in metres or degrees",
         "[P]", Form = TextForm.File, When = "movement.model=trace")]
     public string? TraceFile { get; init; }

@@ -21,7 +21,7 @@ public sealed class MovementTrace
     /// <param name="nodes">The waypoints of each node in order of time, at least one.</param>
     internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
     {
-        IsInDegrees = TraceUnits.AreDegrees(nodes); // A guess from the range of the coordinates and the speeds.
+        IsInDegrees = TraceUnits.AreDegrees(nodes);
         nodes = IsInDegrees ? TraceUnits.ToMetres(nodes) : nodes;
         _startSeconds = nodes.Min(node => node[0].Seconds);
         _nodes =
@@ -91,7 +91,6 @@ public sealed class MovementTrace
     /// <returns>Seconds since the run began; null if no device moves during the run.</returns>
     public double? FirstMovementSeconds(int devices, double offsetSeconds)
     {
-        // A leg joins two consecutive waypoints of a node.
         var legs = _nodes.Take(devices).SelectMany(node => node.Zip(node.Skip(1), (from, to) => (From: from, To: to)));
         var movesDuringRun = legs
             .Where(leg => leg.From.Position != leg.To.Position && leg.To.Seconds - _startSeconds > offsetSeconds);

@@ -22,7 +22,6 @@ internal static class RandomWaypoint
     {
         var pauseSeconds = options.Pause.TotalSeconds;
 
-        // A leg's speed is uniform between (1 - SpeedSpread) and (1 + SpeedSpread) times the mean speed.
         var minimumSpeed = options.SpeedMetresPerSecond * (1 - options.SpeedSpread);
         var maximumLegSeconds = pauseSeconds + (double.Hypot(area.WidthMetres, area.HeightMetres) / minimumSpeed);
 

@@ -66,7 +66,6 @@ internal static class SumoFcd
             nodes.Add(id, node);
         }
 
-        // TraceNode parses the three values and reports missing or invalid ones.
         node.Add(fileAndLine, time, element.GetAttribute("x"), element.GetAttribute("y"));
     }
 }

@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The column indices of time, id and position for one kind of node (moving object) in a CSV table of positions over
-/// time. A table may have several kinds: the traffic simulator SUMO writes <c>vehicle_x</c> and <c>person_x</c> side by
-/// side.
+/// The column indices of time, id and position for one kind of node in a CSV table of positions over time. A table may
+/// have several kinds: the traffic simulator SUMO writes <c>vehicle_x</c> and <c>person_x</c> side by side.
 /// </summary>
 internal sealed record TraceColumns(int Time, int Id, int X, int Y)
 {

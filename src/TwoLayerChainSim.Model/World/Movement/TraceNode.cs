@@ -1,9 +1,6 @@
 namespace TwoLayerChainSim.Model.World;
 
-/// <summary>
-/// A builder that parses and validates the waypoints of one node of a movement trace. A node is a moving object, such
-/// as a vehicle, and a waypoint is its position at one time.
-/// </summary>
+/// <summary>A builder that parses and validates the waypoints of one node of a movement trace.</summary>
 internal sealed class TraceNode
 {
     private const double MaximumMetres = 1e7;
@@ -14,7 +11,7 @@ internal sealed class TraceNode
     /// <summary>The smallest time that is taken as a date: a Unix time in 1973.</summary>
     private const double MinimumDateSeconds = 1e8;
 
-    /// <summary>The distance within which two GPS fixes (measured positions) with the same time count as one.</summary>
+    /// <summary>The distance within which two GPS fixes with the same time count as one.</summary>
     private const double SameFixMetres = 100;
 
     /// <summary>The time of the most recent waypoint, as the file writes it.</summary>
@@ -47,7 +44,7 @@ internal sealed class TraceNode
             ?? ParseNumber(fileAndLine, "time", time, Units.Seconds, "s", MaximumSeconds);
         var position = new Position(
             ParseNumber(fileAndLine, "x", x, Units.XMetres, "m"), ParseNumber(fileAndLine, "y", y, Units.YMetres, "m"));
-        if (IsGps && position == default) // The default position is 0,0.
+        if (IsGps && position == default)
         {
             return;
         }
@@ -138,7 +135,6 @@ internal sealed class TraceNode
             return number * factor;
         }
 
-        // Echo shortens a text for quoting and replaces its control characters.
         var shortenedText = text is null ? null : LatencyError.Echo(text);
         var found = shortenedText is null ? "missing" : $"'{shortenedText}'";
         var range = FormattableString.Invariant($"a number from {-maximum} to {maximum} {unit}");

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Model.World;
 /// Other columns are ignored.
 /// </summary>
 /// <remarks>
-/// A <em>node</em> is a moving object with an id. Headings may have a prefix, like <c>vehicle_x</c> and <c>person_x</c>
-/// of the traffic simulator SUMO. Each prefix is a <em>kind</em> of node with its own id, x and y columns.
+/// Headings may have a prefix, like <c>vehicle_x</c> and <c>person_x</c> of the traffic simulator SUMO. Each prefix is
+/// a <em>kind</em> of node with its own id, x and y columns.
 /// </remarks>
 internal static class TraceTable
 {
@@ -32,7 +32,6 @@ internal static class TraceTable
     /// <exception cref="TraceException">The table is invalid.</exception>
     public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName, string first)
     {
-        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
         using var table = new SpreadsheetText(text);
         using var csv = CsvReader.Create(table, new CsvReaderOptions
         {

@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Heuristics that detect the units of a movement trace, and the conversion from degrees to metres.</summary>
 /// <remarks>
-/// A trace is a list of waypoints for each node (moving object). Until they are converted, <c>XMetres</c> and
-/// <c>YMetres</c> hold the file's numbers, which may be longitudes and latitudes.
+/// Until they are converted, <c>XMetres</c> and <c>YMetres</c> hold the file's numbers, which may be longitudes and
+/// latitudes.
 /// </remarks>
 internal static class TraceUnits
 {

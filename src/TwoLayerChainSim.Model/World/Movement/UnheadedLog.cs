@@ -12,7 +12,6 @@ internal static partial class UnheadedLog
     /// Returns the headings that a row implies if it begins with an id and a date, in either order, and two
     /// coordinates. Returns null for any other row.
     /// </summary>
-    /// <param name="cells">The fields of the row.</param>
     /// <param name="fileAndLine">The row's location, with which an error message begins.</param>
     /// <exception cref="TraceException">Either coordinate could be the latitude.</exception>
     public static string[]? InferHeadings(string[] cells, string fileAndLine)

@@ -59,8 +59,6 @@ internal static partial class GmlReader
             }
             else
             {
-                // Echo shortens a text for quoting in an error message. It is shared with the reader of latency tables,
-                // which is why it belongs to LatencyError.
                 var shortenedToken = LatencyError.Echo(token);
                 var expected = pending is null ? "a key" : $"the value of {LatencyError.Echo(pending.Key)}";
                 throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");
@@ -74,7 +72,6 @@ internal static partial class GmlReader
 
         if (pending is not null || openEntries.Count > 1)
         {
-            // A key lacks its value, or a bracket is still open. The message suggests that the file was cut off.
             var unfinished = pending ?? openEntries.Peek();
             throw errors.ToException(
                 unfinished.Line,

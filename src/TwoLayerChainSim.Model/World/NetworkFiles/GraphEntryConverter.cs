@@ -15,7 +15,6 @@ internal static class GraphEntryConverter
         var nodeAttributes = nodes.Select(ReadAttributes).ToArray();
         var edgeAttributes = edges.Select(ReadAttributes).ToArray();
 
-        // Files from the network collection TopoHub give positions and link lengths under their own names.
         TopoHubGeometry.Translate(nodes, nodeAttributes, edgeAttributes);
 
         // Files for the JavaScript library D3.js omit the ids. A node is then known by its index in the list.
@@ -25,7 +24,6 @@ internal static class GraphEntryConverter
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
-                // LatencyError.Echo is a general helper, despite its class. It shortens a text for an error message.
                 var shortenedId = LatencyError.Echo(id);
                 errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
@@ -109,7 +107,7 @@ internal static class GraphEntryConverter
         return attributes;
     }
 
-    /// <summary>Creates a declaration for each attribute that occurs. GraphML calls such a declaration a key.</summary>
+    /// <summary>Creates a GraphML key for each attribute that occurs.</summary>
     /// <param name="domain">The kind of element that has the attributes: "node" or "edge".</param>
     private static IEnumerable<GraphMlKey> DeclareKeys(string domain, Dictionary<string, string>[] elements) =>
         elements.SelectMany(attributes => attributes.Keys)

@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// The content of a file that describes the backbone, the network between MEC nodes. It is either a graph with links or
-/// a list of sites (positions for MEC nodes) without links. Exactly one of the two properties is set.
+/// The content of a file that describes the backbone. It is either a graph with links or a list of sites (positions for
+/// MEC nodes) without links. Exactly one of the two properties is set.
 /// </summary>
 internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
 {
@@ -44,7 +44,6 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             return FromGraph(GmlReader.Read(text, path));
         }
 
-        // A PositionTable is a CSV table with a latitude and a longitude in each row.
         return PositionTable.Read(text, path) is { } table ? new(Graph: null, SiteList.FromTable(table)) : null;
     }
 
@@ -76,8 +75,6 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
 
         var firstLine = beginning.Split('\r', '\n')[0];
 
-        // Echo shortens a text for quoting in a message and replaces control characters. It is a general helper,
-        // although it belongs to the class for errors in latency files.
         var shortenedLine = LatencyError.Echo(firstLine);
         return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{shortenedLine}'";
     }

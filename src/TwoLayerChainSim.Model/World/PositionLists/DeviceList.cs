@@ -63,14 +63,12 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
         var rowById = new Dictionary<string, PositionRow>();
         foreach (var row in table.Rows)
         {
-            // The cells of a row are its CSV fields, not radio cells.
             if (row.GetCell(idColumn) is not { } id || rowById.TryAdd(id, row))
             {
                 yield return row;
             }
             else if (!row.Cells.SequenceEqual(rowById[id].Cells))
             {
-                // LatencyError.Echo is a general helper, despite its class. It shortens a text for an error message.
                 var shortenedId = LatencyError.Echo(id);
                 throw table.CreateError(
                     row.Line,

@@ -30,7 +30,6 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
 
         if (latitudes.Length > 1 || longitudes.Length > 1)
         {
-            // LatencyError.Echo shortens any table text for an error message; it is not specific to latencies.
             var shortenedHeadings =
                 latitudes.Union(longitudes).Order().Select(column => LatencyError.Echo(headings[column]));
             throw new FormatException(
@@ -64,7 +63,6 @@ internal sealed partial record PositionColumns(int Latitude, int Longitude)
         [.. Word().Matches(heading).Select(word => word.Value.ToLowerInvariant())];
 
     /// <summary>Returns the texts of a row's latitude and longitude; each is empty if the row lacks it.</summary>
-    /// <param name="cells">The row's table cells, one text for each column.</param>
     public (string Latitude, string Longitude) GetTexts(string[] cells)
     {
         var latitude = cells.ElementAtOrDefault(Latitude) ?? "";

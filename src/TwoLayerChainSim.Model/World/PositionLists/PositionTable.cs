@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A row of a <see cref="PositionTable"/>.</summary>
 /// <param name="Line">The line in the file, from 1.</param>
-/// <param name="Cells">The texts of the row's table cells. In this file, "cell" does not mean a radio cell.</param>
+/// <param name="Cells">The texts of the row's table cells.</param>
 internal sealed record PositionRow(int Line, GeoLocation Location, string[] Cells)
 {
     /// <summary>Returns the text of a cell; null if the cell is empty or the column is null.</summary>
@@ -96,7 +96,6 @@ internal sealed class PositionTable
     /// <summary>Returns the rows that are neither empty nor comments.</summary>
     private static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
     {
-        // SpreadsheetText keeps a row that begins with an error such as #N/A from being skipped as a comment.
         using var table = new SpreadsheetText(new StringReader(text));
         using var csv = CsvReader.Create(table, new CsvReaderOptions
         {
@@ -156,7 +155,6 @@ internal sealed class PositionTable
 
         var (latitude, longitude) = _columns.GetTexts(cells);
 
-        // Lists of positions accept the same words for a missing value as latency files, such as "NA".
         if (LatencyCells.IsMissing(latitude) && LatencyCells.IsMissing(longitude))
         {
             return null;
@@ -173,7 +171,6 @@ internal sealed class PositionTable
 
         var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
 
-        // Echo shortens a cell's text and replaces its control characters, so that a message can quote it.
         var shortenedLatitude = LatencyError.Echo(latitude);
         var shortenedLongitude = LatencyError.Echo(longitude);
         throw CreateError(

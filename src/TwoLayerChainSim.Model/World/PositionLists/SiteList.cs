@@ -18,7 +18,6 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
     /// </remarks>
     public static SiteList FromTable(PositionTable table)
     {
-        // The first of these headings that the table has selects the column. GetCell reads a row's text in a column.
         var idColumn = table.FindColumn("siteid", "stationid", "basestationid", "bsid", "id", "cellid", "cell");
         var labelColumn = table.FindColumn("name", "sitename", "label", "site");
         PositionRow[] rows = [.. table.Rows.DistinctBy(row => row.Location)];
@@ -56,9 +55,8 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
     /// <param name="links">The rate and delay of each link.</param>
     public BackboneGraph Link(MecSites selection, int mecNodes, BackboneOptions links)
     {
-        // Places are the indices of all sites, and selection.In returns the site of each MEC node. A random selection
-        // differs in each replication, but all replications share this graph. The graph then needs all sites.
-        // The other rules draw no random numbers, so the seed of these streams has no effect.
+        // A random selection differs in each replication, but all replications share this graph. The graph then needs
+        // all sites. The other rules draw no random numbers, so the seed of these streams has no effect.
         var unusedStreams = new RandomStreams(seed: 0, replication: 0);
         var sites = selection.Rule == SiteRule.Random
             ? Unlinked.Places

@@ -46,7 +46,6 @@ internal sealed class SpeedColumns(PositionTable table)
     {
         foreach (var (index, headingUnit) in _columns)
         {
-            // A cell is a field of the table. IsMissing, shared with latency tables, detects a field without a value.
             if (row.GetCell(index) is not { } cell || LatencyCells.IsMissing(cell))
             {
                 continue;
@@ -56,7 +55,6 @@ internal sealed class SpeedColumns(PositionTable table)
             var numberLength = cell.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
             var unit = numberLength < cell.Length ? KeepLetters(cell[numberLength..]) : headingUnit;
 
-            // Echo shortens a text for quoting in an error message.
             var shortenedHeading = LatencyError.Echo(table.Headings[index]);
             var shortenedCell = LatencyError.Echo(cell);
             var found = $"{shortenedHeading} is '{shortenedCell}'";

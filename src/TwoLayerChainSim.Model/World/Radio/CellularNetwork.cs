@@ -266,9 +266,7 @@ public sealed class CellularNetwork
     private DelayAwaitable WaitForAccess(int device) =>
         _simulator.Delay(DrawAccessDelay(device), DescribeAccess(device));
 
-    /// <summary>
-    /// Returns the label of an access delay for reports: a text, the device, and the resource's name.
-    /// </summary>
+    /// <summary>Returns the label of an access delay for reports.</summary>
     private static Cause DescribeAccess(int device) =>
         new("a message passed the access network of device {0}", device, With: "the access network of device {0}");
 
@@ -320,17 +318,13 @@ public sealed class CellularNetwork
         {
             var latest = SimDuration.Zero;
 
-            // Causes traces why events happen when they do. It is null unless the run explains its delays.
             var causes = network._simulator.Causes;
             foreach (var device in devices)
             {
                 var delay = network.DrawAccessDelay(device);
 
-                // Such a run may test the effect of a faster or slower access network. Changed applies that factor.
                 delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
 
-                // Record when this device's access delay will end. The delay that ends last becomes the cause of the
-                // event that is scheduled below.
                 causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
                 latest = SimDuration.Max(latest, delay);
             }

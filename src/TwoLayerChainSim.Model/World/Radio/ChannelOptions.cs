@@ -15,8 +15,7 @@ public enum Contention
 
 /// <summary>The bandwidth, contention and fading of a radio channel, and the rates that follow from them.</summary>
 /// <remarks>
-/// Time is divided into <em>coherence blocks</em>, during each of which the fading gain of a link is constant. A
-/// <see cref="RadioPath"/> holds the links from a sender to its receivers; the worst link sets the rate.
+/// Time is divided into <em>coherence blocks</em>, during each of which the fading gain of a link is constant.
 /// </remarks>
 public sealed record ChannelOptions
 {
@@ -53,14 +52,10 @@ public sealed record ChannelOptions
     /// <param name="block">The coherence block whose gain counts.</param>
     public double BitsPerSecond(RadioPath path, double shareHz, long block) => Fading switch
     {
-        // WorstMeanSnr averages each receiver's signal-to-noise ratio (SNR) over time and then takes the lowest.
         FadingMode.None => ShannonRate.BitsPerSecond(shareHz, path.WorstMeanSnr(shareHz)),
 
-        // The rate averaged over the fading. MeanWorstSnr takes the lowest SNR among the receivers at each instant and
-        // then averages it over time.
         FadingMode.Ergodic => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
 
-        // The SNR of the receiver that is worst during this block.
         _ => ShannonRate.BitsPerSecond(shareHz, path.WorstSnr(shareHz, block)),
     };
 

@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <param name="streams">
 /// The random streams of the replication. Each link has streams for shadowing, line of sight and fading. The ids of the
-/// link's two ends select them. A device's id is its <c>StableId</c>. Unlike its index, this id does not change when
-/// other cells get more devices, so the link keeps its draws.
+/// link's two ends select them. A device's id is its <c>StableId</c>, so the link keeps its draws when other cells get
+/// more devices.
 /// </param>
 /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
 public sealed class LinkBudget(
@@ -47,7 +47,7 @@ public sealed class LinkBudget(
     /// <summary>Returns the link from a device to a base station.</summary>
     /// <param name="cell">Any cell, not necessarily the device's own.</param>
     public RadioLink Uplink(int device, int cell) => new(
-        Key: streams.Key("fading-uplink", topology.Devices[device].StableId, cell), // The seed of the link's fading.
+        Key: streams.Key("fading-uplink", topology.Devices[device].StableId, cell),
         CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb))
     {
         From = device,
@@ -108,7 +108,6 @@ public sealed class LinkBudget(
         var hasLineOfSight = lineOfSightProbability >= 1
             || streams.Stream("line-of-sight", oneEnd, otherEnd).NextDouble() < lineOfSightProbability;
 
-        // ShadowingDb is the standard deviation of the shadowing in dB.
         var shadowing = options.ShadowingDb > 0
             ? options.ShadowingDb * streams.Stream("shadowing", oneEnd, otherEnd).NextNormal()
             : 0;

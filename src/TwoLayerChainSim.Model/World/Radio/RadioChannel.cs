@@ -9,11 +9,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// Rates are recomputed in one event whenever the set of active senders changes and, with block fading, when a
-/// coherence block (a period of constant gain) ends. They are constant in between, so completion times are exact to the
-/// nanosecond. A long transfer needs no event for each block: <see cref="FadingSum"/> approximates the bits of hundreds
-/// of blocks at once. An idle channel has no events. Transmit power does not depend on the share, and propagation
-/// within a cell is neglected. The optional <see cref="Simulator.Causes"/> records which event caused which, to explain
-/// delays.
+/// coherence block ends. They are constant in between, so completion times are exact to the nanosecond. A long transfer
+/// needs no event for each block: <see cref="FadingSum"/> approximates the bits of hundreds of blocks at once. An idle
+/// channel has no events. Transmit power does not depend on the share, and propagation within a cell is neglected.
 /// </remarks>
 /// <param name="listener">Notified when the channel becomes busy or idle.</param>
 /// <param name="sent">Called with the sender and the airtime of each completed transfer.</param>
@@ -46,9 +44,7 @@ public sealed class RadioChannel(
     /// <summary>The earliest time at which a current transmission ends or changes its rate.</summary>
     private SimTime _nextChange = SimTime.MaxValue;
 
-    /// <summary>
-    /// An optional callback for each completed transfer. It gets the path (the links to the receivers) and the airtime.
-    /// </summary>
+    /// <summary>An optional callback for each completed transfer. It gets the path and the airtime.</summary>
     internal Action<RadioPath, SimDuration>? Received { get; init; }
 
     /// <summary>Number of senders that are sending now.</summary>
@@ -194,13 +190,12 @@ public sealed class RadioChannel(
             }
         }
 
-        // Restore the cause that was current before the callbacks.
         causes?.Return(causeBeforeCallbacks!);
     }
 
     /// <summary>
     /// Replaces each ended transmission by the next of its queue, or removes it if the queue is empty. Retries
-    /// transmissions whose outage has ended. An outage is a wait of one coherence time because the gain is too low.
+    /// transmissions whose outage has ended.
     /// </summary>
     private void AdvanceQueues()
     {
@@ -216,7 +211,6 @@ public sealed class RadioChannel(
             {
                 var queue = transmission.Queue;
 
-                // TryClose removes the queue if no transfer waits in it.
                 var wasEmpty = _waiting.TryClose(queue);
                 if (wasEmpty)
                 {
@@ -259,7 +253,6 @@ public sealed class RadioChannel(
     {
         var transfer = _waiting.Dequeue(queue);
 
-        // To explain a delay, a run may scale the duration of the transfers on this path. Otherwise the factor is 1.
         var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
         var hadToWait = previousEnd is not null && transfer.RequestedBy!.At < simulator.Now;
         return new Transmission(queue, transfer, options, simulator.Now, slowness)

@@ -26,9 +26,8 @@ public enum CellularPathLoss
 /// interfere.
 /// </summary>
 /// <remarks>
-/// D2D means device-to-device, and Bs base station. The <em>access delay</em> is a random delay that each cellular
-/// transfer has in addition to its transmission time; it is given in multiples of the scenario's time unit t. The
-/// source "[P]" marks a choice of this project.
+/// Bs means base station. The <em>access delay</em> is a random delay that each cellular transfer has in addition to
+/// its transmission time; it is given in multiples of the scenario's time unit t.
 /// </remarks>
 public sealed record RadioOptions
 {
@@ -63,11 +62,9 @@ public sealed record RadioOptions
         "[P] Feng 2022 mentions none", "0 dB", "30 dB")]
     public double ShadowingDb { get; init; }
 
-    // The default, Block, is block fading: a new gain is drawn every coherence time. It is unrelated to ledger blocks.
     [Setting("Small-scale fading: exponential power gain (Rayleigh)", Feng + ": exponential channel gain")]
     public FadingMode Fading { get; init; } = FadingMode.Block;
 
-    // The coherence time is how long a fading gain stays constant. An outage is a gain too low to start a transfer.
     [Setting("Time until the gain is redrawn; also the wait after an outage", "[P] pedestrian at 2 GHz",
         "10 us", "100 s", When = "radio.fading!=none")]
     public SimDuration CoherenceTime { get; init; } = SimDuration.FromMilliseconds(10);

@@ -14,15 +14,11 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
     /// <summary>The receiver: a device number, or -1 - c for the base station of cell c.</summary>
     public int To { get; init; }
 
-    /// <summary>
-    /// The label of a transfer on this link in reports that explain delays. A <see cref="Cause"/> holds a text template
-    /// (<c>What</c>), the numbers for {0} and {1}, and a template that names the resource used (<c>With</c>).
-    /// </summary>
+    /// <summary>The label of a transfer on this link in reports that explain delays.</summary>
     public Cause Name
     {
         get
         {
-            // A negative end, -1 - c, stands for the base station of cell c and thus for MEC node c.
             if (From < 0)
             {
                 var sendingMecNode = -1 - From;
@@ -117,10 +113,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
         return 1 / inverseMeanSum;
     }
 
-    /// <summary>
-    /// Returns the minimum signal-to-noise ratio among the receivers during a coherence block (a period of constant
-    /// fading gain).
-    /// </summary>
+    /// <summary>Returns the minimum signal-to-noise ratio among the receivers during a coherence block.</summary>
     /// <param name="bandwidthHz">Bandwidth in Hz, positive.</param>
     /// <param name="block">The number of the coherence block.</param>
     public double WorstSnr(double bandwidthHz, long block)
@@ -146,7 +139,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     }
 
     /// <summary>Returns the minimum fading gain, a factor on the mean received power, among the receivers.</summary>
-    /// <param name="block">The number of the coherence block (a period of constant fading gain).</param>
+    /// <param name="block">The number of the coherence block.</param>
     public double WorstGain(long block)
     {
         var worst = double.PositiveInfinity;

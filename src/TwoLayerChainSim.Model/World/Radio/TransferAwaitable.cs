@@ -24,7 +24,6 @@ public readonly struct TransferAwaitable(RadioChannel channel, int sender, Radio
     }
 
     /// <summary>Called by the compiler: queues the transfer.</summary>
-    /// <remarks>The token is passed only to event handlers. A continuation does not use it, so it is 0.</remarks>
     public void OnCompleted(Action continuation) =>
         channel.Enqueue(new Transfer(sender, path, sizeBits, Done: continuation, Token: 0));
 }

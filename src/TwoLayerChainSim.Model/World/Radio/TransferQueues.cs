@@ -12,9 +12,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="Token">The value passed to an event handler in <paramref name="Done"/>; unused for an action.</param>
 internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBits, object Done, long Token)
 {
-    /// <summary>
-    /// The event that requested the transfer; null unless the run records which event caused which, to explain delays.
-    /// </summary>
+    /// <summary>The event that requested the transfer; null unless causes are recorded.</summary>
     public CausalStep? RequestedBy { get; init; }
 
     /// <summary>Returns a copy with a size of 0 and a callback that does nothing.</summary>

@@ -5,9 +5,8 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 /// <remarks>
 /// The <em>share</em> is the sender's current part of the channel bandwidth. The rate changes with the share, and with
-/// the fading gain. Time is divided into <em>coherence blocks</em> (here just "blocks"), each with its own gain.
-/// With <c>FadingMode.Block</c> the gain of a transfer changes with each block. With <c>FadingMode.PerTransfer</c> a
-/// transfer keeps the gain of the block in which it starts.
+/// the fading gain. With <c>FadingMode.Block</c> the gain of a transfer changes with each coherence block. With
+/// <c>FadingMode.PerTransfer</c> a transfer keeps the gain of the block in which it starts.
 /// </remarks>
 internal struct Transmission
 {
@@ -48,7 +47,7 @@ internal struct Transmission
 
     /// <summary>
     /// The event that allowed the transfer to start or, once the transfer has ended, the event of its end. Null unless
-    /// the run traces which event led to which, to explain delays.
+    /// causes are recorded.
     /// </summary>
     public CausalStep? CausedBy { get; set; }
 
@@ -141,8 +140,6 @@ internal struct Transmission
         // blocks add up to this sum.
         var spectralEfficiencySum = bitsAfterBlock / (_shareHz * coherence.TotalSeconds);
 
-        // BlocksBelow returns a number of blocks that almost certainly do not reach the sum. It returns 0 if they are
-        // too few to be worth skipping.
         var skippedBlocks = FadingSum.BlocksBelow(Transfer.Path.MeanWorstSnr(_shareHz), spectralEfficiencySum);
         return skippedBlocks * coherence.TotalSeconds < LongestTransferSeconds
             ? GainEndsAt + (coherence * (long)skippedBlocks)

@@ -5,7 +5,6 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The model of how the small-scale (Rayleigh) power gain of a radio link varies over time.</summary>
 public enum FadingMode
 {
-    // The coherence time is the period during which the gain stays constant.
     [Choice("A new gain every coherence time", "[P] a long transfer sees many gains")]
     Block,
 
@@ -28,7 +27,7 @@ public enum FadingMode
 /// </summary>
 public static class BlockFading
 {
-    /// <summary>Returns the power gain of a link during a coherence block (a period of constant gain).</summary>
+    /// <summary>Returns the power gain of a link during a coherence block.</summary>
     /// <param name="linkKey">The link's random seed, from <see cref="RandomStreams.Key"/>.</param>
     /// <param name="block">Number of the block: time divided by the coherence time.</param>
     public static double PowerGain(ulong linkKey, long block)

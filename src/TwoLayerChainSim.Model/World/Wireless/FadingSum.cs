@@ -5,9 +5,9 @@ namespace TwoLayerChainSim.Model.World;
 /// as cheap to simulate as a short one.
 /// </summary>
 /// <remarks>
-/// A block here is a period of constant fading, not a block of a ledger. In one block the link carries log2(1 + γ̄·g)
-/// bit/s per Hz, where γ̄ is the mean signal-to-noise ratio and g is the block's gain. The gains are independent and
-/// exponentially distributed with mean 1. "The sum" below is the sum of these rates over the blocks.
+/// In one coherence block the link carries log2(1 + γ̄·g) bit/s per Hz, where γ̄ is the mean signal-to-noise ratio and
+/// g is the block's gain. The gains are independent and exponentially distributed with mean 1. "The sum" below is the
+/// sum of these rates over the blocks.
 /// </remarks>
 internal static class FadingSum
 {

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// A model of a radio link's mean loss by distance. Some models distinguish links with and without line of sight.
 /// </summary>
-/// <remarks>The numeric coefficients are those of the cited specifications. D2D means device-to-device.</remarks>
+/// <remarks>The numeric coefficients are those of the cited specifications.</remarks>
 public abstract class PathLoss
 {
     /// <summary>Macro cell at 2 GHz: 128.1 + 37.6·log10(d/km) dB (3GPP TR 36.814).</summary>
