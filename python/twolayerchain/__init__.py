@@ -1,8 +1,8 @@
-"""Runs your own model in TwoLayerChainSim (`serve`), and studies from Python (`run`, `compare`, `sweep`, `plan`)."""
+"""Runs your own model or rule in TwoLayerChainSim (`serve`), and the simulator's commands, such as `compare`."""
 
 # Imported first: it redirects standard output, so that nothing printed from here on reaches the simulator's pipe.
 from . import _pipe as _pipe
 from ._serve import serve, task
-from ._studies import Result, SimulatorError, compare, plan, run, sweep
+from ._studies import Explanation, Result, SimulatorError, compare, plan, run, stress, sweep, why
 
-__all__ = ["Result", "SimulatorError", "compare", "plan", "run", "serve", "sweep", "task"]
+__all__ = ["Explanation", "Result", "SimulatorError", "compare", "plan", "run", "serve", "stress", "sweep", "task", "why"]

@@ -22,9 +22,12 @@ if TYPE_CHECKING:
 PathLike = Union[str, "os.PathLike[str]"]
 Settings = Mapping[str, Any]
 
-# Exit codes of the simulator: a run failed; SIGINT or SIGTERM ended the study.
-_EXIT_FAILED = 1
+# Exit codes of the simulator: a run failed, or the input is invalid; SIGINT or SIGTERM ended the study.
+_EXIT_FAILED = (1, 2)
 _EXIT_INTERRUPTED = (130, 143)
+
+# The options that the simulator accepts several times. A list for any other option is one value.
+_REPEATABLE_OPTIONS = ("axis", "beside", "set", "trace_node", "variant")
 
 _LAUNCHER_HINT = (
     f"set the environment variable {_launcher.VARIABLE} to its path, "
@@ -65,14 +68,46 @@ class Figure:
         return f"Figure({str(self.path)!r})"
 
 
-class Result:
-    """The result of a study. A notebook displays its findings and figures."""
+class _Answer:
+    """The short answer with which every command's output opens."""
 
-    def __init__(self, folder: PathLike, findings: Iterable[str] = (), as_expected: bool = True) -> None:
+    def __init__(self, verdict: str, caveats: Iterable[str], setup: str) -> None:
+        self.verdict = verdict
+        """The short answer to the command's question; empty if the simulator gives none."""
+        self.caveats: list[str] = list(caveats)
+        """The limits of the verdict."""
+        self.setup = setup
+        """What was simulated; empty if the simulator does not say."""
+
+    def _format_text(self, details: Iterable[str]) -> str:
+        lines = [self.verdict, *(f"Caveat: {caveat}" for caveat in self.caveats), self.setup, *details]
+        return "\n".join(line for line in lines if line)
+
+    def _format_html(self, details: Iterable[str]) -> str:
+        verdict = f"<p><strong>{html.escape(self.verdict)}</strong></p>" if self.verdict else ""
+        caveats = "".join(f"<p><em>Caveat:</em> {html.escape(caveat)}</p>" for caveat in self.caveats)
+        paragraphs = "".join(f"<p>{html.escape(text)}</p>" for text in [self.setup, *details] if text)
+        return verdict + caveats + paragraphs
+
+
+class Result(_Answer):
+    """The result of a study. A notebook displays its verdict, caveats, findings and figures."""
+
+    def __init__(
+        self,
+        folder: PathLike,
+        findings: Iterable[str] = (),
+        as_expected: bool = True,
+        *,
+        verdict: str = "",
+        caveats: Iterable[str] = (),
+        setup: str = "",
+    ) -> None:
+        super().__init__(verdict, caveats, setup)
         self.folder = Path(folder)
         """The result folder: figures, tables, and the configuration that repeats the study."""
         self.findings: list[str] = list(findings)
-        """The study's answer, one sentence per item."""
+        """The study's full answer, one sentence per item."""
         self.as_expected = as_expected
         """False if a ledger's verdict differs from the scenario's expectation, or a plan misses its targets."""
 
@@ -97,12 +132,51 @@ class Result:
         return _read_table(self.folder / "summary.csv")
 
     def __repr__(self) -> str:
-        return "\n".join([*self.findings, str(self.folder)])
+        return self._format_text([*self._list_other_findings(), str(self.folder)])
 
     def _repr_html_(self) -> str:
-        findings = "".join(f"<p>{html.escape(finding)}</p>" for finding in self.findings)
+        text = self._format_html(self._list_other_findings())
         figures = "".join(f'<figure style="margin:0 0 1em">{figure.svg}</figure>' for figure in self.figures.values())
-        return f"{findings}{figures}<p><code>{html.escape(str(self.folder))}</code></p>"
+        return f"{text}{figures}<p><code>{html.escape(str(self.folder))}</code></p>"
+
+    def _list_other_findings(self) -> list[str]:
+        return [finding for finding in self.findings if finding not in (self.verdict, self.setup, *self.caveats)]
+
+
+class Explanation(_Answer):
+    """The answer of `why` for one scheme or variant. A notebook displays its verdict, caveats and savings."""
+
+    def __init__(self, document: Mapping[str, Any]) -> None:
+        super().__init__(**_read_answer(document))
+        self.scheme: str = document["scheme"]
+        """The scheme or variant."""
+        self.episode: int = document["episode"]
+        """The number of the explained episode, from 1."""
+        self.delay: float = document["delay_s"]
+        """The duration of the episode in seconds."""
+        self.beside: list[Explanation] = [Explanation(other) for other in document.get("beside", [])]
+        """The same episode of the further variants, and of the schemes in `beside`."""
+        self._rows: dict[str, list[dict[str, Any]]] = document["tables"]
+
+    @property
+    def tables(self) -> dict[str, pandas.DataFrame]:
+        """The steps of the critical path (`path`), and the time that each tried change saves (`savings`)."""
+        import pandas
+
+        return {name: pandas.DataFrame(rows) for name, rows in self._rows.items()}
+
+    def __repr__(self) -> str:
+        return self._format_text(self._describe_delays())
+
+    def _repr_html_(self) -> str:
+        return self._format_html(self._describe_delays())
+
+    def _describe_delays(self) -> list[str]:
+        lines = [f"{self.scheme}: episode {self.episode} took {self.delay:.3f} s"]
+        for saving in self._rows.get("savings", []):
+            seconds = saving["saved_s"]
+            lines.append(f"  {abs(seconds):.3f} s {'more' if seconds < 0 else 'less'} {saving['condition']}")
+        return lines + [line for other in self.beside for line in other._describe_delays()]
 
 
 def run(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Result:
@@ -116,6 +190,7 @@ def compare(scenario: PathLike, settings: Settings | None = None, **options: Any
     scenario: the scenario file.
     settings: overrides of scenario keys, such as {"network.devices-per-mec": 20}.
     options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
+        A repeatable option takes a list, such as variant=["With D2D:", "Without: d2d.enabled=false"].
     """
     return _run_study("compare", scenario, settings, options)
 
@@ -130,12 +205,35 @@ def sweep(
     axis_arguments = []
     for key, values in (axes or {}).items():
         axis_arguments += ["--axis", f"{key}={','.join(map(_format_value, values))}"]
+    if isinstance(options.get("metric"), (list, tuple)):
+        # --metric takes one name, and the key behind it takes several.
+        settings = {**(settings or {}), "sweep.metrics": options.pop("metric")}
     return _run_study("sweep", scenario, settings, options, axis_arguments)
 
 
-def plan(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
-    """Finds the cheapest configuration that meets the targets of the scenario."""
+def stress(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
+    """Finds the share of attackers that breaks each design, and how often consensus fails. See `compare`."""
+    return _run_study("stress", scenario, settings, options)
+
+
+def plan(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Result:
+    """Finds the cheapest configuration that meets the targets of the scenario.
+
+    A question needs no scenario: plan(devices=300, sites=6, deadline="55s").
+    """
     return _run_study("plan", scenario, settings, options)
+
+
+def why(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Explanation:
+    """Explains the delay of an episode: what it waited for, and what would have made it shorter.
+
+    options: command-line options, such as episode=3, beside=["flchain"] or play="episode.html".
+    """
+    options.pop("progress", None)  # The command shows no progress and rejects the option.
+    document, failure = _run_command("why", scenario, _format_options(settings or {}, options))
+    if failure is not None:
+        raise SimulatorError(failure)
+    return Explanation(document)
 
 
 def _run_study(
@@ -145,6 +243,25 @@ def _run_study(
     options: Mapping[str, Any],
     extra_arguments: Sequence[str] = (),
 ) -> Result:
+    arguments = [*extra_arguments, *_format_options(settings or {}, {"progress": "live", **options})]
+    document, failure = _run_command(command, scenario, arguments)
+    result = Result(document["folder"], document["findings"], document["as_expected"], **_read_answer(document))
+    if failure is not None:
+        raise SimulatorError(failure, result)
+    return result
+
+
+def _read_answer(document: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the verdict, the caveats and the setup. Older simulators do not write them."""
+    return {
+        "verdict": document.get("verdict") or "",
+        "caveats": document.get("caveats") or [],
+        "setup": document.get("setup") or "",
+    }
+
+
+def _run_command(command: str, scenario: PathLike | None, arguments: Sequence[str]) -> tuple[Any, str | None]:
+    """Returns a command's JSON document and, if it failed after writing that, its error message."""
     launcher = _launcher.find_command()
     if launcher is None:
         raise SimulatorError(
@@ -152,21 +269,20 @@ def _run_study(
             f"Install it as the README of TwoLayerChainSim says, or {_LAUNCHER_HINT}"
         )
     scenario_argument = [] if scenario is None else [os.fspath(scenario)]
-    words = [*launcher, command, *scenario_argument, "--format", "json", *extra_arguments]
-    words += _format_options(settings or {}, {"progress": "live", **options})
+    words = [*launcher, command, *scenario_argument, "--format", "json", *arguments]
 
     exit_code, output, messages = _execute(words)
     if exit_code in _EXIT_INTERRUPTED:
         raise KeyboardInterrupt
-    result = None
-    if output.lstrip().startswith("{"):
-        document = json.loads(output)
-        result = Result(document["folder"], document["findings"], document["as_expected"])
-        if exit_code != _EXIT_FAILED:
-            return result
-        messages = [line for line in messages if line.startswith("error: ")]
-    explanation = "\n".join(line.removeprefix("error: ") for line in messages)
-    raise SimulatorError(explanation or f"{shlex.join(words)} ended with exit code {exit_code}", result)
+
+    def explain(lines: Iterable[str]) -> str:
+        explanation = "\n".join(line.removeprefix("error: ") for line in lines)
+        return explanation or f"{shlex.join(words)} ended with exit code {exit_code}"
+
+    if not output.lstrip().startswith("{"):
+        raise SimulatorError(explain(messages))
+    errors = [line for line in messages if line.startswith("error: ")]
+    return json.loads(output), explain(errors) if exit_code in _EXIT_FAILED else None
 
 
 def _format_options(settings: Settings, options: Mapping[str, Any]) -> list[str]:
@@ -175,11 +291,13 @@ def _format_options(settings: Settings, options: Mapping[str, Any]) -> list[str]
     for key, value in settings.items():
         words += ["--set", f"{key}={_format_value(value)}"]
     for name, value in options.items():
-        if value is None or value is False:
-            continue
-        words.append(f"--{name.replace('_', '-')}")
-        if value is not True:
-            words.append(_format_value(value))
+        is_repeated = name.replace("-", "_") in _REPEATABLE_OPTIONS and isinstance(value, (list, tuple))
+        for item in value if is_repeated else [value]:
+            if item is None or item is False:
+                continue
+            words.append(f"--{name.replace('_', '-')}")
+            if item is not True:
+                words.append(_format_value(item))
     return words
 
 
