@@ -204,6 +204,8 @@ internal sealed record PlanSettings
 /// <summary>The settings of the command <c>stress</c>: the numbers of faulty nodes and their misbehaviours.</summary>
 internal sealed record StressSettings
 {
+    public const string SchemesKey = "stress.schemes";
+
     private const string InSuite = "stress.suite!=none";
 
     [Setting("Numbers of Byzantine MEC nodes to try; those above network.mec-nodes are skipped", "[P]", 0, 1000)]
@@ -232,7 +234,7 @@ internal sealed record StressSettings
     [Setting("Simulated committees per point of the failure probability", "[P]", 1, 1e6)]
     public int Trials { get; init; } = 400;
 
-    [SchemeSetting("Schemes in the accuracy figure; the first also gets the heat map", "[P]")]
+    [SchemeSetting("Schemes in the accuracy figure; the first also gets the heat map; [] for only the variants", "[P]")]
     public ImmutableArray<string> Schemes { get; init; } =
         [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, VanillaFl.Plain.Name];
 

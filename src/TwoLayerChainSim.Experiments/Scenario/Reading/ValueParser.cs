@@ -182,8 +182,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
     {
-        // A list may be empty only if its default is empty.
-        if (list.Items.Length > ListLimit || (list.Items.IsEmpty && key.Default != "[]"))
+        // Variants may take the place of stress.schemes. Those of --variant are not known yet, so stress checks that.
+        var mayBeEmpty = key.Default == "[]" || key.Path == StressSettings.SchemesKey;
+        if (list.Items.Length > ListLimit || (list.Items.IsEmpty && !mayBeEmpty))
         {
             return Reject(key, list, list.Items.Length == 0 ? "empty" : $"more than {ListLimit} items");
         }

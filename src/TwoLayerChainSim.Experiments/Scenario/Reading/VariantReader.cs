@@ -37,7 +37,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var existing = scenario[Variant.Key];
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
         var reader = new VariantReader(diagnostics, parser, existing.Key);
-        if (scenario.Settings.Stress.Suite != SuiteVersion.None)
+        if (scenario.Settings.Stress is { Suite: not SuiteVersion.None, Schemes.IsEmpty: false })
         {
             // Put the names of the scenario's variants first, so that the loop below adds them again. Drop the texts
             // that name one of them, which would be duplicates.

@@ -31,7 +31,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
 
     private readonly StressSettings _stress = scenario.Settings.Stress;
 
-    private readonly Axis _schemes = Axis.FromDesigns(scenario, "stress.schemes");
+    private readonly Axis _schemes = Axis.FromDesigns(RequireDesigns(scenario), StressSettings.SchemesKey);
 
     /// <summary>The requested numbers of Byzantine MEC nodes that do not exceed the network size.</summary>
     private readonly int[] _byzantineCounts =
@@ -57,6 +57,18 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                 .. scenario.Trains ? PlanTraining().Concat(PlanTargetedAttacks()) : [],
             ];
         }
+    }
+
+    /// <summary>Returns the scenario if it names a scheme or a variant to attack, and throws otherwise.</summary>
+    /// <exception cref="InputException">It names neither.</exception>
+    public static ResolvedScenario RequireDesigns(ResolvedScenario scenario)
+    {
+        const string Key = StressSettings.SchemesKey;
+        const string Problem = "found [] and no variant, so there is nothing to attack; list a scheme, or add a "
+            + "variant such as --variant \"Mine: aggregation.rule=median\"";
+        return scenario.Settings is { Stress.Schemes.IsEmpty: true, Compare.Variants.IsEmpty: true }
+            ? throw new InputException([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, Problem)])
+            : scenario;
     }
 
     /// <summary>Plans a single run per point, because that run performs all trials of the point.</summary>

@@ -32,11 +32,11 @@ internal sealed record SuitePlan
     public SuitePlan(ResolvedScenario scenario)
     {
         Validate(scenario);
-        _scenario = scenario;
+        _scenario = StressPlan.RequireDesigns(scenario);
 
         // Variants are added to the schemes. A variant replaces only a scheme with the same id.
         var variants = Axis.FromVariants(scenario);
-        var schemes = Axis.FromList("scheme", scenario, "stress.schemes");
+        var schemes = Axis.FromList("scheme", scenario, StressSettings.SchemesKey);
         schemes = schemes.Only(schemes.Values.Except(variants?.Values ?? []));
         _designAxes = variants is null ? [schemes] : [schemes, variants];
 
