@@ -5,4 +5,16 @@ from . import _pipe as _pipe
 from ._serve import serve, task
 from ._studies import Explanation, Result, SimulatorError, compare, plan, run, stress, sweep, why
 
-__all__ = ["Explanation", "Result", "SimulatorError", "compare", "plan", "run", "serve", "stress", "sweep", "task", "why"]
+__all__ = [
+    "Explanation",
+    "Result",
+    "SimulatorError",
+    "compare",
+    "plan",
+    "run",
+    "serve",
+    "stress",
+    "sweep",
+    "task",
+    "why",
+]

@@ -1,0 +1,120 @@
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.EndToEnd;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+
+/// <summary>The functions of the Python package that call the simulator.</summary>
+[Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
+public sealed class PythonStudyTests : IDisposable
+{
+    private const string OldStudy = """ "folder": "out", "findings": ["Slow.", "Detail."], "as_expected": true """;
+    private const string Episode = """ "scheme": "a", "episode": 2, "delay_s": 1.5, "tables": {} """;
+    private const string Answer = """ "verdict": "A < B.", "caveats": ["Slow."], "setup": "4 cells." """;
+
+    private readonly CliRunner _cli = new();
+
+    [PythonFact]
+    public void Calls_become_command_lines_with_a_flag_for_each_item_of_a_repeatable_option()
+    {
+        UseFakeSimulator($"{OldStudy}, {Episode}");
+
+        Execute("""
+            t.stress("s", {"stress.schemes": []}, variant=["A:", "B: seed=2"], quick=True)
+            t.why("s", beside=("x", "y"), trace_node=["MEC node 2"], variant="A:", progress="off")
+            t.plan(devices=300, deadline="55s")
+            t.sweep("s", metric=["delay", "loss"], variant=[])
+            t.sweep("s", metric="delay", output=["a", "b"])
+            """);
+
+        Assert.Equal(
+            [
+                "stress|s|--format|json|--set|stress.schemes=[]|--progress|live|--variant|A:|--variant|B: seed=2"
+                    + "|--quick",
+                "why|s|--format|json|--beside|x|--beside|y|--trace-node|MEC node 2|--variant|A:",
+                "plan|--format|json|--progress|live|--devices|300|--deadline|55s",
+                "sweep|s|--format|json|--set|sweep.metrics=[delay, loss]|--progress|live",
+                "sweep|s|--format|json|--progress|live|--metric|delay|--output|[a, b]",
+            ],
+            File.ReadAllLines(Path.Combine(_cli.Folder, "calls")));
+    }
+
+    [PythonFact]
+    public void Results_and_explanations_open_with_the_verdict_and_the_caveats()
+    {
+        UseFakeSimulator($"{OldStudy}, {Episode}, {Answer}");
+
+        var output = Execute("""
+            for answer in t.run(), t.why("s"):
+                assert (answer.verdict, answer.caveats, answer.setup) == ("A < B.", ["Slow."], "4 cells.")
+                assert answer._repr_html_().startswith("<p><strong>A &lt; B.</strong></p><p><em>Caveat:</em> Slow.")
+                print(answer)
+            """);
+
+        const string Opening = "A < B.\nCaveat: Slow.\n4 cells.\n";
+        Assert.Equal($"{Opening}Detail.\nout\n{Opening}a: episode 2 took 1.500 s\n", output);
+    }
+
+    [PythonFact]
+    public void An_older_simulator_gives_a_result_with_only_its_findings()
+    {
+        UseFakeSimulator(OldStudy);
+
+        var output = Execute("""
+            for result in t.run(), t.Result("out", ["Slow.", "Detail."], True):
+                assert (result.verdict, result.caveats, result.setup) == ("", [], "")
+                print(result)
+            """);
+
+        Assert.Equal("Slow.\nDetail.\nout\nSlow.\nDetail.\nout\n", output);
+    }
+
+    [PythonFact]
+    public void An_error_after_the_answer_is_raised()
+    {
+        UseFakeSimulator(Episode, end: "echo 'error: --play: no such folder' >&2; exit 2");
+
+        var output = Execute("""
+            try:
+                t.why("s", play="missing/episode.html")
+            except t.SimulatorError as error:
+                print(error)
+            """);
+
+        Assert.Equal("--play: no such folder\n", output);
+    }
+
+    [PythonFact("numpy, pandas")]
+    public void Why_gives_the_tables_of_the_real_simulator_as_data_frames()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
+        _cli.Write("s.yaml", TinyStudy.Yaml);
+
+        var output = Execute(
+            """
+            first = t.why("s.yaml", episode=1, beside=["flchain", "vanilla-plain"])
+            for one in first, *first.beside:
+                assert abs(one.tables["path"].time_s.sum() - one.delay) < 1e-6
+                print(one.scheme, one.episode)
+            assert first.tables["savings"].condition[0] in repr(first)
+            """,
+            modules: "numpy, pandas");
+
+        Assert.Equal("two-layer 1\nflchain 1\nvanilla-plain 1\n", output);
+    }
+
+    public void Dispose() => _cli.Dispose();
+
+    /// <summary>Uses a script that appends its arguments to the file <c>calls</c> and prints a JSON object.</summary>
+    private void UseFakeSimulator(string fields, string end = "") => _cli.Environment["TWOLAYERCHAIN"] =
+        "sh " + _cli.Write("fake.sh", $"IFS='|'; echo \"$*\" >> calls; echo '{{{fields}}}'; {end}");
+
+    private string Execute(string code, string modules = "numpy")
+    {
+        _cli.Environment["PYTHONPATH"] = Path.Combine(SourceTree.Root, "python");
+        var result = _cli.Execute(Python.Find(modules)!, "-c", $"import twolayerchain as t\n{code}");
+        Assert.True(result.ExitCode == 0, result.Error);
+        return result.Out;
+    }
+}
