@@ -6,6 +6,7 @@ import math
 import re
 import struct
 import sys
+import zlib
 from collections.abc import Mapping
 from typing import Any, Callable
 
@@ -29,6 +30,9 @@ _HAS_OWNERS = 16
 
 _METRIC_NAME = re.compile("[a-z0-9_]{1,40}")
 
+# The default of an argument for which None is a value: a study that only times the training never calls `score`.
+_OMITTED: Any = ...
+
 Train = Callable[[Any, Any, Any], Any]
 Score = Callable[[Any, Any, Any], tuple[Any, ...]]
 Data = tuple[Any, Any, Any, Any]
@@ -36,16 +40,18 @@ Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 
 
 def serve(
-    net: Any,
-    train: Train,
-    score: Score,
+    net: Any = _OMITTED,
+    train: Train = _OMITTED,
+    score: Score = _OMITTED,
     *,
     data: Data | None = None,
     owners: Any = None,
     aggregate: Any = None,
     operations: float = 0,
 ) -> None:
-    """Lets the simulator train and score a model. Raises SystemExit when the study ends.
+    """Lets the simulator train and score a model, or aggregate by a rule. Raises SystemExit when the study ends.
+
+    With only `aggregate`, the simulator's built-in model trains and scores.
 
     net: a PyTorch module, a numpy array of floats, or a list, dictionary or object that holds such values.
     train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
@@ -68,7 +74,18 @@ def serve(
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.
-    _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run()
+    omitted = [name for name, value in (("net", net), ("train", train), ("score", score)) if value is _OMITTED]
+    if not omitted:
+        _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run()
+    elif len(omitted) < 3 or aggregate is None:
+        raise SystemExit(
+            f"serve lacks {', '.join(omitted)}: call serve(net, train, score) for a model of your own, "
+            "or serve(aggregate=rule) for a rule with the built-in model"
+        )
+    elif data is not None or owners is not None or operations:
+        raise SystemExit("serve: data, owners and operations need a model; remove them, or add net, train and score")
+    else:
+        _serve_rule(_pipe.Pipe(), _Aggregator(aggregate))
 
 
 class Task:
@@ -93,6 +110,49 @@ class Task:
 task = Task()
 
 
+class _Aggregator:
+    """Applies the user's rule. A rule that is a class gets one instance for each task of a run."""
+
+    def __init__(self, rule: Any) -> None:
+        self._rule = rule
+        self._run = -1
+        self._rule_of_task: dict[int, Aggregate] = {}
+
+    def aggregate(self, parameters: NDArray[Any], body: bytearray) -> NDArray[Any]:
+        """Returns the model that follows `parameters`, given the body of an aggregation request."""
+        run, task_number, _, count = struct.unpack_from("<4i", body)
+        senders = np.frombuffer(body, np.int32, 2 * count, offset=16).reshape(count, 2)  # Device and samples.
+        updates = np.frombuffer(body, np.float32, offset=16 + senders.nbytes).reshape(count, -1)
+        if run != self._run:
+            self._run = run
+            self._rule_of_task = {}
+        if task_number not in self._rule_of_task:
+            self._rule_of_task[task_number] = self._rule() if isinstance(self._rule, type) else self._rule
+        # The rule gets a copy: it may change its argument, and later requests may start from the same model.
+        result = self._rule_of_task[task_number](parameters.copy(), updates, senders[:, 1])
+        if result is None:
+            raise TypeError("aggregate returned None; return the next global model")
+        model = np.asarray(result, np.float32).ravel()
+        if model.size != parameters.size:
+            raise ValueError(f"aggregate returned {model.size} parameters; the model has {parameters.size}")
+        return np.ascontiguousarray(model)
+
+
+def _serve_rule(pipe: _pipe.Pipe, aggregator: _Aggregator) -> None:
+    """Answers for a program that only aggregates, which it says by reporting a model of 0 parameters."""
+    parameters = np.empty(0, np.float32)
+    while True:
+        kind, body = pipe.request()
+        if kind == "H":
+            pipe.answer("H", struct.pack("<iidiii", VERSION, 0, 0, _AGGREGATES, 0, 0))
+        elif kind == "M":
+            parameters = np.frombuffer(body, np.float32)
+        elif kind == "A":
+            # The seed leaves out the number of the run, which depends on the order in which threads start.
+            _pipe.seed(zlib.crc32(memoryview(body)[4:]), on_cpu=True)
+            pipe.answer("A", aggregator.aggregate(parameters, body))
+
+
 class _Server:
     def __init__(
         self,
@@ -109,7 +169,7 @@ class _Server:
         self._model = model
         self._train = train
         self._score = score
-        self._aggregate = aggregate
+        self._aggregator = None if aggregate is None else _Aggregator(aggregate)
         self._operations = operations
         self._measured: float | None = None  # Operations per sample; None before the first `I` frame.
         self._has_own_data = data is not None
@@ -123,8 +183,6 @@ class _Server:
                 raise ValueError("owners: give data too; owners describe its training samples")
             self._owners = number_owners(owners, len(self._data.train.labels)).tobytes()
         self._parameters = model.read()  # The model that the next request starts from.
-        self._run = -1
-        self._rule_of_task: dict[int, Aggregate] = {}
 
     def run(self) -> None:
         handlers = {
@@ -143,7 +201,7 @@ class _Server:
 
     def _answer_hello(self, body: bytearray) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | READS_MALICIOUS_FLAG | (_AGGREGATES if self._aggregate is not None else 0)
+        flags = _INSPECTS | READS_MALICIOUS_FLAG | (_AGGREGATES if self._aggregator is not None else 0)
         train_labels = test_labels = b""
         if self._has_own_data:
             flags |= _HAS_DATA | (_HAS_OWNERS if self._owners else 0)
@@ -215,23 +273,8 @@ class _Server:
         self._pipe.answer("S", struct.pack("<dd", accuracy, loss), _encode_extra_metrics(extras))
 
     def _answer_aggregation(self, body: bytearray) -> None:
-        run, task_number, _, count = struct.unpack_from("<4i", body)
-        senders = np.frombuffer(body, np.int32, 2 * count, offset=16).reshape(count, 2)  # Device and samples.
-        updates = np.frombuffer(body, np.float32, offset=16 + senders.nbytes).reshape(count, -1)
-        if run != self._run:
-            self._run = run
-            self._rule_of_task = {}
-        if task_number not in self._rule_of_task:
-            is_class = isinstance(self._aggregate, type)
-            self._rule_of_task[task_number] = self._aggregate() if is_class else self._aggregate
-        # The rule gets a copy: it may change its argument, and later requests may start from the same model.
-        result = self._rule_of_task[task_number](self._parameters.copy(), updates, senders[:, 1])
-        if result is None:
-            raise TypeError("aggregate returned None; return the next global model")
-        model = np.asarray(result, np.float32).ravel()
-        if model.size != self._model.size:
-            raise ValueError(f"aggregate returned {model.size} parameters; the model has {self._model.size}")
-        self._pipe.answer("A", np.ascontiguousarray(model))
+        assert self._aggregator is not None
+        self._pipe.answer("A", self._aggregator.aggregate(self._parameters, body))
 
     def _answer_inspection(self, body: bytearray) -> None:
         """Sends the measured operations per sample (0 if unknown) and lines for the user to read."""

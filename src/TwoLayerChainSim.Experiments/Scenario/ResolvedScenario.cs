@@ -80,8 +80,27 @@ internal sealed class ResolvedScenario
         binder.BindResolved(Values.Concat(changes));
         binder.BindOverrides(overrides);
         var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
-        return read.Scenario is { } changed && (_program is not null || Stored is not null)
-            ? read with { Scenario = new ResolvedScenario(changed.Values, _program, Stored) }
+        if (read.Scenario is not { } changed || (_program is null && Stored is null))
+        {
+            return read;
+        }
+
+        changed = new ResolvedScenario(changed.Values, _program, Stored);
+        return _program is { OnlyAggregates: true } && _program.Command == changed.Settings.World.Learning.Program
+            ? changed.ResolveAsWithoutProgram()
+            : read with { Scenario = changed };
+    }
+
+    /// <summary>
+    /// Applies the defaults and rules of the built-in model, such as an environment's model size, which naming a
+    /// program turns off.
+    /// </summary>
+    private ScenarioReadResult ResolveAsWithoutProgram()
+    {
+        var index = ScenarioKeys.IndexOf("learning.program");
+        var read = new ResolvedScenario(Values.SetItem(index, Default.Values[index])).With();
+        return read.Scenario is { } builtIn
+            ? read with { Scenario = new(builtIn.Values.SetItem(index, Values[index]), _program, Stored) }
             : read;
     }
 

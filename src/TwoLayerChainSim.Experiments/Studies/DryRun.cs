@@ -40,7 +40,8 @@ internal static class DryRun
 
         // A study without faults omits the warnings about fault tolerance, but validation always gives them.
         var toleranceWarnings = read.Diagnostics.Where(diagnostic => diagnostic.IsOnlyForFaults);
-        var warnings = IneffectiveSettings.FindWarnings(read, runs).Union(toleranceWarnings);
+        var warnings = IneffectiveSettings.FindWarnings(read, runs).Union(toleranceWarnings)
+            .Union(runs.Select(run => run.Scenario).Distinct().SelectMany(ProgramRules.WarnOfIgnoredKeys));
         return read with { Diagnostics = [.. warnings, .. problems] };
     }
 

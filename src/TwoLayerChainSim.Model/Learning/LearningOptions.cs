@@ -135,8 +135,8 @@ public sealed record LearningOptions
     public double Operations { get; init; }
 
     [Setting(
-        "Program that trains and scores in place of the built-in model, such as [python, my_model.py]; runs in the "
-            + "scenario's folder",
+        "Program that trains and scores in place of the built-in model, or only aggregates, such as "
+            + "[python, my_model.py]; runs in the scenario's folder",
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
@@ -153,6 +153,9 @@ public sealed record LearningOptions
     /// The properties that the user's program reported; null without a program or before it was queried.
     /// </summary>
     public ProgramFacts? ProgramFacts { get; init; }
+
+    /// <summary>The facts of a program that replaces the built-in model; null if it only aggregates.</summary>
+    internal ProgramFacts? ProgramModel => ProgramFacts is { OnlyAggregates: false } ? ProgramFacts : null;
 
     /// <summary>Local training.</summary>
     [Section]
@@ -186,7 +189,7 @@ public sealed record LearningOptions
     /// </summary>
     /// <param name="features">Features per image. Default: 28 × 28.</param>
     public IModelSize SizeOfModel(int features = GeneratedDigits.Side * GeneratedDigits.Side) =>
-        Counted(ProgramFacts is { } facts ? facts : CreateModel(features));
+        Counted(ProgramModel is { } facts ? facts : CreateModel(features));
 
     /// <summary>
     /// Returns a model's size, overridden by <see cref="Parameters"/> and <see cref="Operations"/> where they are set.
@@ -207,7 +210,7 @@ public sealed record LearningOptions
     /// Passes over the samples per episode, for timing. It is 1 for a user's program, whose operation count includes
     /// all passes.
     /// </summary>
-    public int Passes => ProgramFacts is null ? Training.LocalEpochs : 1;
+    public int Passes => ProgramModel is null ? Training.LocalEpochs : 1;
 
     /// <summary>The partitioner of <see cref="Partition"/>.</summary>
     public IDataPartitioner Partitioner => Partition switch

@@ -2,9 +2,7 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>
-/// The validation rules for a scenario in which a user's program trains in place of the built-in model.
-/// </summary>
+/// <summary>The validation rules for a scenario that names a user's program.</summary>
 /// <param name="failed">The keys whose values are invalid. Checks that depend on them are skipped.</param>
 internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
@@ -18,15 +16,19 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         "learning.local-epochs", "learning.proximal",
     ];
 
-    private readonly ScenarioDiagnostic[] _ignoredKeyWarnings = [.. WarnOfIgnoredKeys(scenario)];
-
     /// <summary>Returns a warning for each training key that a user set although a program does the training.</summary>
+    /// <remarks>Reading a scenario gives none of them: only a started program tells whether it trains.</remarks>
     public static IEnumerable<ScenarioDiagnostic> WarnOfIgnoredKeys(ResolvedScenario scenario)
     {
-        if (scenario.Settings.World.Learning.Program.IsNone)
+        var learning = scenario.Settings.World.Learning;
+        if (learning.Program.IsNone || learning.ProgramFacts is { OnlyAggregates: true })
         {
             return [];
         }
+
+        var problem = learning.ProgramFacts is null
+            ? $"has no effect unless {Program} only aggregates"
+            : $"has no effect here: {Program} controls its own training";
 
         // A result's config.yaml lists every key, so a key in it is no sign that the user set it. Such a file is
         // recognised by having more keys than anyone writes by hand.
@@ -35,8 +37,7 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
             from key in WithoutEffect
             let origin = scenario[key].Origin
             where origin != ValueOrigin.Default && !(listsEveryKey && IsInFile(origin))
-            select new ScenarioDiagnostic(
-                Severity.Warning, origin, key, $"has no effect here: {Program} controls its own training");
+            select new ScenarioDiagnostic(Severity.Warning, origin, key, problem);
 
         // A value that does not come from a file has the line number 0.
         static bool IsInFile(ValueOrigin origin) => origin.Line > 0;
@@ -45,13 +46,8 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
     public override void Check()
     {
         var learning = Settings.World.Learning;
-
-        // If the data is to come from a program, the scenario must name a program. Demand reports an error for the key
-        // unless the condition holds. "problem" gives the reason, "allowed" describes a valid value, and "others" names
-        // the other key in the condition.
         Demand(
             holds: learning.Data != ImageOrigin.Program || !learning.Program.IsNone, key: Program,
             problem: "learning.data is program", allowed: "the program that has the data", others: "learning.data");
-        Array.ForEach(_ignoredKeyWarnings, Diagnostics.Add);
     }
 }

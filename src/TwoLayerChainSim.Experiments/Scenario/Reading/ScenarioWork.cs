@@ -52,7 +52,7 @@ internal static class ScenarioWork
             ? (double)learning.TrainSamples + learning.TestSamples
             : 0;
 
-        var parameters = learning.ProgramFacts?.ParameterCount ?? learning.CreateModel().ParameterCount;
+        var parameters = learning.ProgramModel?.ParameterCount ?? learning.CreateModel().ParameterCount;
         return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * parameters));
     }
 }

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -32,9 +31,6 @@ internal static class IneffectiveSettings
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. WarnOfReplacedPartition(read.Scenario!, points),
-
-            // Add the training keys that a user's program ignores, unless reading the scenario has reported them.
-            .. points.SelectMany(ProgramRules.WarnOfIgnoredKeys).Except(read.Diagnostics),
         ];
     }
 

@@ -1,12 +1,13 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The users' programs that train in place of the built-in model in one study.</summary>
+/// <summary>The users' programs that train or aggregate in one study.</summary>
 /// <remarks>
 /// A program is introduced before the first run: it is started, describes itself and passes a self-check. The result
 /// is its <see cref="ProgramFacts"/>: model size, own data, own aggregation, and whether it keeps state.
@@ -21,7 +22,7 @@ internal sealed class LearningPrograms : IDisposable
 
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
-    private readonly HashSet<string> _reportedMismatches = [];
+    private readonly HashSet<string> _reportedWarnings = [];
 
     /// <summary>
     /// The hashes of the programs. They are stored with the results, so that a program that has changed since is
@@ -82,7 +83,11 @@ internal sealed class LearningPrograms : IDisposable
         }
 
         var fitted = facts.Data is null ? hashed : FitDefaultsToData(hashed, facts.Data);
-        return _introduced[scenario] = fitted.WithProgramFacts(facts);
+        var introduced = fitted.WithProgramFacts(facts);
+        WarnOfIgnoredKeys(introduced);
+
+        // Resolving the keys again restores the defaults of the built-in model.
+        return _introduced[scenario] = facts.OnlyAggregates ? introduced.Changed() : introduced;
     }
 
     /// <summary>
@@ -101,26 +106,28 @@ internal sealed class LearningPrograms : IDisposable
         return [.. runs.Select(Introduce)];
     }
 
-    /// <summary>Creates the trainer for one run of an introduced scenario.</summary>
+    /// <summary>Creates the trainer for one run of an introduced scenario; null if no program trains.</summary>
     /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
     /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
-    public ITrainer CreateTrainer(ResolvedScenario scenario, WorldOptions world, DigitData data, int threads)
-    {
-        var (program, facts) = _programs[GetKey(scenario)];
-        return new ProgramTrainer(program, facts, data, threads, CanCorruptModel(world));
-    }
+    public ITrainer? CreateTrainer(ResolvedScenario scenario, WorldOptions world, DigitData data, int threads) =>
+        FindEntry(scenario) is (var program, { OnlyAggregates: false } facts)
+            ? new ProgramTrainer(program, facts, data, threads, CanCorruptModel(world))
+            : null;
 
     /// <summary>
     /// Creates the program's own aggregation for one run. Returns null if a built-in rule aggregates, or if the program
     /// keeps state, in which case the process from <see cref="CreateSession"/> aggregates.
     /// </summary>
-    /// <param name="trainer">The run's trainer, from <see cref="CreateTrainer"/>.</param>
-    public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, ITrainer trainer)
+    /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
+    public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, WorldOptions world, DigitData data)
     {
-        var (program, facts) = _programs[GetKey(scenario)];
-        return facts is { Aggregates: true, KeepsState: false }
-            ? new ProgramAggregation(program, (ProgramTrainer)trainer, Interlocked.Increment(ref _aggregatingRuns))
-            : null;
+        if (FindEntry(scenario) is not (var program, { Aggregates: true, KeepsState: false } facts))
+        {
+            return null;
+        }
+
+        var run = Interlocked.Increment(ref _aggregatingRuns);
+        return new ProgramAggregation(program, new ProgramRequests(facts, data), run, CanCorruptModel(world));
     }
 
     /// <summary>
@@ -216,15 +223,26 @@ internal sealed class LearningPrograms : IDisposable
     private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)
     {
         string[] mismatches = [.. SessionTrial.FindMismatches(scenario, facts)];
-        foreach (var mismatch in mismatches)
-        {
-            if (_reportedMismatches.Add(mismatch))
-            {
-                Notify?.Invoke($"warning: {mismatch}");
-            }
-        }
-
+        Array.ForEach(mismatches, WarnOnce);
         return facts with { Warnings = [.. facts.Warnings, .. mismatches] };
+    }
+
+    private void WarnOfIgnoredKeys(ResolvedScenario scenario)
+    {
+        // The user did not write the alternatives that a review of assumptions tries.
+        var warnings = ProgramRules.WarnOfIgnoredKeys(scenario).Where(item => item.Origin.Source != "--assumptions");
+        foreach (var warning in warnings)
+        {
+            WarnOnce($"{warning.Origin}: {warning.Key}: {warning.Message}");
+        }
+    }
+
+    private void WarnOnce(string warning)
+    {
+        if (_reportedWarnings.Add(warning))
+        {
+            Notify?.Invoke($"warning: {warning}");
+        }
     }
 
     private PlannedRun Introduce(PlannedRun run)
@@ -241,6 +259,9 @@ internal sealed class LearningPrograms : IDisposable
                 Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
             };
     }
+
+    private Entry? FindEntry(ResolvedScenario scenario) =>
+        scenario.Settings.World.Learning.Program.IsNone ? null : _programs[GetKey(scenario)];
 
     private Entry GetOrStart(ResolvedScenario scenario)
     {

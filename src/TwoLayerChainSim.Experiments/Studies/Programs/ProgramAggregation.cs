@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Ledger;
 
@@ -8,10 +9,12 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// one process of the program until it ends.
 /// </summary>
 /// <param name="run">A number that is unique to this run.</param>
-internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer trainer, int run)
+/// <param name="isUnderAttack">Whether attacks, faults or privacy noise can corrupt the model in this run.</param>
+internal sealed class ProgramAggregation(LearningProgram program, ProgramRequests requests, int run, bool isUnderAttack)
 {
     private readonly Lock _gate = new();
     private ProgramProcess? _process;
+    private float[]? _initialModel;
 
     /// <summary>Returns the next global model of a learning task.</summary>
     /// <param name="task">Index of the learning task within the run.</param>
@@ -19,11 +22,11 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer
     {
         lock (_gate)
         {
-            // Take reserves a process. It prefers one that already holds these parameters.
+            _initialModel ??= model.Parameters;
             _process ??= program.Take(model.Parameters);
             try
             {
-                return trainer.Aggregate(_process, run, task, model, updates);
+                return AggregateAndValidate(_process, task, model, updates);
             }
             catch
             {
@@ -43,4 +46,20 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramTrainer
             program.Return(process);
         }
     }
+
+    private float[] AggregateAndValidate(
+        ProgramProcess process, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
+    {
+        var episode = model.Version + 1;
+        var next = requests.Aggregate(process, (run, task, episode), model.Parameters!, updates);
+        var isValid = TensorPrimitives.IsFiniteAll<float>(next)
+            || HasDiverged(model.Parameters)
+            || updates.Any(update => HasDiverged(update.Delta.Span));
+        return isValid
+            ? next
+            : throw process.CreateFailure($"aggregation of episode {episode}", ProgramTrainer.DescribeNonFinite(next));
+    }
+
+    private bool HasDiverged(ReadOnlySpan<float> parameters) =>
+        isUnderAttack && Divergence.IsReached(parameters, _initialModel);
 }

@@ -69,7 +69,9 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
         var flags = ReadInt(FlagsOffset);
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
-        if (parameterCount < 1 || trainCount < 0 || testCount < 0 || answer.Length != expectedBytes)
+        var onlyAggregates = parameterCount == 0 && flags == AggregatesFlag;
+        var hasValidCounts = (parameterCount > 0 || onlyAggregates) && trainCount >= 0 && testCount >= 0;
+        if (!hasValidCounts || answer.Length != expectedBytes)
         {
             throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
         }

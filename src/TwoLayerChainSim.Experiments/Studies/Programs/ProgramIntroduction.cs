@@ -23,6 +23,10 @@ internal static class ProgramIntroduction
     {
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
+        if (facts.OnlyAggregates)
+        {
+            return facts with { Notes = [$"'{facts.Command}' only aggregates; the model is the built-in one"] };
+        }
 
         // Without a better number, training on one sample is assumed to take 6 operations per model parameter.
         var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";

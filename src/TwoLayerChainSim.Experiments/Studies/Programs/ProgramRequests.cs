@@ -93,7 +93,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
         var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
         process.Send('A', activity, header, [.. updates.Select(update => update.Delta)]);
-        var next = new float[facts.ParameterCount];
+        var next = new float[model.Length];
         process.ReceiveAnswer('A', activity, bytes: [], next);
         return next;
     }
@@ -168,10 +168,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
-        // facts.Data describes the program's own data set, if it has one. process.Data is the data set that was last
-        // sent to this process.
-        var programHasOwnData = facts.Data is not null;
-        if (!programHasOwnData && process.Data != data)
+        var needsData = facts is { Data: null, OnlyAggregates: false };
+        if (needsData && process.Data != data)
         {
             var (train, test) = data;
             var sizes = Encode(train.Count, test.Count, train.FeatureCount, train.ClassCount);

@@ -1,13 +1,9 @@
 using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Learning.Aggregation;
-using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>
-/// Trains, scores and aggregates the models of one run with a user's program, and validates its answers.
-/// </summary>
+/// <summary>Trains and scores the models of one run with a user's program, and validates its answers.</summary>
 /// <remarks>
 /// An answer with NaN normally fails the run. Under attack, however, the program may have been sent a corrupted model.
 /// A NaN that such a model caused is accepted, and the aggregation drops the update, as it does for built-in models.
@@ -42,6 +38,13 @@ internal sealed class ProgramTrainer(
     public static string DescribeInvalidAccuracy(double accuracy) =>
         $"it reports an accuracy of {accuracy}; expected a share from 0 to 1 (not a percentage), then the loss";
 
+    /// <summary>Returns the error text for an answer that holds NaN or infinity.</summary>
+    public static string DescribeNonFinite(float[] answer)
+    {
+        var index = Array.FindIndex(answer, value => !float.IsFinite(value));
+        return $"parameter {index} of its answer is {answer[index]}";
+    }
+
     /// <summary>Draws the seed from which the program creates its initial model.</summary>
     public static ulong DrawModelSeed(RandomStream stream) => stream.NextUInt64() >> (64 - ModelSeedBits);
 
@@ -73,29 +76,6 @@ internal sealed class ProgramTrainer(
     /// </remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
-
-    /// <summary>Returns the next global model according to the program's own aggregation rule.</summary>
-    /// <param name="process">The process that aggregates for this run.</param>
-    /// <param name="run">A number that is unique to this run.</param>
-    /// <param name="task">Index of the learning task within the run.</param>
-    public float[] Aggregate(
-        ProgramProcess process, int run, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
-    {
-        var episode = model.Version + 1;
-        var next = _requests.Aggregate(process, (run, task, episode), model.Parameters!, updates);
-        var isValid = TensorPrimitives.IsFiniteAll<float>(next)
-            || HasDiverged(model.Parameters)
-            || updates.Any(update => HasDiverged(update.Delta.Span));
-        return isValid
-            ? next
-            : throw process.CreateFailure($"aggregation of episode {episode}", DescribeNonFinite(next));
-    }
-
-    private static string DescribeNonFinite(float[] answer)
-    {
-        var index = Array.FindIndex(answer, value => !float.IsFinite(value));
-        return $"parameter {index} of its answer is {answer[index]}";
-    }
 
     private TrainingReport TrainDevice(TrainingTask task, float[] start)
     {

@@ -129,8 +129,7 @@ internal sealed class RunFactory(
         // The material is the model, each device's data, the training options and the aggregation rule.
         var material = trains ? CreateMaterial(world, threads) : null;
 
-        // Trainer is set only if a user's program trains. That program may also bring its own aggregation.
-        var aggregation = material?.Trainer is { } trainer ? programs!.CreateAggregation(scenario, trainer) : null;
+        var aggregation = material is null ? null : programs?.CreateAggregation(scenario, options, material.Data);
         ILearningTask sharedLearning = material is null
             ? CreateTimedLearning(world)
             : CreateRealLearning(material, world, threads);
@@ -254,11 +253,11 @@ internal sealed class RunFactory(
             scenario.Settings.World.Learning.Partitioner,
             world.Streams.Stream("partition"));
         var training = scenario.Settings.World.Learning.Training;
-        var usesProgram = programs is not null && !_world.Learning.Program.IsNone;
-        var model = usesProgram ? null : _world.Learning.CreateModel(data.Train.FeatureCount);
+        var trainer = programs?.CreateTrainer(scenario, world.Options, runData, threads);
+        var model = trainer is null ? _world.Learning.CreateModel(data.Train.FeatureCount) : null;
         var effectiveTraining = training with
         {
-            LocalEpochs = _world.Learning.Passes, // 1 for a user's program, which runs its epochs itself.
+            LocalEpochs = _world.Learning.Passes, // 1 for a program that trains, which runs its epochs itself.
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
 
@@ -277,7 +276,7 @@ internal sealed class RunFactory(
             scenario.Settings.World.Aggregation.Quality,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation))
         {
-            Trainer = usesProgram ? programs!.CreateTrainer(scenario, world.Options, runData, threads) : null,
+            Trainer = trainer,
             Backdoor = backdoor,
             MaliciousDevices = shardByDevice.Keys.Where(device => world.IsMalicious[device]).ToHashSet(),
             SybilOwners = topology.Devices.Where(device => device.SybilOwner is not null)

@@ -51,6 +51,9 @@ public sealed record ProgramFacts(
     /// <remarks>This member of <c>IModelSize</c> counts a multiply-add as one operation, not as two.</remarks>
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
+    /// <summary>True if the program has no model, so that the built-in model trains.</summary>
+    internal bool OnlyAggregates => Aggregates && ParameterCount == 0;
+
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>
     internal bool ReadsMaliciousFlag { get; init; }
 

@@ -6,7 +6,7 @@ public class QuietOptionTests
 {
     /// <summary>A run that causes a note about its program and a warning about an ineffective setting.</summary>
     private static readonly string[] Run =
-        ["run", "--set", "learning.program=[train, '{0}']", "--set", "learning.local-epochs=3"];
+        ["run", "--set", "learning.program=[train, '{0}']", "--set", "learning.split=digits"];
 
     [Fact]
     public void Quiet_hides_notes_and_warnings_but_not_the_answer_or_the_folder()
