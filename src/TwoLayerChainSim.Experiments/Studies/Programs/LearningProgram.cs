@@ -48,10 +48,7 @@ internal sealed class LearningProgram(
     public int TypicalDevices { get; init; } = 1;
 
     /// <summary>Starts the program, asks it to describe itself, and checks that first process.</summary>
-    /// <param name="check">
-    /// Tests the process. It receives the program's description of itself, a <see cref="ProgramHello"/>, and returns
-    /// the final description. The test may train, so the process is discarded afterwards.
-    /// </param>
+    /// <param name="check">Completes the program's facts. It may train, so the process is discarded afterwards.</param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
     {
@@ -91,9 +88,9 @@ internal sealed class LearningProgram(
 
     /// <summary>Runs a request on a process of the pool. The process is removed if the request fails.</summary>
     /// <param name="model">The model that the request needs; a process that already holds it is preferred.</param>
-    public T Use<T>(float[] model, Func<ProgramProcess, T> request)
+    public T RunOnPooledProcess<T>(float[] model, Func<ProgramProcess, T> request)
     {
-        var process = Take(model);
+        var process = Reserve(model);
         try
         {
             var result = request(process);
@@ -109,14 +106,14 @@ internal sealed class LearningProgram(
 
     /// <summary>Reserves an idle process, or starts one, until <see cref="Return"/> or <see cref="Remove"/>.</summary>
     /// <param name="model">A process that already holds this model is preferred.</param>
-    public ProgramProcess Take(float[]? model)
+    public ProgramProcess Reserve(float[]? model)
     {
         lock (_gate)
         {
             cancellation.ThrowIfCancellationRequested();
             if (_idle.Count > 0)
             {
-                var process = _idle.Find(candidate => candidate.HeldParameters == model) ?? _idle[0];
+                var process = _idle.Find(candidate => candidate.LastSentParameters == model) ?? _idle[0];
                 _idle.Remove(process);
                 return process;
             }
@@ -159,14 +156,13 @@ internal sealed class LearningProgram(
         lock (_gate)
         {
             _isStopped = true;
-            _all.ForEach(process => process.End(isLate: false)); // The reason is not a timeout.
+            _all.ForEach(process => process.End());
         }
     }
 
     /// <inheritdoc/>
     public void Dispose() => Parallel.ForEach(_all, process => process.Dispose());
 
-    /// <summary>Returns the environment variables of a process.</summary>
     private static Dictionary<string, string> CreateEnvironment(ulong processSeed, int devices)
     {
         var packageFolder = Path.Combine(AppContext.BaseDirectory, "python");
@@ -198,9 +194,7 @@ internal sealed class LearningProgram(
         {
             var hello = ProgramHello.Request(process, command);
             _firstModel = hello.InitialModel;
-
-            var canReportChecksum = hello.Inspects;
-            _frozenChecksum = canReportChecksum ? ProgramHello.RequestFrozenChecksum(process) : null;
+            _frozenChecksum = hello.SupportsInspection ? ProgramHello.RequestFrozenChecksum(process) : null;
             return check(process, hello);
         }
         finally
@@ -217,7 +211,6 @@ internal sealed class LearningProgram(
             var model = ProgramHello.Request(process, command).InitialModel;
             if (model.Length != _firstModel.Length)
             {
-                // ProgramHello.Activity names the step that failed in the error message.
                 throw process.CreateFailure(
                     ProgramHello.Activity,
                     $"its model has {_firstModel.Length} parameters with one seed and {model.Length} with another; "
@@ -244,7 +237,6 @@ internal sealed class LearningProgram(
         {
             if (_frozenChecksum is { } expected && ProgramHello.RequestFrozenChecksum(process) != expected)
             {
-                // "net" is the model object in the user's Python script.
                 throw process.CreateFailure(
                     ProgramHello.Activity,
                     "its frozen layers differ from process to process; import twolayerchain before you build net, "
@@ -274,7 +266,7 @@ internal sealed class LearningProgram(
             _all.Add(process);
             if (_isStopped)
             {
-                process.End(isLate: false);
+                process.End();
             }
         }
 

@@ -9,9 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The users' programs that train or aggregate in one study.</summary>
 /// <remarks>
-/// A program is introduced before the first run: it is started, describes itself and passes a self-check. The result
-/// is its <see cref="ProgramFacts"/>: model size, own data, own aggregation, and whether it keeps state.
-/// Disposing this object ends all processes.
+/// A program is introduced before the first run: it is started, describes itself and passes a self-check. Disposing
+/// this object ends all processes.
 /// </remarks>
 internal sealed class LearningPrograms : IDisposable
 {
@@ -23,19 +22,9 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedWarnings = [];
-
-    /// <summary>
-    /// The hashes of the programs. They are stored with the results, so that a program that has changed since is
-    /// rejected.
-    /// </summary>
     private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
-
-    /// <summary>
-    /// The number of runs so far that aggregate by a program's own rule. Such a run reserves a process of the program,
-    /// and takes the next value of this counter as its unique number.
-    /// </summary>
     private int _aggregatingRuns;
 
     /// <param name="cancellation">Kills all processes at once.</param>
@@ -130,10 +119,7 @@ internal sealed class LearningPrograms : IDisposable
         return new ProgramAggregation(program, new ProgramRequests(facts, data), run, CanCorruptModel(world));
     }
 
-    /// <summary>
-    /// Creates the session, a dedicated process, for one learning task of a run. Returns null unless the program keeps
-    /// state between requests.
-    /// </summary>
+    /// <summary>Creates the session of one learning task of a run; null unless the program keeps state.</summary>
     public ProgramSession? CreateSession(ResolvedScenario scenario, SimulatedWorld world, DigitData data)
     {
         var (program, facts) = _programs[GetKey(scenario)];
@@ -159,10 +145,8 @@ internal sealed class LearningPrograms : IDisposable
     /// <summary>Adapts the keys that the user left unset to a program's own data.</summary>
     private static ResolvedScenario FitDefaultsToData(ResolvedScenario scenario, DigitData data)
     {
-        // The default target class of the targeted label attack may not exist in these data.
         var fitted = TargetedClasses.FitDefault(scenario, data.Train.ClassCount);
 
-        // If the data name the owner of each sample, divide them by owner: the "natural" partition.
         return !data.Owners.IsEmpty && fitted[PartitionKey].Origin == ValueOrigin.Default
             ? fitted.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
             : fitted;
@@ -187,7 +171,6 @@ internal sealed class LearningPrograms : IDisposable
         var rule = scenario[RuleKey];
         if (facts.Aggregates && rule.Value.Text != rule.Key.Default)
         {
-            // "A program without aggregate" means a program that defines no aggregation function.
             throw CreateError(
                 scenario,
                 RuleKey,
@@ -198,7 +181,6 @@ internal sealed class LearningPrograms : IDisposable
         var expectsOwnData = scenario.Settings.World.Learning.Data == ImageOrigin.Program;
         if (expectsOwnData && facts.Data is null)
         {
-            // In "found program", "program" is the value of the key learning.data.
             var problem = $"found program, but '{facts.Command}' has no data of its own";
             throw CreateError(scenario, DataKey, problem, allowed: "generated, idx");
         }
@@ -254,8 +236,7 @@ internal sealed class LearningPrograms : IDisposable
             {
                 Scenario = scenario,
 
-                // Size is the estimate of the run's cost. A run with Trials only tests consensus and uses no model, so
-                // its estimate does not change.
+                // Consensus trials use no model, so their cost does not change.
                 Size = run.Trials is null ? WorkEstimate.EstimateRun(scenario) : run.Size,
             };
     }
@@ -274,7 +255,6 @@ internal sealed class LearningPrograms : IDisposable
         var timeout = TimeSpan.FromSeconds(learning.ProgramTimeout.TotalSeconds);
         var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation)
         {
-            // The number of devices that a process is told to expect if several runs share it.
             TypicalDevices = scenario.Settings.World.MecNodes * scenario.Settings.World.DevicesPerMec,
         };
         ProgramFacts facts;
@@ -282,7 +262,6 @@ internal sealed class LearningPrograms : IDisposable
         {
             using var stopOnCancellation = _cancellation.Register(program.Stop);
 
-            // "hello" is the program's description of itself. ProgramIntroduction.Complete runs the self-check.
             facts = program.Introduce((process, hello) => ProgramIntroduction.Complete(scenario, process, hello));
         }
         catch (ProgramException exception)

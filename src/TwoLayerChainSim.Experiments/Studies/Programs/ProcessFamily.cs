@@ -62,7 +62,6 @@ internal sealed class ProcessFamily : IDisposable
         TrackDescendants();
         lock (_gate)
         {
-            // A negative id addresses the whole process group. If the signal cannot be sent, kill instead.
             if (!_isKilled && (OperatingSystem.IsWindows() || SendSignal(-Leader.Id, TerminateSignal) != 0))
             {
                 Kill();

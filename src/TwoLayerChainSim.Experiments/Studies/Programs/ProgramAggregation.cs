@@ -23,7 +23,7 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramRequest
         lock (_gate)
         {
             _initialModel ??= model.Parameters;
-            _process ??= program.Take(model.Parameters);
+            _process ??= program.Reserve(model.Parameters);
             try
             {
                 return AggregateAndValidate(_process, task, model, updates);

@@ -62,7 +62,6 @@ internal static class ProgramAlternatives
     {
         var (_, value, origin) = scenario[key];
 
-        // The key holds either a list of axes or a single one.
         foreach (var text in value.Items.DefaultIfEmpty(value.Text))
         {
             Axis axis;

@@ -5,18 +5,12 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A learning program's answer to the first request, in which it describes itself.</summary>
-/// <remarks>
-/// Each request to a program and its answer begin with the same letter, here <c>H</c>. docs/write-your-own.md lists the
-/// letters.
-/// </remarks>
 /// <param name="Facts">The size of its model, its arithmetic operations per sample, and its data's labels.</param>
 /// <param name="InitialModel">The parameters that it drew from the seed of its process.</param>
 /// <param name="DeclaresOperations">Whether it stated its operations per sample; otherwise they are assumed.</param>
-/// <param name="Inspects">
-/// Whether it answers two optional requests. <c>I</c> trains once and measures the operations per sample. <c>F</c>
-/// returns a checksum of the frozen parameters, which are neither trained nor transmitted.
-/// </param>
-internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bool DeclaresOperations, bool Inspects)
+/// <param name="SupportsInspection">Whether it answers the optional requests <c>I</c> and <c>F</c>.</param>
+internal sealed record ProgramHello(
+    ProgramFacts Facts, float[] InitialModel, bool DeclaresOperations, bool SupportsInspection)
 {
     /// <summary>The name of this request in error messages.</summary>
     public const string Activity = "introducing itself";
@@ -29,7 +23,7 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     // Byte offsets in the header of the answer. Offset 0 holds the version. After the header come:
     // - the parameters, as floats;
     // - the training labels, then the test labels, one byte each;
-    // - with HasOwnersFlag, one integer per training sample: the number of its owner, e.g. the person who wrote it.
+    // - with HasOwnersFlag, one integer per training sample: the number of its owner.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -38,12 +32,12 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
     private const int HeaderBytes = 28;
 
     // The bits of the header's flags. The simulator does not read the bits 32, 64 and 128.
-    private const int AggregatesFlag = 1; // The program combines the updates itself.
-    private const int HasDataFlag = 2; // It has its own data set.
-    private const int InspectsFlag = 4; // It answers the requests I and F.
-    private const int ReadsMaliciousFlag = 8; // Training requests must tell the program whether a device is malicious.
-    private const int HasOwnersFlag = 16; // The answer names the owner of each training sample.
-    private const int KeepsStateFlag = 256; // It keeps state between requests, so each run needs its own process.
+    private const int AggregatesFlag = 1;
+    private const int HasDataFlag = 2;
+    private const int SupportsInspectionFlag = 4;
+    private const int ReadsMaliciousFlag = 8;
+    private const int HasOwnersFlag = 16;
+    private const int KeepsStateFlag = 256;
 
     /// <summary>Sends the request and parses the answer.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
@@ -87,9 +81,6 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
 
         var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
         var isDeclared = double.IsFinite(declared) && declared > 0;
-
-        // Without a stated number, assume one multiply-add per parameter in the forward pass. The constant converts
-        // these to the operations of a whole training step.
         var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
         var ownersOffset = answer.Length - (int)ownerBytes;
         var labels = answer[(ownersOffset - trainCount - testCount)..ownersOffset];
@@ -102,25 +93,23 @@ internal sealed record ProgramHello(ProgramFacts Facts, float[] InitialModel, bo
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             KeepsState = (flags & KeepsStateFlag) != 0,
         };
-        return new ProgramHello(facts, model, isDeclared, Inspects: (flags & InspectsFlag) != 0);
+        var supportsInspection = (flags & SupportsInspectionFlag) != 0;
+        return new ProgramHello(facts, model, isDeclared, supportsInspection);
     }
 
-    /// <summary>
-    /// Returns the checksum of a process's frozen parameters. These are neither trained nor transmitted.
-    /// </summary>
+    /// <summary>Returns the checksum of a process's frozen parameters.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
     public static uint RequestFrozenChecksum(ProgramProcess process)
     {
         var answer = new byte[sizeof(uint)];
         process.Send('F', Activity, []);
-        process.ReceiveAnswer('F', Activity, answer, vector: default); // No vector of floats follows the checksum.
+        process.ReceiveAnswer('F', Activity, answer, vector: default);
         return BinaryPrimitives.ReadUInt32LittleEndian(answer);
     }
 
     /// <summary>
     /// Creates a training set and a test set that hold only labels. The features stay in the program.
     /// </summary>
-    /// <remarks>Despite their names, <c>DigitData</c> and <c>LabelledImages</c> serve for any kind of sample.</remarks>
     private static DigitData SplitLabels(ProgramProcess process, byte[] labels, int trainCount)
     {
         var testCount = labels.Length - trainCount;

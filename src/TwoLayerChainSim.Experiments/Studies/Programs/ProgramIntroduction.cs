@@ -4,8 +4,7 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// Completes a program's description of itself (<see cref="ProgramHello"/>) with the results of a self-check, a short
-/// trial of training and scoring before the study.
+/// Completes a program's description of itself (<see cref="ProgramHello"/>) with the results of its self-check.
 /// </summary>
 internal static class ProgramIntroduction
 {
@@ -28,12 +27,9 @@ internal static class ProgramIntroduction
             return facts with { Notes = [$"'{facts.Command}' only aggregates; the model is the built-in one"] };
         }
 
-        // Without a better number, training on one sample is assumed to take 6 operations per model parameter.
         var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
         if (facts.KeepsState)
         {
-            // A program that keeps state between requests, such as an app of the learning framework Flower, gets no
-            // self-check. SessionTrial asks it for a trial training instead.
             facts = facts with { Notes = [DescribeSize(facts, learning, operationsSource)] };
             return scenario.Trains ? SessionTrial.Run(process, facts) : facts;
         }
@@ -79,7 +75,6 @@ internal static class ProgramIntroduction
             return facts.Data;
         }
 
-        // IDX is the file format of the MNIST images.
         if (learning.Data == ImageOrigin.Idx)
         {
             try
@@ -106,12 +101,8 @@ internal static class ProgramIntroduction
     /// </summary>
     private static string DescribeSize(ProgramFacts facts, LearningOptions learning, string operationsSource)
     {
-        // Counted returns the model size that the simulation uses. The keys learning.parameters and
-        // learning.operations, if above 0, override the program's own numbers.
         var size = learning.Counted(facts);
         var forwardMultiplyAdds = size.OperationCount;
-
-        // Training takes 6 operations for each multiply-add of the forward pass: 2 forward and 4 backward.
         var operations = ProgramFacts.OperationsPerMultiplyAdd * forwardMultiplyAdds;
         var overridingKeyOrBytes =
             learning.Parameters > 0 ? "learning.parameters" : $"{sizeof(float) * (long)size.ParameterCount:N0} B";

@@ -22,16 +22,13 @@ internal static class ProgramLocator
         var command = scenario.Settings.World.Learning.Program;
         var expectedHash = ProgramRecord.FindExpectedHash(scenario);
 
-        // The expected hash is null if the scenario accepts any version of the program. The scenario's own folder is
-        // then right unless it is a result folder. With a hash, it is right if the program in it has that hash.
         var isOwnFolderRight = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
         if (isOwnFolderRight)
         {
             return command;
         }
 
-        // A program's files are the files that its command names and the user's Python modules that it imports. Another
-        // folder is a candidate only if it holds more of them than the scenario's folder.
+        // Another folder is a candidate only if it holds more of the program's files than the scenario's folder.
         var ownCount = CountFiles(command);
         var nearby = ListCandidates(SourceFolders.ListAncestors(command.Folder).Append(Environment.CurrentDirectory));
         if (expectedHash is null)

@@ -48,7 +48,6 @@ internal sealed class ProgramProcess : IDisposable
     private readonly TimeSpan _timeout;
     private readonly CancellationToken _cancellation;
 
-    /// <summary>The program's own process (<c>Leader</c>) and all processes that it starts.</summary>
     private readonly ProcessFamily _family;
     private readonly AbortablePipes _pipes;
     private readonly ErrorOutputTail _errorOutput = new();
@@ -79,18 +78,13 @@ internal sealed class ProgramProcess : IDisposable
         _family = Start(command, environment);
         var process = _family.Leader;
         _pipes = new AbortablePipes(process.StandardInput.BaseStream, process.StandardOutput.BaseStream, _abort.Token);
-        _timeoutTimer = new Timer(_ => End(isLate: true));
+        _timeoutTimer = new Timer(_ => EndAfterTimeout());
         _cleanup = Task.Run(SuperviseAsync, CancellationToken.None);
     }
 
-    /// <summary>The data set that was last sent to the process; null if none was.</summary>
-    public DigitData? Data { get; set; }
+    public DigitData? LastSentData { get; set; }
 
-    /// <summary>
-    /// The array of model parameters that was last sent to the process; null if unknown. Callers compare it by
-    /// reference to avoid sending a model twice.
-    /// </summary>
-    public float[]? HeldParameters { get; set; }
+    public float[]? LastSentParameters { get; set; }
 
     /// <summary>The configured timeout, raised to <see cref="MinimumStartTimeout"/> until the first answer.</summary>
     private TimeSpan CurrentTimeout => !_hasAnswered && _timeout < MinimumStartTimeout ? MinimumStartTimeout : _timeout;
@@ -188,7 +182,7 @@ internal sealed class ProgramProcess : IDisposable
             problem += $" with exit code {_family.Leader.ExitCode}";
         }
 
-        End(isLate: false);
+        End();
         _cancellation.ThrowIfCancellationRequested();
         _cleanup.Wait(ExitTimeout, CancellationToken.None);
         var lines = _errorOutput.GetLines();
@@ -197,14 +191,8 @@ internal sealed class ProgramProcess : IDisposable
     }
 
     /// <summary>Aborts the current request and terminates the program with its descendants. Does not wait.</summary>
-    /// <param name="isLate">True if the program is ended because a request or an answer timed out.</param>
-    public void End(bool isLate)
+    public void End()
     {
-        if (isLate)
-        {
-            _abortReason ??= $"no answer within {CurrentTimeout.TotalSeconds:0} s (learning.program-timeout)";
-        }
-
         lock (_abort)
         {
             if (!_abort.IsCancellationRequested)
@@ -222,13 +210,11 @@ internal sealed class ProgramProcess : IDisposable
     public void Dispose()
     {
         _timeoutTimer.Dispose();
-
-        // Record the program's child processes now. They cannot be found after the program has exited.
         _family.TrackDescendants();
         _pipes.CloseInput();
         if (!_family.Leader.WaitForExit(ExitTimeout))
         {
-            End(isLate: false);
+            End();
         }
 
         _cleanup.Wait(CancellationToken.None);
@@ -261,6 +247,12 @@ internal sealed class ProgramProcess : IDisposable
         {
             throw new ProgramException($"{program} does not start: {exception.Message}");
         }
+    }
+
+    private void EndAfterTimeout()
+    {
+        _abortReason ??= $"no answer within {CurrentTimeout.TotalSeconds:0} s (learning.program-timeout)";
+        End();
     }
 
     /// <summary>Reads the header of an answer and passes the body's length to a function that reads the body.</summary>
@@ -314,7 +306,7 @@ internal sealed class ProgramProcess : IDisposable
         await Task.WhenAll(exited, errorOutputClosed).WaitAsync(GracePeriod, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _family.Kill();
-        End(isLate: false);
+        End();
 
         // A process that escaped the kill could keep standard error open forever.
         stopReading.CancelAfter(GracePeriod);
@@ -331,7 +323,7 @@ internal sealed class ProgramProcess : IDisposable
                 // Stop now: Python's process pool would replace the failing workers forever.
                 _abortReason ??= "its worker processes import the script and start workers of their own; "
                     + "put the code that starts them under if __name__ == \"__main__\":";
-                End(isLate: false);
+                End();
             }
         }
     }

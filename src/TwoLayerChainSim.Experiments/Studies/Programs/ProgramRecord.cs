@@ -39,7 +39,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         var learning = scenario.Settings.World.Learning;
         if (IsRecordedInItem(scenario))
         {
-            return FindItem(scenario)?.Split(' ')[0]; // The hash is the item's first word.
+            return FindItem(scenario)?.Split(' ')[0];
         }
 
         return learning.ProgramSha256 == AnyHash ? null : learning.ProgramSha256;
@@ -112,9 +112,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private static InputException CreateMismatchError(
         ResolvedScenario scenario, ProgramCommand command, ProgramFiles files)
     {
-        // The key that holds the expected hash, and the value of that key that turns the check off.
         var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
-
         var problem = SeemsMissing(command, files)
             ? $"the files of '{command}' are missing or changed: the recorded ones were not found in {command.Folder}, "
                 + "above it or below the current folder; run this command from the program's folder"
@@ -132,9 +130,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
             return false; // A script that is named by its absolute path is found from any folder.
         }
 
-        // Named and Imported hold the absolute paths of the files that were found. A file whose absolute path is
-        // written in the command, such as /usr/bin/python3, is found from any folder. If no other file was found, the
-        // folder is probably wrong.
+        // A file whose absolute path is written in the command, such as /usr/bin/python3, is found from any folder. If
+        // no other file was found, the folder is probably wrong.
         return files.Named.Concat(files.Imported).All(file => command.Words.Contains(file));
     }
 
@@ -155,7 +152,6 @@ internal sealed class ProgramRecord(ResultLocation? location)
     {
         try
         {
-            // Basis is the text of the version and the configuration with which the folder was written.
             return location is { Resume: true, Output: { } folder }
                 ? EarlierRun.Read(folder, new DiskStore())?.Basis
                 : null;

@@ -8,17 +8,11 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>
-/// The requests to a learning program, which is a user's program that trains in place of the built-in model. Each
-/// request goes to one operating-system process of that program.
-/// </summary>
+/// <summary>The requests to a process of a learning program. docs/write-your-own.md describes their frames.</summary>
 /// <remarks>
-/// Requests and answers are frames. A frame is one message: a letter for its kind, and a body. The kinds used here are
-/// D (data set), M (model), E (episode), T (train), S (score), A (aggregate) and I (inspect). docs/write-your-own.md
-/// describes the bodies. Each request first sends the data set and the model if the process does not hold them yet.
-/// Every method throws <see cref="ProgramException"/> if the process fails to answer.
+/// Each request first sends the data set and the model if the process does not hold them yet. Every method throws
+/// <see cref="ProgramException"/> if the process fails to answer.
 /// </remarks>
-/// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 {
@@ -151,10 +145,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         return result with { ProgramScores = [.. values.Select(entry => (entry.Key, entry.Value))] };
     }
 
-    /// <summary>Encodes a training request. The shard is the trainer's local samples, not a committee.</summary>
     private byte[] EncodeTraining(TrainingTask task, ulong seed)
     {
-        // A program may ask to be told whether the device is malicious. It then gets one more byte, 1 or 0.
         byte[] maliciousFlag = facts.ReadsMaliciousFlag ? [Convert.ToByte(task.IsMalicious)] : [];
         return
         [
@@ -169,20 +161,19 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
         var needsData = facts is { Data: null, OnlyAggregates: false };
-        if (needsData && process.Data != data)
+        if (needsData && process.LastSentData != data)
         {
             var (train, test) = data;
             var sizes = Encode(train.Count, test.Count, train.FeatureCount, train.ClassCount);
             process.Send('D', activity, [.. sizes, .. train.Pixels, .. train.Labels, .. test.Pixels, .. test.Labels]);
-            process.Data = data;
+            process.LastSentData = data;
         }
 
-        // HeldParameters is the array that was last sent. Comparing it by reference avoids sending one model twice, so
-        // a caller must not change an array after it was sent.
-        if (process.HeldParameters != parameters)
+        // The comparison is by reference, so a caller must not change an array after it was sent.
+        if (process.LastSentParameters != parameters)
         {
             process.Send('M', activity, bytes: [], parameters);
-            process.HeldParameters = parameters;
+            process.LastSentParameters = parameters;
         }
     }
 }

@@ -5,9 +5,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A short test, before a study, of a learning program: a user's process that trains in place of the built-in model.
-/// The test trains one device twice on the same request. It scores the initial model (measures its accuracy and loss)
-/// before and after the second training. It also asks the program to count its arithmetic operations.
+/// A short test of a learning program before a study. It trains one device twice on the same request, scores the
+/// initial model before and after the second training, and asks the program to count its arithmetic operations.
 /// </summary>
 /// <remarks>
 /// Only a result that is certainly wrong rejects the program. Behaviour that may be intended, such as a learning rate
@@ -18,9 +17,7 @@ internal sealed class ProgramSelfCheck
 {
     private const string Activity = "self-check";
 
-    /// <summary>
-    /// Advice for a program whose training changes nothing. <c>net</c> is the model object in the user's script.
-    /// </summary>
+    /// <summary>Advice for a program whose training changes nothing.</summary>
     private const string InPlaceAdvice =
         "change net in place (net -= step, not net = net - step) or return the new model, and train net, not a copy";
 
@@ -33,13 +30,9 @@ internal sealed class ProgramSelfCheck
     private const double Tolerance = 1e-4;
 
     private readonly ProgramProcess _process;
-
-    /// <summary>The program's introduction: its initial model, and facts such as its number of parameters.</summary>
     private readonly ProgramHello _hello;
     private readonly ProgramRequests _requests;
-
-    /// <summary>The training samples of the tested device.</summary>
-    private readonly TrainingShard _shard;
+    private readonly TrainingShard _deviceSamples;
     private readonly int _device;
     private readonly List<string> _warnings = [];
     private readonly List<string> _notes = [];
@@ -59,7 +52,7 @@ internal sealed class ProgramSelfCheck
         // Evenly spaced samples cover all classes, even if the data are sorted by class.
         var count = Math.Min(world.Learning.SamplesPerDevice, data.Train.Count);
         var indices = Enumerable.Range(0, count).Select(i => (int)((long)i * data.Train.Count / count));
-        _shard = new TrainingShard(data.Train, [.. indices]);
+        _deviceSamples = new TrainingShard(data.Train, [.. indices]);
     }
 
     /// <summary>Suspicious behaviour that the check found, with its likely cause.</summary>
@@ -72,8 +65,8 @@ internal sealed class ProgramSelfCheck
     public double? MeasuredOperations { get; private set; }
 
     /// <summary>
-    /// True if training changed layers that the program declares frozen (fixed, and therefore not transmitted). The
-    /// check then skips the search for defects. The caller repeats the check with these layers as part of the model.
+    /// True if training changed layers that the program declares frozen. The check then skips the search for defects,
+    /// because it must be repeated with these layers as part of the model.
     /// </summary>
     public bool TrainsFrozenLayers { get; private set; }
 
@@ -85,15 +78,13 @@ internal sealed class ProgramSelfCheck
         string? defect = null;
         try
         {
-            // The requests for operation counts, checksums and remarks are optional.
-            var supportsInspection = _hello.Inspects;
-            if (supportsInspection)
+            if (_hello.SupportsInspection)
             {
                 MeasureOperations();
             }
 
             defect = trains && !TrainsFrozenLayers ? FindDefect() : null;
-            if (supportsInspection)
+            if (_hello.SupportsInspection)
             {
                 CollectProgramRemarks();
             }
@@ -139,8 +130,7 @@ internal sealed class ProgramSelfCheck
         if (!IsValidAccuracy(score.Accuracy))
         {
             // This accuracy was measured on training samples, which the study may never ask for. Every run, however,
-            // scores a trained model on the test set. Reject the program only if that accuracy is invalid too. An empty
-            // list of indices selects the test set.
+            // scores a trained model on the test set. Reject the program only if that accuracy is invalid too.
             var trained = new float[update.Length];
             TensorPrimitives.Add(_hello.InitialModel, update, trained);
             var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
@@ -200,7 +190,8 @@ internal sealed class ProgramSelfCheck
         }
     }
 
-    private EvaluationResult ScoreInitialModel() => _requests.Score(_process, _hello.InitialModel, _shard.Indices);
+    private EvaluationResult ScoreInitialModel() =>
+        _requests.Score(_process, _hello.InitialModel, _deviceSamples.Indices);
 
     private float[] Train()
     {
@@ -213,6 +204,6 @@ internal sealed class ProgramSelfCheck
     {
         var stream = new RandomStreams(TrainingSeed, replication: 0).Stream(Activity);
         var update = new float[_hello.Facts.ParameterCount];
-        return new TrainingTask(_shard, stream, update) { Trainer = _device, Episode = 1 };
+        return new TrainingTask(_deviceSamples, stream, update) { Trainer = _device, Episode = 1 };
     }
 }

@@ -29,8 +29,8 @@ internal sealed class ProgramSession(
 
     /// <summary>The task's process, started on first use.</summary>
     /// <remarks>
-    /// The program's strategy (Flower's term for server-side aggregation) may keep a copy of the initial model. The
-    /// process therefore gets the seed from which the run's initial model was created.
+    /// The program's strategy may keep a copy of the initial model. The process therefore gets the seed from which the
+    /// run's initial model was created.
     /// </remarks>
     private ProgramProcess Process
     {
@@ -39,9 +39,7 @@ internal sealed class ProgramSession(
             if (_process is null)
             {
                 _process = program.StartExclusive(_modelSeed, devices);
-
-                // The handshake: the program introduces itself. Its answer is not needed here.
-                ProgramHello.Request(_process, facts.Command);
+                _ = ProgramHello.Request(_process, facts.Command);
             }
 
             return _process;
@@ -71,7 +69,6 @@ internal sealed class ProgramSession(
     {
         lock (_gate)
         {
-            // An empty list of indices selects the whole test set.
             var result =
                 _requests.Score(Process, parameters, indices: []) with { HasDiverged = HasDiverged(parameters) };
             if (result.Accuracy is < 0 or > 1)
@@ -80,7 +77,6 @@ internal sealed class ProgramSession(
                     ProgramRequests.Scoring, ProgramTrainer.DescribeInvalidAccuracy(result.Accuracy));
             }
 
-            // A diverged model that has no accuracy gets the accuracy of guessing.
             return result is { HasDiverged: true, Accuracy: double.NaN }
                 ? result with { Accuracy = 1.0 / data.Train.ClassCount }
                 : result;
@@ -88,10 +84,7 @@ internal sealed class ProgramSession(
     }
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// Passes on a copy of the parameters. <c>ProgramRequests</c> compares arrays by reference and does not send the
-    /// same array twice in a row. The caller refills its array with other models, which would then never be sent.
-    /// </remarks>
+    /// <remarks>The caller reuses its array for other models, and a sent array must not change.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices)
     {
         lock (_gate)
@@ -121,8 +114,6 @@ internal sealed class ProgramSession(
         }
     }
 
-    /// <summary>Trains one model in the program.</summary>
-    /// <param name="task">One training job, not a whole learning task.</param>
     private TrainingReport TrainOne(TrainingTask task, float[] globalModel)
     {
         if (task.Episode > _episode)

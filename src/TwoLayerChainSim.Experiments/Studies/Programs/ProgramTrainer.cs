@@ -8,7 +8,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// An answer with NaN normally fails the run. Under attack, however, the program may have been sent a corrupted model.
 /// A NaN that such a model caused is accepted, and the aggregation drops the update, as it does for built-in models.
 /// </remarks>
-/// <param name="facts">The program's description of itself.</param>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
 /// <param name="isUnderAttack">Whether attacks, faults or privacy noise can corrupt the model in this run.</param>
@@ -31,10 +30,7 @@ internal sealed class ProgramTrainer(
     /// </summary>
     private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
 
-    /// <summary>
-    /// Returns the error text for an accuracy outside [0, 1]. It hints at two likely causes: the program returned a
-    /// percentage, or it returned the loss before the accuracy.
-    /// </summary>
+    /// <summary>Returns the error text for an accuracy outside [0, 1].</summary>
     public static string DescribeInvalidAccuracy(double accuracy) =>
         $"it reports an accuracy of {accuracy}; expected a share from 0 to 1 (not a percentage), then the loss";
 
@@ -58,22 +54,16 @@ internal sealed class ProgramTrainer(
     /// <inheritdoc/>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, float[] parameters)
     {
-        // A TrainingTask is one local training, not a whole learning task. It may bring its own model to start from.
         TrainingReport TrainTask(int index) => TrainDevice(tasks[index], tasks[index].Start ?? parameters);
-
-        // With small: 1, a single training runs on the calling thread, and two or more may run in parallel.
         return ParallelLoop.Array(tasks.Count, TrainTask, small: 1, threads);
     }
 
     /// <inheritdoc/>
-    /// <remarks>The program already has the test set. An empty list of indices selects it.</remarks>
+    /// <remarks>The program already has the test set.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages test) => Score(parameters, indices: []);
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// The caller reuses its array for other models, so this method copies it. A model is sent to a process only if it
-    /// is in another array than the last one. Without the copy, new values in the same array would not be sent.
-    /// </remarks>
+    /// <remarks>The caller reuses its array for other models, and a sent array must not change.</remarks>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
 
@@ -82,8 +72,7 @@ internal sealed class ProgramTrainer(
         var seed = task.Stream.NextUInt64();
         try
         {
-            // Use runs the request on a process from the program's pool, preferably one that already holds the model.
-            var samples = program.Use(start, process => TrainAndValidate(process, task, seed, start));
+            var samples = program.RunOnPooledProcess(start, process => TrainAndValidate(process, task, seed, start));
             return new TrainingReport(samples, double.NaN); // A program reports no training loss.
         }
         catch (ProgramException) when (HasDiverged(start))
@@ -100,7 +89,6 @@ internal sealed class ProgramTrainer(
         var samples = _requests.Train(process, task, seed, start);
         if (samples < 1 || samples > task.Shard.Count)
         {
-            // The user's function "train" may return its number of samples, at most those of the device (Shard).
             throw process.CreateFailure(
                 ProgramRequests.Describe(task),
                 $"it reports using {samples} of {task.Shard.Count} samples; an integer that train returns is read as "
@@ -132,7 +120,7 @@ internal sealed class ProgramTrainer(
     {
         try
         {
-            return program.Use(parameters, process => ScoreAndValidate(process, parameters, indices));
+            return program.RunOnPooledProcess(parameters, process => ScoreAndValidate(process, parameters, indices));
         }
         catch (ProgramException) when (HasDiverged(parameters))
         {

@@ -5,10 +5,7 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>
-/// A trial training that tests a user's program before a study. It is used if the program keeps state between requests,
-/// as an app of the federated learning framework Flower does. Other programs are tested by <c>ProgramSelfCheck</c>.
-/// </summary>
+/// <summary>A trial training that tests a program that keeps state, in place of the self-check.</summary>
 /// <remarks>On the request with the letter <c>Q</c>, the program trains on its own and answers in JSON.</remarks>
 internal static class SessionTrial
 {
@@ -16,7 +13,6 @@ internal static class SessionTrial
 
     /// <summary>Runs the trial and returns a copy of the facts that includes the trial's results.</summary>
     /// <param name="process">A process that no run will use.</param>
-    /// <param name="facts">The program's description of itself.</param>
     /// <exception cref="ProgramException">The trial fails, or the answer is malformed.</exception>
     public static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
     {
@@ -55,7 +51,6 @@ internal static class SessionTrial
         var attacks = world.Attacks;
         if (facts.LoadsOwnData && attacks.MaliciousFraction > 0 && attacks.LabelAttack != LearningAttack.None.Name)
         {
-            // task.samples and task.labels are the simulator's data, as the user's Python code sees them.
             yield return $"'{facts.Command}' loads its own data, so the label attack ({attacks.LabelAttack}) does not "
                 + "reach it; use attacks.update-attack, or train on task.samples and task.labels";
         }
@@ -72,7 +67,6 @@ internal static class SessionTrial
 
         if (facts.Rounds < scenario.Settings.Episodes)
         {
-            // The strategy is the app's server-side aggregation, and num_rounds is the number of rounds that it plans.
             yield return $"'{facts.Command}': the strategy continues beyond its num_rounds ({facts.Rounds}), because "
                 + "episodes is larger; code after the last round never runs";
         }

@@ -48,7 +48,6 @@ internal static class TargetedClasses
         }
     }
 
-    /// <summary>Returns true if there are malicious devices and their label attack is the targeted one.</summary>
     private static bool IsTargeted(AttackOptions attacks) =>
         attacks.MaliciousFraction > 0 && attacks.LabelAttack == TargetedLabels.Entry.Name;
 }
