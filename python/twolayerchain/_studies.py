@@ -140,7 +140,8 @@ class Result(_Answer):
         return f"{text}{figures}<p><code>{html.escape(str(self.folder))}</code></p>"
 
     def _list_other_findings(self) -> list[str]:
-        return [finding for finding in self.findings if finding not in (self.verdict, self.setup, *self.caveats)]
+        shown = "\n".join([self.verdict, self.setup, *self.caveats])
+        return [finding for finding in self.findings if finding not in shown]
 
 
 class Explanation(_Answer):

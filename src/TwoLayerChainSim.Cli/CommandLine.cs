@@ -1,7 +1,7 @@
 using System.CommandLine.Help;
-using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using Microsoft.Extensions.Logging;
+using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
@@ -13,10 +13,8 @@ namespace TwoLayerChainSim.Cli;
 /// <remarks>With the environment variable <c>TLC_DEBUG=1</c>, an unexpected exception keeps its stack trace.</remarks>
 /// <param name="logger">The host's logging provider, to which the option <c>--quiet</c> is applied.</param>
 internal sealed class CommandLine(
-    IEnumerable<ICliCommand> commands, Terminal terminal, Interruption interruption, StandardErrorLogger logger)
+    IEnumerable<CommandGroup> groups, Terminal terminal, Interruption interruption, StandardErrorLogger logger)
 {
-    private const int HelpWidth = 110;
-
     /// <summary>The lock for building and parsing, because all command lines of a process share the options.</summary>
     private static readonly Lock SharedOptionsLock = new();
 
@@ -77,11 +75,17 @@ internal sealed class CommandLine(
         {
             var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
             root.Add(SharedOptions.Quiet);
-            UseHelpWithExamples(root);
-            foreach (var command in commands)
+            var commands = groups.SelectMany(group => group.Commands, (group, command) => (group.Heading, command))
+                .ToLookup(entry => entry.Heading, entry => entry.command.Create());
+            foreach (var command in commands.SelectMany(group => group))
             {
-                root.Add(command.Create());
+                root.Add(command);
             }
+
+            root.Options.Remove(root.Options.OfType<HelpOption>().Single());
+            var help = new HelpOption("--help", "-h");
+            help.Action = new HelpWithExample((HelpAction)help.Action!, commands);
+            root.Add(help);
 
             // Turn off response files (@file arguments), so that a value may start with '@'.
             return root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
@@ -132,30 +136,5 @@ internal sealed class CommandLine(
         return parsed.UnmatchedTokens is [var word, ..]
             ? $"unknown command or option '{word}'; commands: {names}"
             : $"No command given. Available commands: {names}";
-    }
-
-    private static void UseHelpWithExamples(RootCommand root)
-    {
-        root.Options.Remove(root.Options.OfType<HelpOption>().Single());
-        var help = new HelpOption("--help", "-h");
-        help.Action = new HelpWithExample((HelpAction)help.Action!);
-        root.Add(help);
-    }
-
-    /// <summary>A help action that prints the standard help of System.CommandLine, followed by an example.</summary>
-    private sealed class HelpWithExample(HelpAction help) : SynchronousCommandLineAction
-    {
-        public override bool ClearsParseErrors => true;
-
-        public override int Invoke(ParseResult parseResult)
-        {
-            help.MaxWidth = HelpWidth;
-            help.Invoke(parseResult);
-            var example = parseResult.CommandResult.Command is CommandWithExample command
-                ? command.Example
-                : "twolayerchain run";
-            parseResult.InvocationConfiguration.Output.WriteLine($"Example:\n  {example}");
-            return ExitCodes.Done;
-        }
     }
 }

@@ -16,10 +16,7 @@ public static class TwoLayerChain
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(string[] args, params IEnumerable<ICatalogueEntry> own)
     {
-        // The catalogues, which list all schemes, rules and so on, read the user's entries from this registry.
         OwnEntries.Add(own);
-
-        // Reject an entry whose name is invalid or already taken.
         if (OwnParts.FindNameError() is { } problem)
         {
             Log.Error(problem);
@@ -27,6 +24,6 @@ public static class TwoLayerChain
         }
 
         CultureInfo.CurrentCulture = CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
-        return await CommandHost.RunAsync(args, new ExperimentRunner(TimeProvider.System), Terminal.OfProcess);
+        return await CommandHost.RunAsync(args, new StudyPipeline(TimeProvider.System), Terminal.OfProcess);
     }
 }

@@ -16,19 +16,17 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="threads">The maximum number of simulations at a time.</param>
 internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder folder, Legend legend, int threads)
 {
-    /// <summary>Explains the largest significant delay gap at the last x value of any delay figure.</summary>
+    /// <summary>Explains the largest clear gap between the first design of a delay figure and another one.</summary>
     /// <returns>One finding; none if there is no such gap, or if repeating the episode would need training.</returns>
     public IEnumerable<StudyFinding> Explain(MetricTable table, IReadOnlyList<Figure> figures)
     {
-        if (FindLargestGap(table, figures) is not { } gap)
+        if (figures.SelectMany(figure => ListGaps(table, figure, figures)).MaxBy(gap => gap.Seconds) is not { } gap)
         {
             return [];
         }
 
-        // Choose the slower scheme's run with the median delay at that x value. A figure's Rows select the table rows
-        // that it plots.
         var slowRows = table.GetRows(Metrics.Delay)
-            .Where(row => row.Run.Scheme == gap.SlowScheme && gap.Figure.Rows!.IsAt(gap.X, row));
+            .Where(row => row.Run.Scheme == gap.SlowScheme && gap.Figure.Rows!.IsAt(gap.Figure.RankedX, row));
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
         var slowRun = runs.First(run => run.Key == medianRow.Run);
         if (slowRun.Trains)
@@ -36,16 +34,13 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
-        // The faster scheme's run of the same replication has the same random numbers. Swept holds the values of the
-        // axes, so both runs are at the same point.
+        // The faster scheme's run of the same replication has the same random numbers.
         var replication = slowRun.Key.Replication;
         var fastRun = runs.First(run => run.Key.Scheme == gap.FastScheme
             && run.Key.Replication == replication
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
-        // Simulate the median episode again in both runs. For the slow run, also measure the time that faster resources
-        // would save. To need fewer simulations, speed up only whole kinds of resource, such as all cellular links, and
-        // no single link or node (areKindsEnough).
+        // To need fewer simulations, only whole kinds of resource are sped up, and no single link or node.
         var episode = FindMedianEpisode(medianRow);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
@@ -59,35 +54,21 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             return [];
         }
 
-        // Words.At is the figure's format for an x value, such as "at {0} devices".
-        var position = string.Format(CultureInfo.InvariantCulture, gap.Figure.Words!.At, FigureText.FormatTick(gap.X));
-
-        // If the comparison has several figures, a prefix such as "Task 1: " names the figure with the gap.
-        var panelPrefix = ReportAnswer.GetPanelPrefix(gap.Figure, figures);
-        var slower = legend.Label(gap.SlowScheme);
-        var faster = legend.Label(gap.FastScheme);
-        var reason = DelayReason.Describe(slow, slowPath, fastPath);
-        var text = $"{panelPrefix}{slower} is slower than {faster} {position}, mainly because of {reason}.";
+        var text = $"{gap.Ranked.Prefix}{legend.Label(gap.SlowScheme)} is slower than {legend.Label(gap.FastScheme)} "
+            + $"{gap.Ranked.Place}, mainly because of {DelayReason.Describe(slow, slowPath, fastPath)}.";
         return [new StudyFinding("delay-reason", Importance.Detail, text)];
     }
 
-    /// <summary>
-    /// Returns the largest difference between two schemes whose confidence interval excludes zero, or null.
-    /// </summary>
-    private Gap? FindLargestGap(MetricTable table, IReadOnlyList<Figure> figures)
+    private IEnumerable<Gap> ListGaps(MetricTable table, Figure figure, IReadOnlyList<Figure> figures)
     {
-        // A positive difference means that the pair's First scheme has the longer delay.
-        var gaps =
-            from figure in figures
-            let x = figure.Positions[^1]
-            from pair in SchemeComparisons.Compare(table, figure.Rows!, x, legend)
-            let difference = pair.Comparison.Difference
-            where difference is { Low: > 0 } or { High: < 0 }
-            orderby Math.Abs(difference.Mean!.Value) descending
-            select difference.Mean > 0
-                ? new Gap(figure, x, SlowScheme: pair.First, FastScheme: pair.Other)
-                : new Gap(figure, x, SlowScheme: pair.Other, FastScheme: pair.First);
-        return gaps.FirstOrDefault();
+        var ranked = new FigureRanking(table, figure, figures);
+        var designs = ranked.Ranking.Designs;
+        var first = designs.MinBy(design => legend.Rank(design.Id));
+        return
+            from fast in designs
+            from slow in designs
+            where (fast == first || slow == first) && fast != slow && ranked.Ranking.IsBetter(fast.Id, slow.Id)
+            select new Gap(figure, ranked, slow.Id, fast.Id, slow.Mean - fast.Mean);
     }
 
     /// <summary>Returns the number of the episode with the median delay in a row's run and task.</summary>
@@ -107,6 +88,6 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         return ordered[ordered.Length / 2];
     }
 
-    /// <summary>A difference between two schemes at position <paramref name="X"/> of a delay figure.</summary>
-    private sealed record Gap(Figure Figure, double X, string SlowScheme, string FastScheme);
+    private sealed record Gap(
+        Figure Figure, FigureRanking Ranked, string SlowScheme, string FastScheme, double Seconds);
 }

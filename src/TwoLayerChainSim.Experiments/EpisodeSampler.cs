@@ -6,7 +6,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The recorder of the sample episodes that report.html plays as an animation.</summary>
-/// <remarks>A point of a study is one combination of swept values. It has one run for each compared scheme.</remarks>
 internal static class EpisodeSampler
 {
     // These limits keep a report small and quick to write.
@@ -64,8 +63,7 @@ internal static class EpisodeSampler
     {
         var environments = point.Select(run => run.Scenario["environment"].Value.Text).Distinct();
 
-        // The purpose column only names the part of the command that a run belongs to; it is not a setting.
-        var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != Study.PurposeColumn);
+        var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != RunPurpose.Column);
         var values = string.Concat(sweptValues.Select(value => $", {value}"));
         return $"environment {string.Join(" or ", environments)}{values}";
     }

@@ -1,190 +1,128 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The four steps of every study: prepare, run, analyse and publish.</summary>
-/// <remarks>
-/// <see cref="ExperimentRunner"/>, <see cref="Planner"/> and <see cref="Calibrator"/> each supply an
-/// <see cref="IPreparedStudy"/>. The pipeline owns the result folder and the user's training programs.
-/// </remarks>
 /// <param name="clock">The wall clock, used only for folder names and timing.json.</param>
-internal sealed class StudyPipeline(
-    ExperimentSettings settings,
-    TimeProvider clock,
-    IProgress<ExperimentProgress> progress,
-    CancellationToken cancellation)
+internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
 {
+    /// <inheritdoc/>
+    /// <remarks>The task itself is never cancelled: a stopped study still publishes its finished runs.</remarks>
+    public Task<ExperimentOutcome> RunAsync(
+        Experiment experiment, ExperimentSettings settings, IProgress<ExperimentProgress> progress,
+        CancellationToken cancellationToken) =>
+            Task.Run(() => Run(experiment, settings, progress, cancellationToken), CancellationToken.None);
+
     /// <summary>Takes a study through all steps.</summary>
-    /// <param name="prepare">Validates and loads the input, given the host of the user's training programs.</param>
     /// <exception cref="InputException">The input is invalid; nothing was written.</exception>
     /// <exception cref="ResultFolderException">The folder cannot be used or finished; its runs are kept.</exception>
-    public ExperimentOutcome Execute(Func<LearningPrograms, IPreparedStudy> prepare)
+    public ExperimentOutcome Run(
+        Experiment experiment, ExperimentSettings settings, IProgress<ExperimentProgress> progress,
+        CancellationToken cancellation)
     {
-        // Prepare.
+        var preparing = new ExperimentProgress(Done: 0, Total: 0, "preparing the data");
+        progress.Report(preparing);
         using var programs = new LearningPrograms(cancellation, settings.Location)
         {
-            // A total of 0 means that the amount of work is unknown.
-            Notify = notice =>
-                progress.Report(new ExperimentProgress(Done: 0, Total: 0, "preparing the data") { Notice = notice }),
+            Notify = notice => progress.Report(preparing with { Notice = notice }),
         };
-        var study = prepare(programs);
-        using var folder = ResultFolder.Create(
-            settings.Location, study.Plan, new DiskStore(), clock, study.FindResumeObjection);
+        var runner = new StudyRunner(settings, programs, progress, cancellation);
+        var prepared = experiment.Prepare(runner);
+        var recorded = StudyFacts.RecordInputs(runner.Introduce(experiment.Scenario), prepared.Runs, prepared.Data);
+        using var folder = runner.Folder = OpenFolder(experiment, recorded, prepared, runner, settings.Location);
         if (folder.Finished is { } manifest)
         {
             return DescribeFinishedFolder(folder.Path, manifest);
         }
 
-        // Run.
         folder.EngineName = settings.Calendar().Name;
-        try
+        var isComplete = Execute(experiment, prepared, runner, settings);
+        if (isComplete is null || (isComplete == false && settings.Share is not null))
         {
-            study.Run(folder);
-        }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-        {
-            return DescribeInterruption(folder.Path);
-        }
-        catch (Exception failure) when (ReplicationResult.EndsOnlyItsRun(failure))
-        {
-            // The filter accepts every failure except cancellation, a lack of memory and an error of the folder.
-            throw WrapFailure(folder, failure);
+            var output = settings.Share is null ? folder.Path : Path.GetDirectoryName(folder.Path);
+            var advice = $"repeat the command with --resume --output {output} to continue.";
+            return CreateNotice(folder.Path, $"Interrupted. Finished runs are saved; {advice}");
         }
 
-        // A part (one machine's share of a study) has only some of the runs, so it is neither analysed nor published.
-        if (study.DescribePart(folder) is { } part)
+        if (settings.Share?.Part is { } part)
         {
-            return new ExperimentOutcome { Folder = folder.Path, TypedFindings = [part] };
+            var runs = folder.Results().Count(result => result.HasEnded);
+            return CreateNotice(folder.Path, $"Part {part.Number} of {part.Count} has {runs} of its {runs} runs; "
+                + $"when all parts are there: twolayerchain collect {Path.GetDirectoryName(folder.Path)} --output DIR");
         }
 
-        // Analyse and publish.
         progress.Report(new ExperimentProgress(Done: 0, Total: 0, "writing tables and figures"));
         try
         {
-            return Publish(folder, Analyse(folder, study));
+            var report = new StudyReport(experiment, recorded, prepared, folder, isInterrupted: !isComplete.Value);
+            prepared = null;
+            runner.ReleaseData();
+            return report.Publish(settings.Threads);
         }
         catch (Exception failure) when (failure is not ResultFolderException)
         {
-            throw WrapFailure(folder, failure);
+            throw WrapFailure($"the runs are done and kept in {folder.Path}, but what follows failed", failure);
         }
     }
 
-    /// <summary>
-    /// Extends a study's own analysis with the success of backdoors, a description of the simulated system, and
-    /// warnings of failed runs and of settings that had no effect.
-    /// </summary>
-    private static StudyAnalysis Analyse(ResultFolder folder, IPreparedStudy study)
+    private ResultFolder OpenFolder(
+        Experiment experiment, ResolvedScenario recorded, Preparation prepared, StudyRunner runner,
+        ResultLocation location)
     {
-        var analysis = study.Analyse(folder);
-
-        // Results() also lists the runs that never ended. Holds() is true only for completed runs.
-        ReplicationResult[] ended = [.. folder.Results().Where(result => folder.Holds(result.Run))];
-        var points = ObservedPoint.Collect(study.Points, ended, study.Legend);
-        StudyFinding[] inactiveSettings = [.. InactiveSettings.ListWarnings(points)];
-        ReportContent BuildWithBackdoors(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
-            new BackdoorReport(summary, study.Legend).AddTo(analysis.BuildContent(table, summary));
-
-        return analysis with
+        var (yaml, runIdPrefix) = experiment.Identify(recorded, prepared);
+        RunKey[] keys = experiment.IsSearch
+            ? []
+            : [.. prepared.Runs.Select(run => run.Key with { Configuration = runIdPrefix })];
+        var plan = new ResultPlan(recorded.Name, yaml, experiment.SweptKeys, keys)
         {
-            BuildContent = analysis.CoversBackdoors ? analysis.BuildContent : BuildWithBackdoors,
-            Facts = analysis.Facts with
-            {
-                Setting = SetupSentence.Describe(points),
-                Notes = [.. inactiveSettings.Select(warning => warning.Text), .. analysis.Facts.Notes],
-            },
-            BriefSetup = BriefSetup.Describe(points),
-            Warnings = [.. FailedRuns.ListWarnings(ended, study.Legend), .. inactiveSettings],
+            IsOpen = experiment.IsSearch,
+            Configuration = runIdPrefix,
         };
+        return ResultFolder.Create(
+            location, plan, new DiskStore(), clock,
+            objection: experiment.IsSearch ? null : kept => ResumeCheck.FindObjection(kept, prepared.Runs, runner));
     }
 
-    private static ExperimentOutcome Publish(ResultFolder folder, StudyAnalysis analysis)
+    /// <returns>True if all runs ended, false for a partial answer, and null if the study has no answer.</returns>
+    private static bool? Execute(
+        Experiment experiment, Preparation prepared, StudyRunner runner, ExperimentSettings settings)
     {
-        // The page opens with the answer that the terminal prints, so both derive it from the same outcome.
-        var content = Publication.Write(
-            folder,
-            analysis.Facts,
-            analysis.BuildContent,
-            analysis.FindReasons,
-            analysis.Means,
-            analysis.Warnings,
-            summarise: written => CreateOutcome(folder, analysis, written).Summarise());
-        return CreateOutcome(folder, analysis, content);
-    }
-
-    /// <summary>Gathers the findings and tables of a study in the order in which the terminal prints them.</summary>
-    private static ExperimentOutcome CreateOutcome(ResultFolder folder, StudyAnalysis analysis, ReportContent content)
-    {
-        var facts = analysis.Facts;
-
-        // If building the tables throws, the outcome has no tables, and optional.LeftOut says why.
-        var optional = new OptionalSections();
-        var tables = optional.TryBuild(
-            "the tables on the screen", () => analysis.BuildTables(content), new OutcomeTables([], []));
-        return new ExperimentOutcome
+        try
         {
-            Folder = folder.Path,
-            TypedFindings =
-            [
-                .. analysis.Opening,
-                .. content.Findings,
-                .. content.ListFootnotes(facts),
-                .. StudyFinding.From("left-out", Importance.Caveat, [.. content.LeftOut, .. optional.LeftOut]),
-                .. analysis.Closing,
-                .. analysis.Warnings,
-            ],
-            Conclusion = content.Conclusion,
-            BriefSetup = analysis.BriefSetup,
-
-            // Exact tables have unrounded values for programs. The digest is their rounded summary for people.
-            Tables = tables.Exact,
-            Digest = tables.Digest,
-            Failure = analysis.Failure,
-            IsAsExpected = AreAsExpected(facts.Verdicts),
-        };
+            PartNote.Write(runner.Folder, settings, isFinished: false);
+            var isComplete = experiment.Run(runner, prepared);
+            PartNote.Write(runner.Folder, settings, isFinished: isComplete);
+            return isComplete;
+        }
+        catch (OperationCanceledException) when (runner.Cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
+        catch (Exception failure) when (ReplicationResult.EndsOnlyItsRun(failure))
+        {
+            throw WrapFailure($"the study failed; its finished runs are kept in {runner.Folder.Path}", failure);
+        }
     }
 
     /// <summary>Returns the outcome of <c>--resume</c> on a folder that an earlier command completed.</summary>
     private static ExperimentOutcome DescribeFinishedFolder(string path, Manifest manifest)
     {
         var version = manifest.Version == ToolVersion.Text ? string.Empty : $", of version {manifest.Version}";
-        var text = $"The results were complete already{version}; nothing was run.";
-
-        // A censored run has no measurements. An overloaded system is a valid reason for that, not an error.
-        var errors = manifest.CensoredRuns.Select(run => run.Reason).Where(reason => !Overload.IsReason(reason));
-        return new ExperimentOutcome
+        var outcomes = manifest.CensoredRuns.Select(run => RunOutcome.Parse(run.Reason));
+        return CreateNotice(path, $"The results were complete already{version}; nothing was run.") with
         {
-            Folder = path,
-            TypedFindings = [new StudyFinding("already-complete", Importance.Verdict, text)],
-            Failure = FailedRuns.Summarise([.. errors], manifest.PlannedRuns),
-            IsAsExpected = AreAsExpected(manifest.Verdicts),
+            Failure = FailedRuns.Summarise(outcomes, manifest.PlannedRuns),
+            IsAsExpected = manifest.Verdicts.All(verdict => verdict.IsAsExpected != false),
         };
     }
 
-    /// <summary>Returns the outcome of a stopped study that has no partial answer.</summary>
-    private static ExperimentOutcome DescribeInterruption(string path)
-    {
-        var text = "Interrupted. Finished runs are saved; "
-            + $"repeat the command with --resume --output {path} to continue.";
-        return new ExperimentOutcome
-        {
-            Folder = path,
-            TypedFindings = [new StudyFinding("interrupted", Importance.Caveat, text)],
-        };
-    }
+    private static ExperimentOutcome CreateNotice(string folder, string text) =>
+        new() { Folder = folder, Answer = new StudyAnswer(text) { IsNotice = true } };
 
-    /// <summary>
-    /// Returns whether no verdict contradicts the scenario's expectation. A verdict's <c>IsAsExpected</c> is null if
-    /// the scenario expects nothing.
-    /// </summary>
-    private static bool AreAsExpected(IReadOnlyList<Verdict> verdicts) =>
-        verdicts.All(verdict => verdict.IsAsExpected != false);
-
-    /// <summary>Wraps an unexpected failure in an error that tells the user where the finished runs are.</summary>
-    private static ResultFolderException WrapFailure(ResultFolder folder, Exception failure) => new(
-        $"the runs are done and kept in {folder.Path}, but what follows failed: {failure.Message.TrimEnd('.')}",
-        isBadInput: false,
-        failure);
+    private static ResultFolderException WrapFailure(string situation, Exception failure) =>
+        new($"{situation}: {failure.Message.TrimEnd('.')}", isBadInput: false, failure);
 }

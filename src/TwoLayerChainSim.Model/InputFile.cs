@@ -19,6 +19,16 @@ internal static class InputFile
     /// <summary>The maximum length of a line, in bytes. Readers hold at least one line in memory.</summary>
     private const long MaximumLineBytes = 64 * Megabyte;
 
+    private const int MaximumQuoteLength = 60;
+
+    /// <summary>Returns a text from a file for a message: shortened, and with "?" for each control character.</summary>
+    public static string Quote(string text)
+    {
+        var characters = text.EnumerateRunes().Take(MaximumQuoteLength + 1).ToArray();
+        var shown = characters.Take(MaximumQuoteLength).Select(rune => Rune.IsControl(rune) ? "?" : rune.ToString());
+        return string.Concat(shown) + (characters.Length > MaximumQuoteLength ? "..." : "");
+    }
+
     /// <summary>Opens a file and decompresses it if it starts with the gzip signature 1F 8B.</summary>
     /// <remarks>The extension is not reliable, because browsers may decompress a download and keep its name.</remarks>
     public static Stream Open(string path)
@@ -32,6 +42,15 @@ internal static class InputFile
     /// <summary>Checks a file against the size limits, and then reads its content.</summary>
     /// <exception cref="IOException">The file cannot be read, is damaged, or is too large.</exception>
     public static T Read<T>(string path, Func<Stream, T> read) => Read(path, maximumBytes: long.MaxValue, read);
+
+    /// <summary>Reads the first characters of a file, whatever its size.</summary>
+    /// <exception cref="IOException">The file cannot be read or is damaged.</exception>
+    public static string ReadBeginning(string path, int length) => Read(path, maximumBytes: null, content =>
+    {
+        using var text = new StreamReader(content);
+        var characters = new char[length];
+        return new string(characters, startIndex: 0, length: text.ReadBlock(characters));
+    });
 
     /// <summary>
     /// Reads a file as text, in the encoding that its byte order mark names or else in UTF-8. A file that is not valid
@@ -62,11 +81,15 @@ internal static class InputFile
         }
     });
 
-    private static T Read<T>(string path, long maximumBytes, Func<Stream, T> read)
+    private static T Read<T>(string path, long? maximumBytes, Func<Stream, T> read)
     {
         try
         {
-            CheckSize(path, maximumBytes);
+            if (maximumBytes is { } limit)
+            {
+                CheckSize(path, limit);
+            }
+
             using var content = Open(path);
             return read(content);
         }

@@ -49,15 +49,14 @@ internal static class ReproductionReport
             // The recorded verdicts were computed with the default settings.
             .Add($"The built-in record: {Describe(new ReproductionSettings())}.</p>")
             .Add($"</header><main>");
-        var conclusion = VerdictTables.Conclude(runs, record, missing);
-        var answer = ShortAnswer.Select(findings: [], tables: [], conclusion, briefSetup: string.Empty);
+        var answer = VerdictTables.Conclude(runs, record, missing);
 
         // The first figure appears again beside its claims, so this copy needs an id of its own.
         var first = runs.SelectMany(run => run.Result.Figures).FirstOrDefault();
         AnswerSection.Add(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
         html.Add($"<h2>Overview</h2>");
         // The short answer shows only the first caveats; the rest are listed here.
-        AddList(html, [.. answer.Caveats.Skip(ShortAnswer.MaxCaveats).Select(caveat => caveat.Text)]);
+        AddList(html, [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats).Select(caveat => caveat.Text)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
         AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);
         AddOverview(html, runs, record);

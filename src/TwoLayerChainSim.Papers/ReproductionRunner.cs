@@ -36,8 +36,6 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var plan = new ResultPlan(name, config.ToYaml(), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(experiment.Location, plan, new DiskStore(), clock);
 
-        // OptionalSections catches and records the exception of a figure that fails. That figure is left out, and the
-        // others are still published.
         var failures = new OptionalSections();
         var runs = Execute(reproductions, settings, experiment.Threads, failures, progress, cancellation);
         var points = OutcomeTables.Points([.. runs.SelectMany(run => run.Result.Figures)]);
@@ -50,22 +48,18 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var isInterrupted = runs.Length + leftOut.Count < reproductions.Count;
         Publish(folder, runs, settings, verdicts, points, leftOut, isInterrupted);
 
-        // The Choices are notes on the modelling choices that were made where the paper is silent.
-        IEnumerable<string> Describe(ReproductionRun run) =>
-            isBrief ? [run.Summary] : [run.Summary, .. run.Result.Choices];
-        var headline = VerdictTables.Headline(runs, RecordedVerdicts.OfThisVersion);
-        var referenceToReport = $"{ReportPage.FileName} shows each claim.";
+        var details = runs.SelectMany(run => isBrief ? [run.Summary] : run.Result.Choices.Prepend(run.Summary));
+        var setup = $"Simulated: {ReproductionReport.Describe(settings)}.";
         var outcome = new ExperimentOutcome
         {
             Folder = folder.Path,
-            Findings = [.. changedVerdicts, .. runs.SelectMany(Describe), $"{headline} {referenceToReport}"],
-            Conclusion =
-                VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)),
-            BriefSetup = $"Simulated: {ReproductionReport.Describe(settings)}.",
+            Answer = VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted))
+                .With(new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup))
+                .With(StudyFinding.From("figure", Importance.Detail, details)),
             Tables = [verdicts, points],
-            // The condensed tables that the console shows.
             Digest = isBrief ? [] : [.. runs.Select(VerdictTables.CreateDisplayTable)],
-            Failure = FailedRuns.Summarise(leftOut, reproductions.Count),
+            Failure = FailedRuns.Summarise(
+                leftOut.Select(error => new RunOutcome(RunStatus.Failed, error)), reproductions.Count),
             IsAsExpected = changedVerdicts.Length == 0,
         };
         return (outcome, runs);

@@ -7,10 +7,7 @@ namespace TwoLayerChainSim.Papers;
 /// Formats the verdicts on the papers' claims as tables and sentences. Each claim has one verdict per reading
 /// (interpretation) of its paper.
 /// </summary>
-/// <remarks>
-/// Here a <c>ReproductionRun</c> (run) is the reproduction of one figure, and a <c>Finding</c> is the result for one
-/// claim under one reading. The <em>record</em> is the list of verdicts in docs/reproduce.md.
-/// </remarks>
+/// <remarks>The record is the list of verdicts in docs/reproduce.md.</remarks>
 internal static class VerdictTables
 {
     /// <summary>Returns a verdict's display name, e.g. <c>trend only</c>.</summary>
@@ -69,7 +66,7 @@ internal static class VerdictTables
     /// the verdicts that differ from the record.
     /// </summary>
     /// <param name="missing">One sentence for each figure that failed or did not run.</param>
-    public static Conclusion Conclude(
+    public static StudyAnswer Conclude(
         IReadOnlyList<ReproductionRun> runs, RecordedVerdicts record, IEnumerable<string> missing)
     {
         // The figures of several papers are counted by paper, so that the table fits a screen.
@@ -86,9 +83,9 @@ internal static class VerdictTables
         var table = ResultTable.Of(
             "answer", "Checks by verdict", [new(isByPaper ? "paper" : "figure", row => row.Key), .. countColumns],
             rows);
-        return new Conclusion(Headline(runs, record), table)
+        return new StudyAnswer(Headline(runs, record), table)
         {
-            Caveats =
+            Findings =
             [
                 .. StudyFinding.From("missing-figure", Importance.Caveat, missing),
                 .. StudyFinding.From("changed-verdict", Importance.Caveat, runs.SelectMany(record.Changes)),

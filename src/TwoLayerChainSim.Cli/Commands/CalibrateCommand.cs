@@ -8,7 +8,6 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </summary>
 internal sealed class CalibrateCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
-    // "The rows" are the measurements in the CSV file, one per row.
     private static readonly Option<string?> Fit =
         SharedOptions.CreateTextOption(
             "--fit", "Keys to fit (default: the one or two that affect the rows most)", "key[,key]");
@@ -20,7 +19,6 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
     {
         var measured = new Argument<string>("measured")
         {
-            // The text lists the file's columns. The column "fit" says whether a row is used for fitting or held out.
             Description = "CSV file with metric, value, unit, fit and scenario keys",
         };
         var file = SharedOptions.CreateFileArgument("Scenario of the measured system", isRequired: true);
@@ -50,22 +48,18 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
         var options = new CalibrationOptions(
             parsed.GetValue(Fit) is { } keys ? CalibrationOptions.SplitKeys(keys) : stored.Keys,
             parsed.GetValue(Within) is { } percent ? ParseTolerance(percent) : stored.Tolerance);
-        var calibrator = new Calibrator(measurements, options, TimeProvider.System);
         var setups = measurements.Rows.DistinctBy(row => row.Setup).Select(row => scenario.With(row.Keys).Scenario);
         ScenarioSource.PrintCorrections(scenario, setups.OfType<ResolvedScenario>());
-
-        // Tell the user which external training programs the scenario will start.
         ProgramNotice.Write(scenario);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
-            outcome = calibrator.Run(scenario, SharedOptions.GetSettings(parsed), progress, interruption.Token);
+            outcome = new StudyPipeline(TimeProvider.System).Run(
+                new CalibrationExperiment(scenario, measurements, options), SharedOptions.GetSettings(parsed), progress,
+                interruption.Token);
         }
 
         terminal.WriteOutcome(outcome, parsed);
-
-        // The outcome is as expected if every held-out row is predicted within the tolerance. If no row is held out,
-        // the fitted rows decide.
         return interruption.ExitCode ?? (outcome.IsAsExpected ? ExitCodes.Done : ExitCodes.NotMet);
     }
 

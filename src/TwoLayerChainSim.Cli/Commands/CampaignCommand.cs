@@ -126,10 +126,8 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
                 new CountedProgress(reporter, options.Scenarios, "scenarios"), interruption.Token);
         }
 
-        var shortAnswer = parsed.GetValue(SharedOptions.Verbose)
-            ? null
-            : CampaignAnswer.Build(report, options.Seed, isInterrupted: interruption.ExitCode is not null);
-        Print(report, shortAnswer, stopwatch.Elapsed, parsed.GetValue(SharedOptions.Format)!);
+        var answer = CampaignAnswer.Build(report, options.Seed, isInterrupted: interruption.ExitCode is not null);
+        Print(report, answer, stopwatch.Elapsed, parsed);
         SaveFailures(report, parsed.GetValue(_output) ?? $"output/campaign-{options.Seed}");
         var testedTooLittle = report.Scenarios >= MinimumScenariosForShare && report.UnknownShare >= UnknownShareLimit;
         return interruption.ExitCode
@@ -137,10 +135,8 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
     }
 
     /// <summary>Prints the results to standard output, and the speed of the campaign to standard error.</summary>
-    /// <param name="shortAnswer">The answer for the text format; null to print all tables instead.</param>
-    private void Print(CampaignReport report, ShortAnswer? shortAnswer, TimeSpan elapsed, string format)
+    private void Print(CampaignReport report, StudyAnswer answer, TimeSpan elapsed, ParseResult parsed)
     {
-        // A probe is a rare situation in which bugs are likely; the probe table shows which ones the campaign reached.
         ResultTable[] tables =
         [
             CampaignTables.BuildVerdictTable(report),
@@ -163,16 +159,16 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
             CultureInfo.InvariantCulture,
             $"{report.Scenarios} scenarios, {report.Events} events, {report.Unexpected} unexpected verdicts, "
             + $"{100 * report.UnknownShare:0.0} % tested nothing, hash {report.TraceHash:x16}");
-        terminal.Write(format, document, csvTable: tables[0], writeText: () =>
+        var format = parsed.GetValue(SharedOptions.Format)!;
+        terminal.Write(format, answer.AddTo(document), csvTable: tables[0], writeText: () =>
         {
-            if (shortAnswer is not null)
+            if (parsed.GetValue(SharedOptions.Verbose))
             {
-                terminal.WriteShortAnswer(shortAnswer);
+                terminal.WriteLongAnswer(answer.With(new StudyFinding("counts", Importance.Detail, summary)), tables);
                 return;
             }
 
-            terminal.WriteAsText(tables);
-            terminal.WriteSentence(summary);
+            terminal.WriteShortAnswer(answer);
         });
         Log.Status(string.Create(
             CultureInfo.InvariantCulture,

@@ -16,7 +16,6 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         description: "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
         example: "compare topologies/feng2022.yaml --quick",
         extraOptions: [SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
-        // A review repeats the comparison with alternative settings, to see whether the winner changes.
         (scenario, parsed) =>
-            parsed.GetValue(Assumptions) ? Experiment.CreateReview(scenario) : Experiment.CreateComparison(scenario));
+            parsed.GetValue(Assumptions) ? new ReviewExperiment(scenario) : new CompareExperiment(scenario));
 }

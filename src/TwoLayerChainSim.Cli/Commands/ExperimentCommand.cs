@@ -1,9 +1,6 @@
 namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary>
-/// The base class of the commands that read a scenario, run an experiment on it and print the outcome. An experiment is
-/// a study whose runs are all known in advance.
-/// </summary>
+/// <summary>The base class of the commands that read a scenario, run a study on it and print the outcome.</summary>
 internal abstract class ExperimentCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ICliCommand
 {
@@ -46,9 +43,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         }
 
         var experiment = createExperiment(scenario, parsed);
-
-        // Print the reader's warnings, and warn of settings that affect none of the runs.
-        ScenarioSource.PrintDiagnostics(IneffectiveSettings.FindWarnings(read, experiment.Runs));
+        ScenarioSource.PrintDiagnostics(InapplicableSettings.FindWarnings(read, experiment.Runs));
         var memory = new MemoryForecast(experiment.Runs, SharedOptions.GetThreadCount(parsed));
         if (memory.FindWarning(MemoryShortage.AvailableBytes) is { } warning)
         {
@@ -59,15 +54,12 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         {
             // Prepare the runs only to detect invalid input, which throws. The result is not needed.
             Preparation.Create(experiment.Scenario, experiment.Runs);
-            var plan = experiment.Plan;
+            var plan = experiment.DryRunTable;
             var format = parsed.GetValue(SharedOptions.Format)!;
-
-            // If the runs are large, the suffix states how much memory the largest one needs.
             terminal.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
             return ExitCodes.Done;
         }
 
-        // Tell the user which external training programs the scenarios are about to execute.
         ProgramNotice.Write([experiment.Scenario, .. experiment.Runs.Select(run => run.Scenario)]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))
@@ -77,9 +69,6 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         }
 
         terminal.WriteOutcome(outcome, parsed);
-
-        // A signal such as Ctrl-C sets its own exit code. Otherwise, NotAsExpected means that no run failed, but a
-        // check, such as consensus safety, ended differently than the scenario expects.
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
     }
 }

@@ -3,12 +3,9 @@ using TwoLayerChainSim.Papers;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>list</c>, which prints the built-in scenarios, the scenario keys, or the figures of papers that
-/// <c>reproduce</c> can run. By default it prints the choices: the words that a key such as <c>scheme</c> accepts.
+/// The command <c>list</c>, which prints the built-in scenarios, keys, metrics or reproductions. By default it prints
+/// the choices: the words that a key such as <c>scheme</c> accepts.
 /// </summary>
-/// <remarks>
-/// In the tables, "source" is the paper or other reference from which a default, a choice or a figure comes.
-/// </remarks>
 internal sealed class ListCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
@@ -18,12 +15,10 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             Description = "What to list; by default the words to choose from",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        topic.AcceptOnlyFromAmong("scenarios", "keys", "reproductions");
+        topic.AcceptOnlyFromAmong("scenarios", "keys", "metrics", "reproductions");
         var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
         var reproductions =
             new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
-
-        // The file topologies/README.md documents all scenario keys. This option prints its text.
         var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
         var command = new CommandWithExample(
             "list", "Lists everything that can be selected, with its source", example: "list scenarios", topic,
@@ -39,6 +34,10 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             else if (parsed.GetValue(topic) == "scenarios")
             {
                 terminal.Write(CreateScenarioTable(), format);
+            }
+            else if (parsed.GetValue(topic) == "metrics")
+            {
+                terminal.Write(CreateMetricTable(), format);
             }
             else if (parsed.GetValue(topic) == "keys" || parsed.GetValue(keys))
             {
@@ -112,6 +111,16 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             new("source", key => key.Source),
         ],
         ScenarioKeys.WithFaultFields);
+
+    private static ResultTable CreateMetricTable() => ResultTable.Of(
+        "metrics",
+        title: "",
+        [
+            new("metric", metric => metric.Name),
+            new("unit", metric => metric.Unit),
+            new("meaning", metric => metric.Meaning),
+        ],
+        MetricCatalog.RunMetrics);
 
     private static ResultTable CreateReproductionTable() => ResultTable.Of(
         "reproductions",

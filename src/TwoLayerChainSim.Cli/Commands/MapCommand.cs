@@ -12,8 +12,6 @@ internal sealed class MapCommand(Terminal terminal, Interruption interruption, I
         description: "Shows which design wins for each combination of two settings, and why",
         example: "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 "
             + "--replications 3",
-        // Each option in MapOptions sets a scenario key; for example, --x sets map.x. CreateMap therefore reads their
-        // values from the scenario.
         extraOptions: [.. SharedOptions.MapOptions.Select(entry => entry.Option), SharedOptions.Variant],
-        createExperiment: (scenario, _) => Experiment.CreateMap(scenario));
+        createExperiment: (scenario, _) => new MapExperiment(scenario));
 }

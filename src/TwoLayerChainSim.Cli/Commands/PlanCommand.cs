@@ -159,7 +159,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ScenarioSource.PrintCorrections(scenario, PlanStudy.ListCandidates(scenario));
         if (parsed.GetValue(DryRun))
         {
-            var (sentences, estimate) = new Planner(TimeProvider.System).Estimate(scenario, stop.Token);
+            var (sentences, estimate) = new PlanExperiment(scenario, TimeProvider.System).Estimate(stop.Token);
             terminal.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
             {
                 Array.ForEach([.. sentences], terminal.WriteSentence);
@@ -168,13 +168,13 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             return interruption.ExitCode ?? ExitCodes.Done;
         }
 
-        // Tell the user about any external training program that the scenario or a value in plan.vary names.
         ProgramNotice.Write([scenario, .. ProgramAlternatives.ListAxisValues(scenario, "plan.vary")]);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
-            var planner = new Planner(TimeProvider.System) { Show = progress.Interject, TimeLimit = limit };
-            outcome = planner.Run(scenario, SharedOptions.GetSettings(parsed), progress, stop.Token);
+            var clock = TimeProvider.System;
+            var plan = new PlanExperiment(scenario, clock) { Show = progress.Interject, TimeLimit = limit };
+            outcome = new StudyPipeline(clock).Run(plan, SharedOptions.GetSettings(parsed), progress, stop.Token);
         }
 
         terminal.WriteOutcome(outcome, parsed);

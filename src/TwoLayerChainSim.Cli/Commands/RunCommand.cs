@@ -11,7 +11,7 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
         description: "Runs one scheme and shows each episode, with means over the replications",
         example: "run --scheme flchain",
         extraOptions: [SharedOptions.Scheme],
-        createExperiment: (scenario, _) => Experiment.CreateSingleScheme(scenario),
+        createExperiment: (scenario, _) => new RunExperiment(scenario),
         file: SharedOptions.CreateFileArgument(
             "Scenario file; without it a small built-in scenario", isRequired: false));
 }

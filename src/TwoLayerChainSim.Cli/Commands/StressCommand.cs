@@ -11,5 +11,5 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
         description: "Finds the share of attackers that breaks each design, and how often consensus fails",
         example: "stress topologies/stress-gmuc.yaml --quick",
         extraOptions: [SharedOptions.Variant],
-        createExperiment: (scenario, _) => Experiment.CreateStress(scenario));
+        createExperiment: (scenario, _) => StressExperiment.Create(scenario));
 }

@@ -9,16 +9,18 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
 {
     public override Command Create()
     {
-        // In the help texts, "default: key sweep.axes" means that the scenario key of that name applies.
         var axes = SharedOptions.CreateKeyValueOption(
             "--axis", "Key and values to sweep (default: key sweep.axes); repeatable, the first is the x axis",
             placeholder: "key=a,b,c");
-        var metric = SharedOptions.CreateTextOption(
-            "--metric", "Metric to plot (default: key sweep.metrics); metrics.csv has them all", placeholder: "name");
+        var metric = new Option<string[]>("--metric")
+        {
+            Description = "Metric to plot (default: key sweep.metrics); repeatable, see list metrics",
+            HelpName = "name",
+        };
         metric.CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
         metric.Validators.Add(result =>
         {
-            if (result.Tokens is [var name] && FindMetricError(name.Value) is { } error)
+            foreach (var error in result.Tokens.Select(name => FindMetricError(name.Value)).OfType<string>())
             {
                 result.AddError(error);
             }
@@ -28,8 +30,8 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
             example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
                 + "scheme=two-layer,flchain",
             extraOptions: [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
-            createExperiment: (scenario, parsed) =>
-                Experiment.CreateSweep(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric)));
+            createExperiment: (scenario, parsed) => new SweepExperiment(
+                new SweepStudy(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric) ?? [])));
     }
 
     /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>

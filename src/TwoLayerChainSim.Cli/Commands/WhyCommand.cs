@@ -157,19 +157,20 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             document["beside"] = new JsonArray([.. explanations.Skip(1).Select(ToJson)]);
         }
 
+        var labelled = explanations.Select((explanation, i) => explanation with { Scheme = subjects[i].Label });
+        var answer = ExplanationAnswer.Build([.. labelled], [.. subjects.Select(subject => subject.Scenario)]);
         var format = parsed.GetValue(SharedOptions.Format)!;
-        terminal.Write(format, document, csvTable: ExplanationText.CreatePathTable(explanations), writeText: () =>
+        terminal.Write(format, answer.AddTo(document), ExplanationText.CreatePathTable(explanations), writeText: () =>
         {
             if (parsed.GetValue(SharedOptions.Verbose))
             {
+                terminal.WriteLongAnswer(answer, tables: [], LineWidth);
                 var texts = explanations.Select(explanation => string.Join('\n', WrapLines(explanation)));
-                terminal.Out.WriteLine(string.Join("\n\n", texts));
+                terminal.Out.WriteLine($"\n{string.Join("\n\n", texts)}");
                 return;
             }
 
-            var labelled = explanations.Select((explanation, i) => explanation with { Scheme = subjects[i].Label });
-            var scenarios = subjects.Select(subject => subject.Scenario);
-            terminal.WriteShortAnswer(ExplanationAnswer.Build([.. labelled], [.. scenarios]));
+            terminal.WriteShortAnswer(answer);
         });
     }
 

@@ -21,14 +21,11 @@ internal static class CampaignAnswer
 
     /// <summary>Builds the answer.</summary>
     /// <param name="isInterrupted">True if the user stopped the campaign before its end.</param>
-    public static ShortAnswer Build(CampaignReport report, ulong seed, bool isInterrupted)
+    public static StudyAnswer Build(CampaignReport report, ulong seed, bool isInterrupted)
     {
-        // Each entry of report.Verdicts is a protocol's name with its number of scenarios for each verdict.
         string[] failed =
             [.. report.Verdicts.Where(entry => Count(entry.Value, Failures) > 0).Select(entry => entry.Key)];
         var scenarios = Invariant($"{report.Scenarios:N0} {(report.Scenarios == 1 ? "scenario" : "scenarios")}");
-
-        // The number of failed scenarios, over all protocols, is report.Unexpected.
         var verdict = failed.Length == 0
             ? $"No protocol failed in {scenarios} with random faults."
             : Invariant(
@@ -48,7 +45,8 @@ internal static class CampaignAnswer
 
         // The hash is a checksum of all simulated events. Repeating the campaign must give the same hash.
         var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
-        return new ShortAnswer(verdict, table, caveats, setup);
+        return new StudyAnswer(verdict, table)
+            .With([.. caveats, new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)]);
     }
 
     /// <summary>Lists the reasons why the campaign may have missed a bug.</summary>

@@ -11,55 +11,28 @@ namespace TwoLayerChainSim.Cli.Output;
 /// </summary>
 internal static class OutcomeWriter
 {
-    /// <summary>
-    /// Prints an outcome in the requested format. Text is the short answer, or all findings and tables with --verbose.
-    /// JSON has everything, and CSV has the first table.
-    /// </summary>
+    /// <summary>Prints an outcome in the requested format. JSON has everything, and CSV has the first table.</summary>
     public static void WriteOutcome(this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed)
     {
-        // TypedFindings holds the texts of Findings together with their ids and importance.
-        StudyFinding[] warnings = [.. outcome.TypedFindings.Where(finding => finding.Importance == Importance.Warning)];
-        StudyFinding[] answer = [.. outcome.TypedFindings.Where(finding => finding.Importance != Importance.Warning)];
+        var answer = outcome.Answer;
+        var warnings = answer.Findings.Where(finding => finding.Importance == Importance.Warning);
         var document = new JsonObject
         {
             ["folder"] = outcome.Folder,
-            // False if a verdict differs from the one that the scenario expects.
             ["as_expected"] = outcome.IsAsExpected,
             ["findings"] = new JsonArray([.. outcome.Findings.Select(finding => JsonValue.Create(finding))]),
             ["tables"] = TableWriter.ToJson(outcome.Tables),
         };
         var format = parsed.GetValue(SharedOptions.Format)!;
-
-        // outcome.Digest is not a hash: it holds the rounded tables for the terminal.
-        var hasResults = outcome.Conclusion is not null || outcome.Digest.Any(table => !table.Rows.IsEmpty);
-        terminal.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
+        terminal.Write(format, answer.AddTo(document), csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
-            // The short answer is used only if there are results. Other outcomes, such as that of an interrupted study,
-            // are printed in full, because they name the command to run next.
-            if (hasResults && !parsed.GetValue(SharedOptions.Verbose))
+            var shown = parsed.GetValue(SharedOptions.Verbose) || answer.IsNotice
+                ? terminal.WriteLongAnswer(answer, outcome.Digest)
+                : terminal.WriteShortAnswer(answer, FindReport(outcome.Folder));
+            if (terminal.IsOutOnScreen && terminal.IsErrorOnScreen)
             {
-                var shortAnswer = outcome.Summarise();
-                terminal.WriteShortAnswer(shortAnswer, FindReport(outcome.Folder));
-                if (terminal.IsOutOnScreen && terminal.IsErrorOnScreen)
-                {
-                    // Both streams share one screen, so skip the warnings that the short answer has already shown.
-                    warnings = [.. warnings.Except(shortAnswer.Caveats.Take(ShortAnswer.MaxCaveats))];
-                }
-
-                return;
+                warnings = warnings.Except(shown);
             }
-
-            foreach (var finding in answer)
-            {
-                terminal.WriteSentence(finding.Text);
-            }
-
-            if (answer.Length > 0)
-            {
-                terminal.Out.WriteLine();
-            }
-
-            terminal.WriteAsText(outcome.Digest);
         });
 
         // The warning about failed runs is skipped, because the error line below reports them.

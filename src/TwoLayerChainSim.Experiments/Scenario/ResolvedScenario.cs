@@ -137,8 +137,9 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            var isCommentedOut =
-                mayMoveDefaults && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path);
+            // A rerun must derive these values from the same keys again, because the answer depends on their origin.
+            var isCommentedOut = origin is { Line: 0, Source: "compare.defence" or "network.devices-per-mec" }
+                || (mayMoveDefaults && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path));
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
                 .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
         }

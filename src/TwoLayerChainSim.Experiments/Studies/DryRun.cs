@@ -15,8 +15,6 @@ internal static class DryRun
     {
         try
         {
-            // A scenario may give only a number of devices, a number of sites and a deadline for the command plan.
-            // Derive the remaining settings from those.
             read = OperatorQuestion.Expand(read);
         }
         catch (InputException exception) when (exception.Diagnostics.Count > 0)
@@ -40,7 +38,7 @@ internal static class DryRun
 
         // A study without faults omits the warnings about fault tolerance, but validation always gives them.
         var toleranceWarnings = read.Diagnostics.Where(diagnostic => diagnostic.IsOnlyForFaults);
-        var warnings = IneffectiveSettings.FindWarnings(read, runs).Union(toleranceWarnings)
+        var warnings = InapplicableSettings.FindWarnings(read, runs).Union(toleranceWarnings)
             .Union(runs.Select(run => run.Scenario).Distinct().SelectMany(ProgramRules.WarnOfIgnoredKeys));
         return read with { Diagnostics = [.. warnings, .. problems] };
     }
@@ -51,7 +49,7 @@ internal static class DryRun
         yield return () => Study.FromScenario(scenario).PlanRuns();
         if (SetsKeyOf(scenario, "compare"))
         {
-            yield return () => Comparison.PlanRuns(scenario);
+            yield return () => Comparison.PlanRuns(Comparison.AddOwnSize(scenario));
         }
 
         if (SetsKeyOf(scenario, "map"))
@@ -61,7 +59,6 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "plan"))
         {
-            // Points holds one run for each configuration that the command plan considers.
             yield return () => new PlanStudy(scenario).Points;
         }
 
@@ -72,8 +69,6 @@ internal static class DryRun
 
         if (SetsKeyOf(scenario, "stress"))
         {
-            // StressDefence gives all schemes the same quality check. The suite is the standard set of attacks. Each
-            // of its series repeats one attack with a growing share of attackers.
             yield return () => scenario.Settings.Stress.Suite == SuiteVersion.None
                 ? new StressPlan(StressDefence.Apply(scenario)).Runs
                 : SuitePlan.ListRuns(new SuitePlan(StressDefence.Apply(scenario)).Series);

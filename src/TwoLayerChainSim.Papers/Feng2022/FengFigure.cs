@@ -77,10 +77,9 @@ internal sealed record SchemeResults(string Name, MetricTable Table, FigureRows 
     public double Mean(string scheme, double x) => GetValues(scheme, x).Values.Average();
 
     /// <summary>Returns a scheme's value in each replication at an x position.</summary>
-    public Dictionary<(ulong Seed, int Replication), double> GetValues(string scheme, double x) =>
-        SchemeComparisons.Values(Table, Rows, x, scheme);
+    public IReadOnlyDictionary<int, double> GetValues(string scheme, double x) => Rows.GetValues(Table, x, scheme);
 
-    private Dictionary<(ulong Seed, int Replication), double> Growth(string scheme, double from, double to)
+    private Dictionary<int, double> Growth(string scheme, double from, double to)
     {
         var before = GetValues(scheme, from);
         return GetValues(scheme, to).ToDictionary(run => run.Key, run => run.Value - before[run.Key]);

@@ -97,7 +97,7 @@ internal sealed class Fig5a() : FengFigure(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
             new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).PlanRuns();
-        var table = RunBatch.Measure(scenario, runs, settings.Threads);
+        var table = StudyRunner.Measure(scenario, runs, settings.Threads);
         Figure[] figures =
             [.. ComparisonFigures.BuildAccuracy(Summary.Compute(table))
                 .Zip(MalfunctionCases, (figure, caseName) => figure with

@@ -100,7 +100,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
         var scenario = ReadScenario(
             "topologies/feng2022.yaml", settings,
             [$"compare.delay-replications={CountTimingRuns(settings)}", .. changes]);
-        var table = RunBatch.Measure(scenario, Comparison.Delay(scenario).PlanRuns(), settings.Threads);
+        var table = StudyRunner.Measure(scenario, Comparison.Delay(scenario).PlanRuns(), settings.Threads);
         Figure[] figures = [.. ComparisonFigures.BuildDelays(Summary.Compute(table))];
         return (
             [.. figures.Zip(ComparisonFigures.DelayModels, (figure, reading) =>

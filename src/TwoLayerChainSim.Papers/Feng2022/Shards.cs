@@ -62,7 +62,7 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             ],
             scenario.Settings.Replications);
         var table =
-            RunBatch.Measure(
+            StudyRunner.Measure(
                 scenario, [.. MecNodes.SelectMany(nodes => CreateStudy(nodes).PlanRuns())], settings.Threads);
 
         // The metric load_delay is the mean duration of an episode over all tasks, after the warm-up.
@@ -136,8 +136,8 @@ internal sealed class Shards() : FengFigure("shards", "Delay of an episode by th
             return finding with { Found = $"{finding.Found}; knee at {knee.X} shards" };
         }
 
-        Dictionary<(ulong Seed, int Replication), double> GetValuesAtFirstPoint((FigureRows Rows, Curve Curve) panel) =>
-            SchemeComparisons.Values(table, panel.Rows, panel.Curve.Points[0].X, panel.Curve.Scheme);
+        IReadOnlyDictionary<int, double> GetValuesAtFirstPoint((FigureRows Rows, Curve Curve) panel) =>
+            panel.Rows.GetValues(table, panel.Curve.Points[0].X, panel.Curve.Scheme);
     }
 
     /// <summary>Returns the numbers of shards that leave at least two members per shard.</summary>

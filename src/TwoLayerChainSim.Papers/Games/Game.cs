@@ -50,7 +50,7 @@ internal sealed record GameResult
     /// <summary>
     /// A short table for display; here a digest is a summary, not a hash. Default: <see cref="Table"/>.
     /// </summary>
-    public ResultTable Digest
+    public ResultTable Rounded
     {
         get => field ?? Table;
         init;

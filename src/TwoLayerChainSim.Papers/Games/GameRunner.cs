@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
@@ -29,10 +30,9 @@ public sealed class GameRunner(TimeProvider clock)
         var outcome = new ExperimentOutcome
         {
             Folder = folder.Path,
-            Findings = result.Findings,
+            Answer = StudyAnswer.FromSentences(result.Findings) with { Table = result.Rounded },
             Tables = [result.Table],
-            // Here, a digest is a condensed table for the console, not a hash.
-            Digest = [result.Digest],
+            Digest = [result.Rounded],
         };
         return (outcome, []);
     }

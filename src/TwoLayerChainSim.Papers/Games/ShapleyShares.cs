@@ -42,7 +42,7 @@ internal sealed class ShapleyShares() : Game(
             Findings = Summarise(game, shapley),
             Table = table,
             // The digest is the condensed table for display, not a hash.
-            Digest = ClientGroup.MergeEqualRows(table),
+            Rounded = ClientGroup.MergeEqualRows(table),
             Figures = [PlotShares(works, shapley)],
         };
     }

@@ -73,7 +73,7 @@ internal sealed class StackelbergRound() : Game(
             Findings = Summarise(outcome),
             Table = table,
             // Here the digest is the condensed table for display, not a hash.
-            Digest = ClientGroup.MergeEqualRows(ShortenReasons(table)),
+            Rounded = ClientGroup.MergeEqualRows(ShortenReasons(table)),
             Figures = [PlotPayments(outcome)],
         };
     }

@@ -68,7 +68,7 @@ public class LayeringTests
     /// <summary>Catches uses that need no <c>using</c>, which the search of the source text cannot see.</summary>
     [Theory]
     [InlineData("src/TwoLayerChainSim.Model", typeof(IScheme))]
-    [InlineData("src/TwoLayerChainSim.Experiments", typeof(TwoLayerChainSim.Experiments.ExperimentRunner))]
+    [InlineData("src/TwoLayerChainSim.Experiments", typeof(TwoLayerChainSim.Experiments.StudyPipeline))]
     public void The_compiled_code_of_a_folder_uses_only_the_folders_below_it(string project, Type anyType)
     {
         var wrong = FindCompiledViolations(anyType, SourceTree.CSharpFiles(project));

@@ -16,7 +16,7 @@ internal static class InProcessCli
 
     /// <summary>Calls it with the real experiments and without adding --verbose.</summary>
     public static CliResult RunAsTyped(params string[] arguments) =>
-        Run(new ExperimentRunner(TimeProvider.System), arguments);
+        Run(new StudyPipeline(TimeProvider.System), arguments);
 
     /// <summary>Calls it with the given runner of experiments.</summary>
     public static CliResult Run(IExperimentRunner runner, string[] arguments)

@@ -64,14 +64,14 @@ public class AssumptionReviewTests(TinyStudy study) : IClassFixture<TinyStudy>
     public async Task A_resumed_review_on_other_threads_gives_the_same_tables()
     {
         var whole = ReviewWhole();
-        var experiment = Experiment.CreateReview(ScenarioReader.ReadText(Yaml, "stores.yaml").Scenario!);
+        var experiment = new ReviewExperiment(ScenarioReader.ReadText(Yaml, "stores.yaml").Scenario!);
         using var stop = new CancellationTokenSource();
         var reports = 0;
         Task<ExperimentOutcome> Run(int threads, bool resumes, Action onProgress, CancellationToken token)
         {
             var location = new ResultLocation { Output = study.PathOf("review-resumed"), Resume = resumes };
             var settings = new ExperimentSettings { Threads = threads, Location = location };
-            return new ExperimentRunner(TimeProvider.System)
+            return new StudyPipeline(TimeProvider.System)
                 .RunAsync(experiment, settings, new Callback(onProgress), token);
         }
 
@@ -86,7 +86,7 @@ public class AssumptionReviewTests(TinyStudy study) : IClassFixture<TinyStudy>
         var stopped = await Run(threads: 1, resumes: false, StopMidway, stop.Token);
         var resumed = await Run(threads: 3, resumes: true, () => { }, CancellationToken.None);
 
-        Assert.Equal("interrupted", Assert.Single(stopped.TypedFindings).Id);
+        Assert.StartsWith("Interrupted.", Assert.Single(stopped.Findings), StringComparison.Ordinal);
         AssertSameTables(whole, resumed.Folder!);
     }
 

@@ -69,7 +69,7 @@ public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(
         "--set: backbone.file: found '/nowhere.graphml' (no such file)", "run", "--set",
         "backbone.file=/nowhere.graphml")]
-    [InlineData("/dev/zero: a line is longer than 64 MB", "run", "--set", "backbone.file=/dev/zero")]
+    [InlineData("/dev/zero:1: the file is not text", "run", "--set", "backbone.file=/dev/zero")]
     [InlineData("learning.partition: found natural", "run", "--set", "learning.partition=natural")]
     public void An_invalid_command_line_is_rejected(string named, params string[] arguments) =>
         AssertRefused(study.NewFolder(), [], [named], arguments);

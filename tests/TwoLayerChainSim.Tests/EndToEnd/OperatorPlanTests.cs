@@ -31,10 +31,10 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\n(\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
-            @"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s; with 1 site down, \S+ s", answer);
+            @"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s \(\S+ s with 1 site down", answer);
         Assert.Matches(
-            @"costs no updates.*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 .*\nBottleneck: ", answer);
-        Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}\d+ runs", answer);
+            @"costs no updates.*\nBottleneck: .*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 ", answer);
+        Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}", answer);
         Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
 
         // Two of the four sites have no neighbour.
@@ -57,7 +57,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.InRange(Count(slow, @"^Best.*: (\d) shards"), 2, 4);
         Assert.Equal(
             Count(slow, @"^Best.*: (\d) shards"),
-            Count(fast, @"any\.\nWith links of 1 Mbit/s instead of 10: (\d) shards"));
+            Count(fast, @"\n! With links of 1 Mbit/s instead of 10: (\d) shards"));
     }
 
     [Theory]
@@ -91,14 +91,15 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         }
 
         ExperimentOutcome Run(string folder, CancellationToken cancellation) =>
-            new Planner(new TickingClock()) { Show = StopAtFirstTable }.Run(
-                scenario,
+            new StudyPipeline(TimeProvider.System).Run(
+                new PlanExperiment(scenario, new TickingClock()) { Show = StopAtFirstTable },
                 new() { Threads = 1, Location = new() { Output = folder, Resume = Directory.Exists(folder) } },
                 new Progress<ExperimentProgress>(), cancellation);
 
         var early = Run(cut, stop.Token);
 
-        Assert.Matches(@"(?s)^Best so far.* \d runs so far\..*--resume", string.Join(' ', early.Findings));
+        Assert.Matches(@"Interrupted after \d runs\.", File.ReadAllText(Path.Combine(cut, "report.html")));
+        Assert.Matches(@"(?s)^Best so far.* --resume.* \d runs so far\.", string.Join(' ', early.Findings));
         Assert.Equal(
             Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));
@@ -109,14 +110,14 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var scenario = OperatorQuestion.Expand(
             ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s}", "q.yaml")).Scenario!;
-        var plan = new PlanStudy(scenario);
         var left = new List<double>();
         using var folder = ResultFolder.Create(
             new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
             new Experiments.Measurements.MemoryStore(), TimeProvider.System);
 
-        new PlanSession(plan, new TickingClock(), CancellationToken.None)
-            .Run(folder, 1, (_, seconds) => left.Add(seconds()));
+        var plan = new PlanStudy(scenario, new StudyRunner { Folder = folder });
+
+        new PlanSession(plan, new TickingClock()).Run((_, seconds) => left.Add(seconds()));
 
         Assert.All(left.Index().SkipLast(20), after => Assert.InRange(after.Item / (left.Count - after.Index), 0.5, 2));
     }

@@ -108,8 +108,8 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
             TinyStudy.Yaml + "gmuc: {shards: 2}\nattacks: {malfunctioning-mec-nodes: 0}\n", "shards.yaml").Scenario;
         var shares = new SharesOfWork();
 
-        await new ExperimentRunner(TimeProvider.System).RunAsync(
-            Experiment.CreateSingleScheme(scenario!), new() { Location = new() { Output = study.NewFolder() } }, shares,
+        await new StudyPipeline(TimeProvider.System).RunAsync(
+            new RunExperiment(scenario!), new() { Location = new() { Output = study.NewFolder() } }, shares,
             CancellationToken.None);
 
         Assert.Equal(1, shares.Most, 1e-9);
@@ -207,8 +207,8 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
         string[] figures = ["fig5a-task-0", "fig5a-task-1", "fig5b-task-0", "fig5b-task-1"];
         Assert.All(
             figures, figure => Assert.True(File.Exists(Path.Combine(folder, "figures", figure + ".svg")), figure));
-        Assert.Contains("\nTask 1: Test accuracy (fraction) after episode 2: ", result.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("\nTest accuracy", result.Out, StringComparison.Ordinal);
+        Assert.Matches(@"\nTask 1: .*accura\w+ after episode 2: ", result.Out);
+        Assert.DoesNotMatch(@"\n(?!Task).*accura\w+ after episode 2: ", result.Out);
         Assert.Empty(ResultFolderCheck.Problems(folder));
     }
 

@@ -70,7 +70,7 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var runs = Comparison.PlanRuns(SchemeRuns.Scenario([SchemeRuns.Training, .. FourPanels]));
         var conditions = runs.Where(run => run.Trains && run.Key.Scheme == "flchain")
-            .Select(run => (run.IsWhatIf, run.Scenario.Settings))
+            .Select(run => (IsWhatIf: run.Purpose.IsAside, run.Scenario.Settings))
             .Select(run => (run.IsWhatIf, run.Settings.Environment, run.Settings.World.Learning.Partition,
                 run.Settings.World.Aggregation.Check));
 

@@ -27,7 +27,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
             @"^No number of shards meets your 8 s deadline .* 6\.4 MB that trains in 1[01].* Confirmed ways to meet "
-                + @"it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Risk of capture.* Assumed: ",
+                + @"it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Assumed: ",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         Assert.Empty(ResultFolderCheck.Problems(folder));

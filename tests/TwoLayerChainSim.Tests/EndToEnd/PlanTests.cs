@@ -31,7 +31,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(
             @"^Use \d shards of \d validators: the cheapest option that meets every target \(95 % confidence\)\."
-                + @"\n80 % of ",
+                + @" 80 % of ",
             one.Out);
         Assert.Matches(
             @"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Bottleneck: chains \(\d+ % busy",

@@ -9,6 +9,16 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
     private const string Sound = "attacks.malfunctioning-mec-nodes=0";
 
     [Fact]
+    public void Each_metric_option_adds_a_figure()
+    {
+        var (_, folder) = Sweep("--axis", "gmuc.shards=1,2", "--set", Sound, "--metric", "energy", "--metric", "delay");
+
+        Assert.Equal(
+            ["delay-by-shards.svg", "energy-by-shards.svg"],
+            Directory.GetFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileName).Order());
+    }
+
+    [Fact]
     public void Every_point_has_the_numbers_of_a_run_of_its_own()
     {
         var (result, folder) = Sweep("--axis", "gmuc.shards=1,2", "--set", Sound);
@@ -28,7 +38,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
             figures.SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         Assert.Matches(
-            @"With Two-layer, delay does not change .* from shards 1 to 2 \(95 % CI .*\)\.",
+            @"With Two-layer, delay is \S+ s with shards 1 and \S+ s with shards 2; 2 replications are too few",
             result.Out.ReplaceLineEndings(" "));
         Assert.Matches(@"\n\s+gmuc\.shards\s+Two-layer\n[^\n]+\n\s+1\s+\S+ ± \S+\n\s+2\s+\S+ ± \S+\n", result.Out);
     }

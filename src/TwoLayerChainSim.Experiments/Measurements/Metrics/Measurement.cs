@@ -41,4 +41,10 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
         let value = metric.Of(report)
         where value is not null
         select new Measurement(metric, double.IsFinite(value.Value) ? value : null);
+
+    /// <summary>Returns a metric's value for a whole run, or else for its last episode, averaged over tasks.</summary>
+    internal static double? GetFinal(IEnumerable<Measurement> run, Metric metric) => run
+        .Where(measurement => measurement.Metric == metric)
+        .GroupBy(measurement => measurement.Task)
+        .Average(task => task.MaxBy(measurement => measurement.Episode ?? int.MaxValue).Value);
 }

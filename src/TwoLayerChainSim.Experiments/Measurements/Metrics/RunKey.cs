@@ -93,6 +93,9 @@ internal sealed record RunKey
 
     public ulong Seed { get; }
 
+    /// <summary>A text that is equal for all replications of one scheme at one point.</summary>
+    public string Point => $"{Scheme}: {string.Join(", ", Swept)}";
+
     /// <summary>Returns the key of another replication of this run.</summary>
     public RunKey WithReplication(int replication) =>
         new(Scenario, Scheme, Swept, replication, Seed) { Configuration = Configuration };

@@ -24,12 +24,6 @@ internal sealed record ExperimentFacts
 
     public string ToolVersion { get; init; } = Measurements.ToolVersion.Text;
 
-    /// <summary>
-    /// A sentence that describes the experimental set-up: the attackers and the data partition. Empty if no model is
-    /// trained.
-    /// </summary>
-    public string Setting { get; init; } = string.Empty;
-
     /// <summary>Name of the data set, e.g. <c>generated digits</c>; empty when nothing is learned.</summary>
     public string DataSet { get; init; } = string.Empty;
 

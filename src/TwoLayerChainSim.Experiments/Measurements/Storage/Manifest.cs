@@ -62,9 +62,9 @@ internal sealed record Manifest
         ResultPlan plan, IReadOnlyList<ReplicationResult> results, ExperimentFacts facts,
         IReadOnlyList<WrittenFile> files)
     {
-        var censored = results.Where(result => result.CensoredBecause is not null)
+        var censored = results.Where(result => !result.IsFinished)
             .Select(result => new CensoredRun(
-                result.Run.RunId, result.Run.Scheme, result.Run.Replication, result.CensoredBecause!))
+                result.Run.RunId, result.Run.Scheme, result.Run.Replication, result.Outcome.Reason!))
             .ToArray();
         return new Manifest
         {

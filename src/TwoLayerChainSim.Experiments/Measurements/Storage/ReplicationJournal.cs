@@ -33,12 +33,13 @@ internal static class ReplicationJournal
     {
         var run = result.Run;
         return Encode(new JournalLine(
-            run.Configuration, run.Scenario, run.Scheme, run.Swept, run.Replication, run.Seed, result.CensoredBecause,
+            run.Configuration, run.Scenario, run.Scheme, run.Swept, run.Replication, run.Seed, result.Outcome.Reason,
             [
                 .. result.Measurements.Select(measurement => new JournalValue(
                     measurement.Task, measurement.Episode, measurement.Metric.Name, measurement.Value)),
             ],
-            result.Ledgers, result.Captured, result.Remark, result.Delays, result.Activity));
+            result.Ledgers, result.Captured, result.Outcome.RemarkPrefix + result.Remark, result.Delays,
+            result.Activity));
     }
 
     /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
@@ -125,9 +126,9 @@ internal static class ReplicationJournal
                 Configuration = line.Configuration,
             };
 
-        // A censored run is one that failed or was skipped. It has no measurements, only the reason.
-        var result = line.CensoredBecause is { } reason
-            ? ReplicationResult.Censored(run, reason)
+        var outcome = RunOutcome.Parse(line.CensoredBecause, line.Remark);
+        var result = outcome.Status != RunStatus.Finished
+            ? ReplicationResult.Censored(run, outcome)
             : ReplicationResult.Finished(run,
                 [
                     .. line.Values.Select(
@@ -138,7 +139,8 @@ internal static class ReplicationJournal
         {
             Ledgers = line.Ledgers,
             Captured = line.Captured,
-            Remark = line.Remark,
+            Outcome = outcome,
+            Remark = line.Remark[outcome.RemarkPrefix.Length..],
             Delays = line.Delays,
             Activity = line.Activity,
         };

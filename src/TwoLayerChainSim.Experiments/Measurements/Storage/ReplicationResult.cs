@@ -8,11 +8,11 @@ internal sealed record ReplicationResult
 {
     private Func<IReadOnlyList<Measurement>> _readMeasurements;
 
-    private ReplicationResult(RunKey run, IReadOnlyList<Measurement> measurements, string? censoredBecause)
+    private ReplicationResult(RunKey run, IReadOnlyList<Measurement> measurements, RunOutcome outcome)
     {
         Run = run;
         _readMeasurements = () => measurements;
-        CensoredBecause = censoredBecause;
+        Outcome = outcome;
     }
 
     public RunKey Run { get; init; }
@@ -31,8 +31,12 @@ internal sealed record ReplicationResult
         private init;
     }
 
-    /// <summary>The reason why the run has no measurements; null for a finished run.</summary>
-    public string? CensoredBecause { get; }
+    public RunOutcome Outcome { get; init; }
+
+    public bool IsFinished => Outcome.Status == RunStatus.Finished;
+
+    /// <summary>False if the study was stopped before this run.</summary>
+    public bool HasEnded => Outcome.Status != RunStatus.Unfinished;
 
     /// <summary>The final state of each ledger.</summary>
     public IReadOnlyList<ChainVerdict> Ledgers { get; init; } = [];
@@ -48,23 +52,19 @@ internal sealed record ReplicationResult
     /// <summary>The attacks and defences that acted; null if the run failed or an earlier release made it.</summary>
     public RunActivity? Activity { get; init; }
 
-    /// <summary>
-    /// A remark for the user; empty if there is none. It names the episode in which training diverged, and the first
-    /// episode in which a device declined or renegotiated an incentive's offer. It also says if a mobility trace moved
-    /// no device.
-    /// </summary>
+    /// <summary>A remark for the user, such as that a mobility trace moved no device; empty if there is none.</summary>
     public string Remark { get; init; } = string.Empty;
 
     /// <summary>Creates the result of a run that reached its end.</summary>
     /// <param name="measurements">Its measurements, one for each metric, episode and task.</param>
     public static ReplicationResult Finished(RunKey run, IReadOnlyList<Measurement> measurements) =>
-        new(run, [.. measurements], censoredBecause: null);
+        new(run, [.. measurements], RunOutcome.Finished);
 
     /// <summary>Creates the result of a run without measurements.</summary>
-    public static ReplicationResult Censored(RunKey run, string reason)
+    public static ReplicationResult Censored(RunKey run, RunOutcome outcome)
     {
-        Require.That(reason.Length > 0, "a censored run needs a reason");
-        return new ReplicationResult(run, [], reason);
+        Require.That(outcome.Reason is { Length: > 0 }, "a censored run needs a reason");
+        return new ReplicationResult(run, [], outcome);
     }
 
     /// <summary>Creates the result of a run that threw an exception. The reason names the run and the error.</summary>
@@ -72,17 +72,13 @@ internal sealed record ReplicationResult
     {
         var swept = string.Concat(run.Swept.Select(value => $"{value}, "));
         var name = $"{run.Scenario}, {run.Scheme}, {swept}replication {run.Replication}, seed {run.Seed}";
-        return Censored(run, $"{name}: {exception.Message}");
+        return Censored(run, new RunOutcome(RunStatus.Failed, $"{name}: {exception.Message}"));
     }
 
     /// <summary>Returns true if an exception ends only its own run, and false if it must end the whole study.</summary>
     public static bool EndsOnlyItsRun(Exception exception) =>
         exception is not (OperationCanceledException or ResultFolderException) && !MemoryShortage.IsCauseOf(exception);
 
-    /// <summary>
-    /// Returns this result with another configuration. The configuration is a hash of the scenario's settings, with
-    /// which the run's id begins.
-    /// </summary>
     public ReplicationResult WithConfiguration(string configuration) =>
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 
@@ -114,12 +110,11 @@ internal sealed record ReplicationResult
 
     private IEnumerable<MetricRow> CreateRows(IEnumerable<Measurement> measurements) =>
         measurements
-            .Append(new Measurement(Metrics.Completed, CensoredBecause is null ? 1 : 0))
+            .Append(new Measurement(Metrics.Completed, IsFinished ? 1 : 0))
             .Select(measurement => new MetricRow(Run, measurement));
 
     private static Measurement[] SelectLast(IEnumerable<Measurement> measurements)
     {
-        // LastRows filters rows of any type. Here, each row is itself the measurement.
         var last = new LastRows<Measurement>(getMeasurement: row => row);
         foreach (var measurement in measurements)
         {

@@ -122,12 +122,13 @@ internal sealed class ResultFolder : IDisposable
                 isBadInput: true);
         }
 
+        result = result.WithConfiguration(Plan.Configuration);
+
         // Validate the rows now, so that an invalid one does not fail the study after its last run.
         _ = new MetricTable(Plan.SweptKeys, result.Rows());
         var line = ReplicationJournal.EncodeLine(result);
         lock (_gate)
         {
-            // A search chooses each run from the results so far. Its plan is "open": it lists no runs and accepts any.
             Require.That(
                 _results.TryGetValue(result.Run, out var before) || Plan.IsOpen,
                 $"run {result.Run.RunId} was not planned");
@@ -141,16 +142,13 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>
-    /// Returns one result per run, in the order of the tables. A run that was not appended counts as censored, that
-    /// is, as having no measurements.
-    /// </summary>
+    /// <summary>Returns one result per planned or stored run, in the order of the tables.</summary>
     public IReadOnlyList<ReplicationResult> Results()
     {
         lock (_gate)
         {
             ReplicationResult[] results =
-                [.. _results.Select(run => run.Value ?? ReplicationResult.Censored(run.Key, "it was not finished"))];
+                [.. _results.Select(run => run.Value ?? ReplicationResult.Censored(run.Key, RunOutcome.Unfinished))];
             Array.Sort(results, (a, b) => RowOrder.CompareRuns(a.Run, b.Run, Plan.SweptKeys));
             return results;
         }

@@ -6,17 +6,11 @@ using TwoLayerChainSim.Experiments.Studies.Assumptions;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of <c>compare --assumptions</c>: the winner, and the alternatives that change it.</summary>
-/// <remarks>
-/// The baseline is the comparison with its own settings, and the leader is its best design (scheme or variant). An
-/// alternative is another plausible value of one setting. The rival is the design with which the leader is compared
-/// under an alternative. The lead is the leader's advantage over the rival. A reversal changes their order.
-/// </remarks>
-/// <param name="reviews">
-/// The results of all alternatives: one review for delay and, if the scenario trains, one for accuracy.
-/// </param>
+/// <param name="reviews">One review for delay and, if the scenario trains, one for accuracy.</param>
 internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews, Legend legend)
 {
     private const int MaxBars = 20;
+    private const int MaxClosest = 5;
 
     /// <summary>The share of the slower design's updates below which a faster one is said to do less work.</summary>
     private const double MinUpdateShare = 0.75;
@@ -24,7 +18,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private IEnumerable<Row> Rows =>
         reviews.SelectMany(review => review.Results, (review, result) => new Row(review, result));
 
-    public ReportContent Build()
+    public ReportContent Build(ResolvedScenario scenario)
     {
         Row[] reversals = [.. Rows.Where(row => row.Result.Outcome == AlternativeOutcome.Reverses)];
         string[] verdicts = [.. reviews.Select(DescribeVerdict)];
@@ -33,18 +27,22 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var invalid = DescribeOutcome(AlternativeOutcome.Invalid, "Not valid in this scenario:");
         StudyFinding[] findings =
         [
-            .. StudyFinding.From("assumptions", Importance.Verdict, verdicts),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. StudyFinding.From("not-tried", Importance.Caveat, failures),
             .. StudyFinding.From("tie", Importance.Caveat, ties),
             .. StudyFinding.From("less-work", Importance.Caveat, reversals.Select(DescribeLessWork)),
             .. StudyFinding.From("not-valid", Importance.Detail, invalid),
         ];
-        return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], findings)
+        var table = reversals.Length > 0 ? BuildDisplayTable(reversals) : BuildClosestTable();
+        var answer = new StudyAnswer(string.Join(' ', verdicts), table.Rows.IsEmpty ? null : table)
         {
-            // The Exact tables are written as CSV and JSON. The Digest tables are summaries for display.
+            Findings = findings,
+            Additions = SetupText.DescribeTimedSize(scenario, reviews[0].Question.Baseline),
+        };
+        return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer)
+        {
             Tables = new OutcomeTables(
-                Exact: [BuildCsvTable()], Digest: reversals.Length > 0 ? [BuildDisplayTable(reversals)] : []),
+                Exact: [BuildCsvTable()], Rounded: reversals.Length > 0 ? [table] : []),
         };
     }
 
@@ -60,7 +58,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     /// <summary>Returns the condition of a reversal, such as "backbone.rate above 3 Gbit/s".</summary>
     private static string FormatCondition(AlternativeResult result)
     {
-        // The crossover is the value of a numeric setting at which the leader loses its lead.
         if (result.Crossover is not { } crossover)
         {
             return result.Alternative.ToString();
@@ -94,7 +91,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         }
 
         var best = question.IsDelay
-            ? $"the fastest with {BriefSetup.DescribeSize(question.Baseline)}"
+            ? $"the fastest with {SetupText.DescribeSize(question.Baseline)}"
             : $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
         var leader = legend.Label(baseline.Designs[0].Id);
         var leaderValue = FormatValue(review, baseline.Designs[0]);
@@ -104,7 +101,8 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             : $"{leader} is {best} ({leaderValue}, {second})";
         var count = review.Reversals.Length;
         var howMany = count == 0 ? "none" : $"{count}";
-        return $"{claim}; {howMany} of {review.Tried.Length} alternatives {(count > 1 ? "change" : "changes")} this.";
+        var verb = (baseline.Winner is null ? "change" : "reverse") + (count > 1 ? "" : "s");
+        return $"{claim}; {howMany} of {review.Tried.Length} alternatives {verb} this.";
     }
 
     /// <summary>
@@ -120,11 +118,14 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     }
 
     /// <summary>Returns a caveat if the faster design of a reversal aggregates far fewer updates; else empty.</summary>
-    private string DescribeLessWork(Row row) =>
-        row.Review.Question.IsDelay && row.Better.Updates < MinUpdateShare * row.Worse.Updates
+    private string DescribeLessWork(Row row)
+    {
+        var (ofBetter, ofWorse) = (row.Result.Updates[row.Better.Id], row.Result.Updates[row.Worse.Id]);
+        return row.Review.Question.IsDelay && ofBetter < MinUpdateShare * ofWorse
             ? $"With {row.Result.Alternative}, {legend.Label(row.Better.Id)} aggregates only "
-                + FormattableString.Invariant($"{row.Better.Updates:0} updates instead of {row.Worse.Updates:0}.")
+                + FormattableString.Invariant($"{ofBetter:0} updates instead of {ofWorse:0}.")
             : "";
+    }
 
     /// <summary>Returns a sentence that lists the alternatives with an outcome; empty if there are none.</summary>
     private string DescribeOutcome(AlternativeOutcome outcome, string opening)
@@ -146,6 +147,17 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             new("Behind", row => legend.Label(row.Worse.Id)),
         ],
         reversals);
+
+    private ResultTable BuildClosestTable() => ResultTable.Of(
+        "assumptions",
+        "Alternatives that leave the smallest lead",
+        [
+            new("With", row => $"{row.Result.Alternative}"),
+            new("In", row => row.Review.Question.Metric.Name),
+            new("Lead", row => $"{EstimateText.Significant(row.Result.Lead!.Value, digits: 2)} "
+                + (row.Review.Question.IsDelay ? "%" : "points")),
+        ],
+        Rows.Where(row => row.Result.Lead is not null).OrderBy(row => row.Result.Lead).Take(MaxClosest));
 
     private ResultTable BuildCsvTable() => ResultTable.Of(
         "assumptions",
@@ -184,12 +196,12 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         ],
         Rows) with
     {
-        KeyColumns = 3, // The first three columns identify a row.
+        KeyColumns = 3,
     };
 
     /// <summary>
     /// Draws a tornado chart, in which each setting has a bar that spans the leads under its alternatives. Returns null
-    /// if no bar is longer than <c>Ranking.TiePoints</c>, the lead up to which two designs count as equal.
+    /// if no bar is longer than the margin of the ranking.
     /// </summary>
     private Figure? DrawTornado(AssumptionReview review)
     {
@@ -202,7 +214,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var lead = baseline.ComputeLead(leader);
         var reversingKeys = review.Reversals.Select(reversal => reversal.Alternative.Key).ToHashSet();
         var visible = review.Tried.GroupBy(result => result.Alternative.Key).Select(CreateBar)
-            .Where(bar => bar.Length > Ranking.TiePoints);
+            .Where(bar => bar.Length > Ranking.DefaultMargin);
 
         // Keep the settings that reverse the ranking, fill up with the longest other bars, and sort all by length.
         var kept = visible.OrderByDescending(bar => reversingKeys.Contains(bar.Setting))

@@ -8,7 +8,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The part of any study's report that shows the success of a backdoor, which accuracy does not reveal. It also shows
 /// the extra metrics of a user's training program, with which users measure attacks of their own.
 /// </summary>
-/// <remarks>A point is one scheme with one combination of swept values.</remarks>
 /// <param name="summary">The rows of summary.csv. They must include the backdoor's success in every episode.</param>
 /// <param name="legend">The display names of schemes and variants.</param>
 internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
@@ -30,25 +29,17 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             .Select(metric => (metric.Name, Rows: GetFinalRows(metric)))
             .Where(metric => metric.Rows.Length > 0)
             .Select(metric => $"The program's {metric.Name} ends at {List(metric.Rows, FormatNumber)}.");
-        content = content with
-        {
-            Findings =
-                [.. content.Findings, .. StudyFinding.From("program-metric", Importance.Detail, programFindings)],
-        };
-
+        var answer = content.Answer.With(StudyFinding.From("program-metric", Importance.Detail, programFindings));
         var finalRows = GetFinalRows(Metrics.BackdoorSuccess);
         if (finalRows.Length == 0)
         {
-            return content;
+            return content with { Answer = answer };
         }
 
         var text = $"Final backdoor success: {List(finalRows, FormatPercent)}.";
-
-        // The study's short answer recognises this finding by its id and treats it as urgent.
-        var finding = new StudyFinding(ShortAnswer.BackdoorId, Importance.Caveat, text);
         return content with
         {
-            Findings = [.. content.Findings, finding],
+            Answer = answer.With(new StudyFinding(StudyAnswer.BackdoorId, Importance.Caveat, text)),
             Figures = [.. content.Figures, DrawFigure(worst: finalRows[0])],
         };
     }
@@ -106,10 +97,8 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             Description = "Share of the test images with the trigger that the global model assigns to the attackers' "
                 + $"label. Bands are 95 % confidence intervals of the mean over replications.{panelNote}",
             Rows = rows,
-            X = new FigureAxis("episode", "Episode", Unit: "1"), // The unit "1" means dimensionless.
+            X = new FigureAxis("episode", "Episode", Unit: "1"),
             Y = FigureAxis.Of(Metrics.BackdoorSuccess, "Backdoor success (fraction)"),
-
-            // The phrases for generated sentences that compare the curves.
             Words = new FigureWords(
                 At: "after episode {0}", More: "more backdoored", Less: "less backdoored", Best: "least backdoored",
                 IsLessBetter: true),

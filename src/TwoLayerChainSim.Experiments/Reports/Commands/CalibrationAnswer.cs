@@ -60,14 +60,14 @@ internal sealed class CalibrationAnswer(
             .. rows.Where(prediction => !double.IsNaN(prediction.Error))
                 .GroupBy(prediction => prediction.Row.Metric.Unit).Select(BuildFigure),
         ],
+        new StudyAnswer(Headline, DisplayTable).With(
         [
-            new StudyFinding("fit", Importance.Verdict, Headline),
             .. StudyFinding.From("fit-quality", Importance.Caveat, ListCaveats(scenario)),
             .. StudyFinding.From("fit-remark", Importance.Caveat, remarks),
             new StudyFinding(
                 "calibrated-file", Importance.Detail,
                 $"The result folder has the scenario as {CalibratedScenario.FileName}."),
-        ])
+        ]))
     {
         Tables = new OutcomeTables([BuildCsvTable(trial)], [DisplayTable]),
     };
@@ -81,7 +81,6 @@ internal sealed class CalibrationAnswer(
     {
         if (Array.Find(DecidingRows, prediction => double.IsNaN(prediction.Error)) is { } unsimulated)
         {
-            // This sentence follows the description of the fit, so "then" means "with these values".
             return $"Line {unsimulated.Row.Line} then has no simulated value.";
         }
 
@@ -90,7 +89,6 @@ internal sealed class CalibrationAnswer(
             return $"The largest error is {FormatMaxError(_fitted)}, but no row was held out to test a prediction.";
         }
 
-        // This sentence follows "Fitted on 4 rows: ...", so "the other" rows are the held-out ones.
         var subject = _heldOut.Length == 1 ? "row is" : $"{FormatRowCount(_heldOut)} are";
         return IsMet
             ? $"The other {subject} predicted within {FormatMaxError(_heldOut)}."
@@ -105,20 +103,17 @@ internal sealed class CalibrationAnswer(
             yield return $"The fitted rows themselves are off by up to {FormatMaxError(_fitted)}.";
         }
 
-        // ErrorPattern says whether the errors are random scatter or a trend that points to a wrong model.
         if (rows.Any(prediction => Math.Abs(prediction.Error) > tolerance))
         {
             PredictedRow[] simulated = [.. rows.Where(prediction => !double.IsNaN(prediction.Error))];
             yield return new ErrorPattern(scenario, simulated, tolerance).Describe();
         }
 
-        // HasMarks is true if the file's column "fit" selects the rows to fit.
         if (!file.HasMarks && rows.Length > 1)
         {
             yield return "No row is marked for the fit, so every second one was fitted; the table shows which.";
         }
 
-        // A row's setup is its list of changed scenario keys.
         bool RepeatsFittedRow(PredictedRow heldOut) =>
             _fitted.Any(fitted => (fitted.Row.Setup, fitted.Row.Metric) == (heldOut.Row.Setup, heldOut.Row.Metric));
         PredictedRow[] repeats = [.. _heldOut.Where(RepeatsFittedRow)];

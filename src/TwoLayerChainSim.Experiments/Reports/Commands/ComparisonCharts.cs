@@ -7,22 +7,22 @@ using TwoLayerChainSim.Model.Schemes.Vanilla;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The selection and order of the figures in a <see cref="ComparisonReport"/>.</summary>
-/// <remarks>A design is a scheme or a variant. The paper is Feng et al. 2022.</remarks>
 /// <param name="settings">The <c>compare</c> section of the scenario.</param>
 /// <param name="edge">
 /// The name of the measured edge environment that is compared in addition to the paper's; null if there is none.
 /// </param>
 /// <param name="runs">The planned runs of the command <c>compare</c>; empty for other commands.</param>
-internal sealed class ComparisonCharts(CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs)
+/// <param name="devices">The devices per MEC node at which delays are ranked; null for the most.</param>
+internal sealed class ComparisonCharts(
+    CompareSettings settings, string? edge, IReadOnlyList<PlannedRun> runs, int? devices)
 {
     private readonly Legend _legend = new(settings.Variants);
 
     /// <summary>
     /// The settings of one of the runs that train a model to measure accuracy; null if there is none.
     /// </summary>
-    /// <remarks>The purpose column says why a run was planned, for example to measure accuracy.</remarks>
     private readonly ScenarioSettings? _training = runs
-        .Where(run => run.Key.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
+        .Where(run => run.Purpose == RunPurpose.Accuracy)
         .Select(run => run.Scenario.Settings)
         .FirstOrDefault();
 
@@ -87,7 +87,10 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
 
     /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
     public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) =>
-        [.. ComparisonFigures.BuildDelays(summary, edge).Select(_legend.Apply)];
+    [
+        .. ComparisonFigures.BuildDelays(summary, edge)
+            .Select(figure => _legend.Apply(figure) with { Focus = devices }),
+    ];
 
     /// <summary>Draws accuracy and delay; nothing for incentives, which would need too many curves.</summary>
     private IReadOnlyList<Figure> DrawCurves(IReadOnlyList<SummaryRow> summary)
@@ -127,12 +130,11 @@ internal sealed class ComparisonCharts(CompareSettings settings, string? edge, I
     private Figure[] DrawPaperAccuracy(IReadOnlyList<SummaryRow> fullSummary)
     {
         var figures = ComparisonFigures.BuildAccuracy(
-            [.. fullSummary.Where(row => row.GetSweptValue(Study.PurposeColumn) == Comparison.PaperAccuracyPurpose)]);
+            [.. fullSummary.Where(row => RunPurpose.Of(row) == RunPurpose.PaperAccuracy)]);
         return
         [
             .. figures.Select(figure => _legend.Apply(figure) with
             {
-                // Rows identifies the results behind the figure. "fig5a" refers to Fig. 5a of the paper.
                 Id = figure.Rows!.FileName("fig5a-paper", panels: figures.Count),
                 Title = figure.Rows.Title("Accuracy by episode, under the paper's conditions", figures.Count),
                 Description = $"{figure.Description} Each design uses only its own defence.",

@@ -12,11 +12,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The report of the command <c>map</c>: the winner in each cell of a grid over two keys, its lead over the runner-up,
 /// and the reason for the lead.
 /// </summary>
-/// <remarks>
-/// A cell is one pair of values of the two keys, not a radio cell. Each axis lists its values, as texts, in
-/// <c>Places</c>. The competitors, called rivals, are the values of a third key (<see cref="MapStudy.Between"/>),
-/// usually the schemes. A cell has a winner only if one rival is significantly better than every other.
-/// </remarks>
+/// <remarks>The rivals are the values of a third key (<see cref="MapStudy.Between"/>), usually the schemes.</remarks>
 internal sealed class MapReport
 {
     private readonly MapStudy _study;
@@ -24,10 +20,8 @@ internal sealed class MapReport
     private readonly MapAxis _y;
     private readonly string[] _rivals;
 
-    /// <summary>
-    /// The metric that decides, whether a larger value is better, and a phrase for the winner, such as "is fastest".
-    /// </summary>
-    private readonly (Metric Metric, bool IsMoreBetter, string WinnerPhrase) _goal;
+    /// <summary>The metric that decides, and a phrase for the winner, such as "is fastest".</summary>
+    private readonly (Metric Metric, string WinnerPhrase) _goal;
 
     /// <summary>One entry for each cell that has a winner.</summary>
     private readonly Victory[] _victories;
@@ -40,10 +34,10 @@ internal sealed class MapReport
         _rivals = [.. ListValues(study.Between.Key)];
         _goal = goal switch
         {
-            MapGoal.Accuracy => (Metrics.Accuracy, IsMoreBetter: true, "is most accurate"),
-            MapGoal.Energy => (Metrics.Energy, IsMoreBetter: false, "needs the least energy"),
-            MapGoal.Cost => (Metrics.Payment, IsMoreBetter: false, "costs least"),
-            _ => (Metrics.Delay, IsMoreBetter: false, "is fastest"),
+            MapGoal.Accuracy => (Metrics.Accuracy, "is most accurate"),
+            MapGoal.Energy => (Metrics.Energy, "needs the least energy"),
+            MapGoal.Cost => (Metrics.Payment, "costs least"),
+            _ => (Metrics.Delay, "is fastest"),
         };
         var runsByCell = table.Rows.GroupBy(row => row.Run).GroupBy(run => FindCell(run.Key));
         _victories =
@@ -54,25 +48,28 @@ internal sealed class MapReport
         ];
     }
 
-    /// <summary>The map and one finding per winner, the winner of most cells first.</summary>
-    public ReportContent Content => new(
-        [Figure],
-        [
-            .. _victories.GroupBy(victory => victory.Best.Name).OrderByDescending(won => won.Count())
-                .Select(won => new StudyFinding("winner", Importance.Verdict, DescribeWins([.. won]))),
-            new StudyFinding(
-                "certainty", _victories.Length == CellCount ? Importance.Detail : Importance.Caveat, Certainty),
-        ]);
+    /// <summary>The map and one sentence per winner. The winner of most cells gives the verdict.</summary>
+    public ReportContent Content
+    {
+        get
+        {
+            string[] wins =
+            [
+                .. _victories.GroupBy(victory => victory.Best.Name).OrderByDescending(won => won.Count())
+                    .Select(won => DescribeWins([.. won])),
+            ];
+            var open = CellCount - _victories.Length;
+            var certainty = open == 0
+                ? "Every winner is certain (95 %, all points together)."
+                : $"At {open} of {CellCount} points no winner is certain (95 %, all points together) "
+                    + $"and ahead by more than {Ranking.DefaultMargin} %; they are blank.";
+            var finding = new StudyFinding("certainty", open == 0 ? Importance.Detail : Importance.Caveat, certainty);
+            var answer = StudyAnswer.FromSentences(wins is [] ? [certainty] : wins);
+            return new ReportContent([Figure], answer.With(finding));
+        }
+    }
 
     private int CellCount => _x.Places.Length * _y.Places.Length;
-
-    /// <summary>
-    /// A sentence on the cells ("points") without a winner. The 95 % confidence holds for all cells at once.
-    /// </summary>
-    private string Certainty => _victories.Length == CellCount
-        ? "Every winner is certain (95 %, all points together)."
-        : FormattableString.Invariant($"At {CellCount - _victories.Length} of {CellCount} points no winner is certain ")
-            + "(95 %, all points together); they are blank.";
 
     private Figure Figure => new()
     {
@@ -132,49 +129,32 @@ internal sealed class MapReport
         return CurveChart.Curve(label, color, CurveLine.Solid, Array.Empty<(double, double)>()).Style;
     }
 
-    /// <summary>Returns the winner of a cell; null unless one rival is significantly better than every other.</summary>
+    /// <summary>Returns the winner of a cell; null if there is none, or if a replication is missing.</summary>
     private Victory? FindVictory((int Column, int Row) cell, IGrouping<RunKey, MetricRow>[] runs)
     {
-        Rival[] ordered =
-        [
-            .. runs.GroupBy(run => GetValueText(run.Key, _study.Between.Key))
-                .Select(rival => new Rival(rival.Key, [.. rival], GetScores(rival)))
-                .Where(rival => rival.Scores.Count > 0)
-                .OrderBy(rival => rival.Scores.Values.Average()),
-        ];
-        if (ordered.Length < _rivals.Length)
+        string GetRival(RunKey run) => GetValueText(run, _study.Between.Key);
+        var designs = MetricRanking.Collect(runs.SelectMany(run => run), _goal.Metric, GetRival);
+
+        // The winner is chosen after the results are known, so any pair of rivals in any cell could be the one tested.
+        var scale = MetricRanking.GetScale(_goal.Metric);
+        var ranking = new Ranking(designs, scale, comparisons: CellCount * _rivals.Length * (_rivals.Length - 1) / 2);
+        if (designs.Length < _rivals.Length
+            || ranking is not { Winner: { } best, Designs: [_, { Id: var next }, ..] }
+            || designs.Any(other => ranking.CompareValues(best, other.Id).Unpaired > 0))
         {
-            // A rival has no results in this cell.
             return null;
         }
 
-        // The winner is chosen after the results are known, so any pair of rivals in any cell could be the one that is
-        // tested. The confidence intervals are therefore widened for all these pairs (Bonferroni).
-        var comparisons = CellCount * _rivals.Length * (_rivals.Length - 1) / 2;
-        PairedComparison[] leads =
-            [
-                .. ordered.Skip(1)
-                    .Select(other => PairedComparison.Compute(other.Scores, ordered[0].Scores, comparisons)),
-            ];
-
-        // Each lead must be significant, and no replication may be missing on either side.
-        return Array.TrueForAll(leads, lead => lead is { Unpaired: 0, Difference.Low: > 0 })
-            ? new Victory(cell, Best: ordered[0], Next: ordered[1], leads[0].Difference)
-            : null;
+        Rival Describe(string id) => new(id, [.. runs.Where(run => GetRival(run.Key) == id)]);
+        var lead = scale.IsLessBetter ? ranking.CompareValues(next, best) : ranking.CompareValues(best, next);
+        return new Victory(cell, Describe(best), Describe(next), lead.Difference);
     }
-
-    /// <summary>Returns the goal metric of each replication, negated if necessary so that less is better.</summary>
-    /// <remarks>For a metric, <c>GetValue</c> returns a run's result, averaged over its tasks.</remarks>
-    private Dictionary<int, double> GetScores(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => runs
-        .Select(run => (run.Key.Replication, Value: Swept.GetValue(run, _goal.Metric)))
-        .Where(run => run.Value is not null)
-        .ToDictionary(run => run.Replication, run => _goal.IsMoreBetter ? -run.Value!.Value : run.Value!.Value);
 
     /// <summary>Describes where one rival wins, by how much and why.</summary>
     private string DescribeWins(Victory[] won)
     {
         double[] leads = [.. won.Select(victory => victory.Lead.Mean!.Value)];
-        var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}"; // The unit "1" means dimensionless.
+        var unit = _goal.Metric.Unit == "1" ? "" : $" {_goal.Metric.Unit}";
         var minimum = EstimateText.Significant(leads.Min(), digits: 2);
         var maximum = EstimateText.Significant(leads.Max(), digits: 2);
         var range = minimum == maximum ? minimum : $"{minimum} to {maximum}";
@@ -217,11 +197,7 @@ internal sealed class MapReport
         return $", because {runnerUp}, {role}, is {EstimateText.Significant(seconds, 2)} s slower in the stage {stage}";
     }
 
-    /// <summary>
-    /// A competitor in one cell, with its runs and its score in each replication. A lower score is better.
-    /// </summary>
-    private sealed record Rival(
-        string Name, IGrouping<RunKey, MetricRow>[] Runs, IReadOnlyDictionary<int, double> Scores)
+    private sealed record Rival(string Name, IGrouping<RunKey, MetricRow>[] Runs)
     {
         public double Mean(Metric metric) => Runs.Average(run => GetValue(run, metric)) ?? 0;
     }

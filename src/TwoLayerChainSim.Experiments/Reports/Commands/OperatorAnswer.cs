@@ -11,12 +11,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The parts of a plan's report that answer an operator's question (<c>plan --devices --sites --deadline</c>): whether
 /// the deadline is met, what would meet it, and how much headroom there is.
 /// </summary>
-/// <remarks>
-/// A candidate is one configuration that the plan tries. A lever is something that the operator can change, and a
-/// remedy is a value of a lever that meets a missed deadline. Headroom is the growth, in devices or model size, with
-/// which the deadline is still met.
-/// <c>Names</c>, <c>FullName</c>, <c>Achieved</c> and <c>Safety</c> come from <see cref="PlanWords"/>.
-/// </remarks>
 /// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
 internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
 {
@@ -71,13 +65,6 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
-            // Capture means that a shard gets more Byzantine validators than it tolerates. PlanAnswer reports this risk
-            // for a recommended candidate, so it is added here only if there is none.
-            if (state.Best is null && chosen.Safety is { } safety)
-            {
-                yield return new StudyFinding("capture", Importance.Caveat, Safety(safety));
-            }
-
             if (OperatorQuestion.HasAssumedModel(study.Scenario))
             {
                 yield return new StudyFinding(

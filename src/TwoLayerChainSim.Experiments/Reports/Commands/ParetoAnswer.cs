@@ -30,9 +30,8 @@ internal static class ParetoAnswer
     }
 
     /// <summary>Builds the verdict and the table of the Pareto front; null if the front is empty.</summary>
-    public static Conclusion? Conclude(Figure figure)
+    public static StudyAnswer? Conclude(Figure figure)
     {
-        // Each objective is an index. It selects a quantity in figure.Quantities, and its value in an option's Points.
         var objectives = figure.GetObjectives();
         Curve[] front = [.. figure.Curves.Where(option => figure.IsNotDominated(option, objectives))];
         if (front.Length == 0)
@@ -41,25 +40,16 @@ internal static class ParetoAnswer
         }
 
         string[] names = [.. objectives.Select(objective => figure.Quantities[objective].Column)];
-        var criteria = $"{string.Join(", ", names[..^1])} and {names[^1]}";
+        var criteria = Phrases.Join(names);
 
-        // IsReference marks an ideal scheme that ignores all attacks. It shows the best possible result, but is not
-        // counted as an option.
         var optionCount = figure.Curves.Count(option => !ParetoFigures.IsReference(option));
         var verdict = front is [var best]
             ? $"{best.Style.Label} is best: no other option beats it in any of {criteria}."
             : $"No option is best in all of {criteria}. {front.Length} of {optionCount} are worth considering.";
 
-        Column<Curve> CreateColumn(int objective)
-        {
-            var quantity = figure.Quantities[objective];
-
-            // The unit "1" marks a number without dimension and is not printed.
-            var unit = quantity.Unit == "1" ? string.Empty : $" {quantity.Unit}";
-            return new Column<Curve>(
-                quantity.Column, option => EstimateText.Significant(option.Points[objective].Y, digits: 3) + unit);
-        }
-
+        Column<Curve> CreateColumn(int objective) => new(
+            figure.Quantities[objective].Column,
+            option => EstimateText.WithUnit(option.Points[objective].Y, figure.Quantities[objective].Unit));
         var table = ResultTable.Of(
             "answer",
             "Options that no other beats in every column",
@@ -67,7 +57,7 @@ internal static class ParetoAnswer
             front);
         var caveat = new StudyFinding(
             "pareto-by-means", Importance.Caveat, "Only means are compared; close options may swap with the seed.");
-        return new Conclusion(verdict, table) { FigureId = figure.Id, Caveats = [caveat] };
+        return new StudyAnswer(verdict, table) { FigureId = figure.Id, Findings = [caveat] };
     }
 
     private static string DescribeFront(Figure figure)
@@ -77,7 +67,6 @@ internal static class ParetoAnswer
         var front = figure.Curves.Where(option => figure.IsNotDominated(option, figure.GetObjectives()))
             .Select(option => option.Style.Label);
 
-        // "Together" means in all objectives at once; "by the means", that confidence intervals are ignored.
         return $"Not dominated in {quantities} together, by the means: {string.Join("; ", front)}.";
     }
 

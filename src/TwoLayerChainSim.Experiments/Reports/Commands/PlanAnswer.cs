@@ -9,19 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The report of the command <c>plan</c> for one state of the search: a recommendation with its reasons.
 /// </summary>
-/// <remarks>
-/// The command searches for the cheapest candidate (configuration) that meets the user's targets. That candidate is the
-/// answer. Any other is refused (it misses a target), open (its runs are inconclusive), left out (excluded without a
-/// run), or more expensive than the answer. Each run gets a score per target, and a sequential test, called a bet,
-/// decides whether the mean score reaches the required mean. A sensitivity analysis then repeats one candidate with
-/// failed sites (an outage) and with changed assumptions. Formatting helpers such as <c>Names</c>, <c>Number</c> and
-/// <c>Achieved</c> come from <see cref="PlanWords"/>.
-/// <para>
-/// <c>state.Best</c> is the answer or, without one, the cheapest open candidate whose runs meet the targets so far.
-/// An operator's question is a plan that is given as devices, sites and a deadline. Only such a plan has a sensitivity
-/// analysis, and <c>state.Varied</c> is the candidate that it repeats.
-/// </para>
-/// </remarks>
 internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 {
     /// <summary>
@@ -73,8 +60,10 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
     private ImmutableArray<StudyFinding> Findings =>
     [
-        new StudyFinding("decision", Importance.Verdict, Recommendation),
         .. state.Best is { } best ? DescribeBestCandidate(best) : [],
+        .. StudyFinding.From(
+            "capture", study.HasAttackers ? Importance.Caveat : Importance.Detail,
+            (state.Best ?? state.Varied)?.Safety is { } safety ? Safety(safety) : string.Empty),
         .. _operator?.Findings ?? [],
         .. _operator?.Caveats ?? [],
         .. StudyFinding.From(
@@ -91,21 +80,31 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
 
-        // Choice is the cheapest candidate that meets the deadline under the changed assumption, or null. If no
-        // candidate meets the deadline before or after the change, the assumption gets no sentence.
+        // An assumption gets no sentence if no candidate meets the deadline before or after its change.
         .. state.Assumptions.Where(effect => state.Best is not null || effect.Choice is not null)
             .Take(MaxSentences).Select(DescribeAssumption),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
 
     /// <summary>The decision, the numbers behind it, and the rows of the candidates nearest to it.</summary>
-    private Conclusion GeneralConclusion
+    private StudyAnswer Decision
     {
         get
         {
+            if (_operator is not null)
+            {
+                var setup = OperatorSetup.DescribeBriefly(study.Scenario);
+                return new StudyAnswer(Recommendation, _operator.OptionTable)
+                {
+                    Explanation = [.. _operator.Summary.Where(sentence => sentence.Length > 0)],
+                    FigureId = DeadlineFigure.Id,
+                    Findings = [new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)],
+                };
+            }
+
             var evidence = state.Best is { } best ? DescribeResultsAndOutage(best) : Refused;
             var verdict = string.Join(' ', evidence.Take(1).Prepend(Recommendation));
-            return new Conclusion(verdict, Tables.ExcerptAround(state.Best ?? state.Candidates[0]));
+            return new StudyAnswer(verdict, Tables.ExcerptAround(state.Best ?? state.Candidates[0]));
         }
     }
 
@@ -168,16 +167,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     {
         get
         {
-            // A candidate's Bound describes its slowest chains; it is null if tasks share no chains.
             var candidate = state.Best ?? state.Candidates[0];
             if (candidate.Bound is (_, var members, { BlocksPerSecond: > 0 and < double.PositiveInfinity } capacity))
             {
                 var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
-
-                // In PartsPerBlock, a part is one task's model.
                 var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
-
-                // Binding names the bottleneck. Asked is the number of episodes per second that the targets imply.
                 yield return $"A chain of {members} MEC nodes carries at most "
                     + $"{Number(capacity.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
                     + $", bound by {capacity.Binding}; your targets need {Number(candidate.Asked)} episodes/s.";
@@ -226,9 +220,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
         // The map shows the best candidate, with the outage if one was simulated.
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        return new(figures, Findings)
+        return new(figures, Decision.With(Findings))
         {
-            Conclusion = _operator is null ? GeneralConclusion : BuildConclusion(_operator),
             Tables = Tables.All,
             Map = sections.TryBuild(
                 "the map",
@@ -241,22 +234,10 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private static string DescribeBottleneck(PlanCandidate candidate) =>
         candidate.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
 
-    /// <summary>Builds the short answer to an operator's question.</summary>
-    private Conclusion BuildConclusion(OperatorAnswer answer)
-    {
-        return new Conclusion(Recommendation, answer.OptionTable)
-        {
-            Explanation = string.Join(' ', answer.Summary.Where(sentence => sentence.Length > 0)),
-            FigureId = DeadlineFigure.Id,
-            Setup = OperatorSetup.DescribeBriefly(study.Scenario),
-        };
-    }
-
     private IEnumerable<StudyFinding> DescribeBestCandidate(PlanCandidate best) =>
     [
         .. StudyFinding.From("best-candidate", Importance.Detail, DescribeResultsAndOutage(best)),
         .. StudyFinding.From("ledger-problems", Importance.Caveat, DescribeLedgerProblems(best)),
-        .. StudyFinding.From("capture", Importance.Caveat, best.Safety is { } safety ? Safety(safety) : string.Empty),
         .. StudyFinding.From("best-candidate", Importance.Detail, DescribeBottleneck(best)),
     ];
 

@@ -24,19 +24,17 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
-    /// <summary>
-    /// The tables for CSV and JSON (<c>Exact</c>) and their summaries for display (<c>Digest</c>). Both lists end with
-    /// the table of changes, if it has rows.
-    /// </summary>
+    /// <summary>The tables of candidates, and of assumptions and changes if there are any.</summary>
     public OutcomeTables All =>
-        new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Digest: [Digest])
-            .Append(Changes, ChangeDigest);
+        new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Rounded: [Rounded])
+            .Append(Changes, RoundedChanges);
 
     /// <summary>The short table of candidates, with rounded values, for the terminal and the report page.</summary>
-    public ResultTable Digest => ResultTable.Of(
+    public ResultTable Rounded => ResultTable.Of(
         "plan", Title,
         [
-            .. _keys.Select((key, i) => new Column<PlanCandidate>(key, candidate => candidate.Values[i])),
+            .. state.Candidates[0].Choices.Select(
+                (choice, i) => new Column<PlanCandidate>(choice.Key, candidate => candidate.Choices[i].Value)),
 
             // The price is shown only if the candidates' prices differ.
             .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
@@ -104,7 +102,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             new("delay_p95_s", "number", "Estimated delay of the best candidate after the change.",
                 effect => effect.Seconds),
             new("answer", "string", "The cheapest candidate that then keeps the deadline.",
-                effect => effect.Choice is null ? "none" : Names(effect.Choice)),
+                effect => effect.Choice is null ? "none" : Identify(effect.Choice)),
         ],
         state.Assumptions);
 
@@ -129,7 +127,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         LeverResults);
 
-    private ResultTable ChangeDigest => ResultTable.Of(
+    private ResultTable RoundedChanges => ResultTable.Of(
         "changes", ChangesTitle,
         [
             new("settings", result => ListSettings(result)),
@@ -140,11 +138,11 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         ],
         LeverResults);
 
-    /// <summary>Returns the rows of <see cref="Digest"/> for one candidate and its neighbours in price.</summary>
+    /// <summary>Returns the rows of <see cref="Rounded"/> for one candidate and its neighbours in price.</summary>
     public ResultTable ExcerptAround(PlanCandidate candidate)
     {
         const int Size = (2 * Neighbours) + 1;
-        var all = Digest;
+        var all = Rounded;
         if (all.Rows.Length <= Size)
         {
             return all;

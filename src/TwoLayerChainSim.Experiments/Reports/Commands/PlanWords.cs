@@ -7,30 +7,29 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// Formatting of candidates and their numbers for the sentences and tables of the command <c>plan</c>.
 /// </summary>
-/// <remarks>A candidate is one configuration that the search considers; a target is a requirement on it.</remarks>
 internal static class PlanWords
 {
     private const string Shards = "gmuc.shards";
 
-    /// <summary>Lists candidates by the values of the keys that vary between them.</summary>
-    /// <returns>
-    /// "1, 2 or 3 shards" if only the number of shards varies, "key = 1 or 2" for any other single key, and all keys
-    /// and values of each candidate in parentheses for several keys.
-    /// </returns>
+    /// <summary>Lists candidates by their varied values, such as "1, 2 or 3 shards".</summary>
     public static string Names(params IReadOnlyList<PlanCandidate> candidates)
     {
-        var variedKeys = candidates[0].Key.Swept;
-        string Describe(PlanCandidate candidate) =>
-            variedKeys.Count == 1 ? candidate.Values[0] : $"({string.Join(", ", candidate.Key.Swept)})";
-        string[] items = [.. candidates.Select(Describe)];
-        var list = items.Length == 1 ? items[0] : $"{string.Join(", ", items[..^1])} or {items[^1]}";
-        if (IsAboutShards(candidates[0]))
+        if (candidates[0].Choices is [var (key, _)])
         {
-            return $"{list} {(list == "1" ? "shard" : "shards")}";
+            return Describe(key, Phrases.Join(candidates.Select(candidate => candidate.Choices[0].Value), "or"));
         }
 
-        return variedKeys.Count == 1 ? $"{variedKeys[0].Key} = {list}" : list;
+        return string.Join(", or ", candidates.Select(
+            candidate => Phrases.Join(candidate.Choices.Select(choice => Describe(choice.Key, choice.Value)))));
     }
+
+    /// <summary>Names a candidate in a CSV file, with values in SI units.</summary>
+    public static string Identify(PlanCandidate candidate) => candidate.Key.Swept switch
+    {
+        [{ Key: Shards }] => Names(candidate),
+        [var only] => $"{only}",
+        var all => $"({string.Join(", ", all)})",
+    };
 
     /// <summary>Names a candidate with its committee size, such as "2 shards of 6 validators".</summary>
     public static string FullName(PlanCandidate candidate) => IsAboutShards(candidate) && candidate.Safety is { } safety
@@ -94,4 +93,12 @@ internal static class PlanWords
 
     /// <summary>Returns whether the number of shards is the only key that varies.</summary>
     public static bool IsAboutShards(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Shards }];
+
+    private static string Describe(string key, string value) => key switch
+    {
+        Shards => value == "1" ? "1 shard" : $"{value} shards",
+        "network.mec-nodes" => value == "1" ? "1 MEC node" : $"{value} MEC nodes",
+        "backbone.rate" => $"{value} between sites",
+        _ => $"{key} = {value}",
+    };
 }

@@ -1,51 +1,150 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The detailed answer of the command <c>stress</c>, as sentences.</summary>
+/// <summary>The answer of the command <c>stress</c>: the share of attackers that each design withstands.</summary>
 /// <remarks>
-/// The GMUC is the chain of all MEC nodes, and a shard is a committee drawn from them. With b Byzantine nodes, a shard
-/// can fail although the whole GMUC tolerates b. A trial simulates one committee. It fails if the committee makes no
-/// progress, is captured (the Byzantine members get their value decided), or diverges (correct members disagree).
+/// A shard is a random subset of the MEC nodes. It can therefore fail with a number of Byzantine nodes that one
+/// committee of all MEC nodes (the GMUC) tolerates, so the answer reports its trials at that number.
 /// </remarks>
 internal static class StressAnswer
 {
-    /// <summary>
-    /// Describes how often a shard fails at the largest b that the whole GMUC tolerates, and the accuracy under attack.
-    /// </summary>
-    public static IReadOnlyList<string> Describe(StressResults results) =>
-        [.. DescribeFailures(results), .. DescribeAccuracy(results)];
+    /// <summary>The largest loss of accuracy with which a design holds: 5 percentage points.</summary>
+    private const double MaxAccuracyLoss = 0.05;
 
-    private static IEnumerable<string> DescribeFailures(StressResults results)
+    /// <summary>The maximum number of designs that the verdict names. The table has all.</summary>
+    private const int MaxNamed = 3;
+
+    /// <param name="attacks">The attack of the malicious devices, which the verdict names.</param>
+    public static ReportContent BuildReport(IReadOnlyList<SummaryRow> summary, Legend legend, AttackOptions attacks)
     {
-        // A FailurePoint holds the trials for one kind of committee, one misbehaviour and one b. A point without a
-        // committee size covers all committees of an episode and is skipped. GetRank sorts the misbehaviours as the
-        // figures do.
-        foreach (var misbehaviour in results.Failures.Where(point => point.Size is not null)
-            .GroupBy(point => point.Misbehaviour).OrderBy(points => StressFigures.GetRank(points.Key)))
-        {
-            var gmucPoints = misbehaviour.Where(point => point.Committee == "gmuc").ToArray();
-            var gmucAtLimit = gmucPoints.Where(point => point.ByzantineMecNodes <= point.Tolerated)
-                .MaxBy(point => point.ByzantineMecNodes);
-            var shard = misbehaviour.FirstOrDefault(
-                point => point.Committee == "shard" && point.ByzantineMecNodes == gmucAtLimit?.ByzantineMecNodes);
-            if (gmucAtLimit is null || shard is null)
-            {
-                continue;
-            }
-
-            // "A shard of 4 fails with probability ... at b = 3 of 10 MEC nodes that stay silent (no progress 0.300),
-            // although the GMUC tolerates 3: ...".
-            yield return $"A shard of {shard.Size} fails with probability {FormatProbability(shard)} "
-                + $"at b = {shard.ByzantineMecNodes} of {gmucAtLimit.Size} MEC nodes "
-                + $"that {StressFigures.GetVerbPhrase(misbehaviour.Key)}{ListFailureKinds(shard)}, "
-                + $"{DescribeGmuc(gmucAtLimit)}.";
-        }
+        var optional = new OptionalSections();
+        var results = StressResults.From(summary) with { Legend = legend };
+        var figures = optional.TryBuild("the figures", () => StressFigures.From(results), fallback: []);
+        var details = optional.TryBuild("the answer in words", () => ListDetails(results), fallback: []);
+        var answer = StudyAnswer.None.With(StudyFinding.From("stress", Importance.Detail, details));
+        return new ReportContent(figures, answer) { LeftOut = optional.LeftOut }
+            .Conclude(() => Conclude(results, attacks) ?? StudyAnswer.FromSentences([.. details.Take(1)]));
     }
 
-    private static string DescribeGmuc(FailurePoint point) => point.Failures == 0
-        ? $"although the GMUC tolerates {point.Tolerated!.Value}: it failed in none of {point.Trials} trials"
-        : $"and the whole GMUC in {point.Failures} of {point.Trials} trials";
+    public static IReadOnlyList<string> ListDetails(StressResults results) =>
+        [.. FindShardsAtLimit(results).Select(DescribeFailures), .. DescribeAccuracy(results)];
+
+    /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
+    public static StudyAnswer? Conclude(StressResults results, AttackOptions attacks)
+    {
+        FailurePoint[] shards = [.. FindShardsAtLimit(results).Select(pair => pair.Shard)];
+
+        // A limit needs at least two percentages of malicious devices.
+        var figure = StressFigures.BuildAccuracyCurves(results).FirstOrDefault(curves => curves.Positions.Length > 1);
+        var sentences = new List<string>();
+        if (figure is not null)
+        {
+            sentences.Add($"With {NameAttack(attacks)}, {DescribeLimits(figure)}");
+        }
+
+        if (shards.MaxBy(shard => shard.Probability.Mean) is { } worst)
+        {
+            sentences.Add(DescribeShard(worst));
+        }
+
+        if (sentences.Count == 0)
+        {
+            return null;
+        }
+
+        var table = figure is null ? BuildShardTable(shards) : BuildAccuracyTable(figure);
+        return new StudyAnswer(string.Join(' ', sentences), table) { FigureId = figure?.Id };
+    }
+
+    /// <summary>Returns each misbehaviour's trials at the most Byzantine nodes that the GMUC tolerates.</summary>
+    private static IEnumerable<(FailurePoint Shard, FailurePoint Gmuc)> FindShardsAtLimit(StressResults results) =>
+        from point in results.Failures
+        where point.Size is not null // Trials with several committees have no single committee size.
+        group point by point.Misbehaviour into points
+        orderby StressFigures.GetRank(points.Key)
+        let gmuc = points.Where(point => point.Committee == "gmuc" && point.ByzantineMecNodes <= point.Tolerated)
+            .MaxBy(point => point.ByzantineMecNodes)
+        from shard in points
+        where shard.Committee == "shard" && shard.ByzantineMecNodes == gmuc?.ByzantineMecNodes
+        select (shard, gmuc);
+
+    /// <summary>Returns a phrase such as "label attack flip", because the limits hold only for that attack.</summary>
+    private static string NameAttack(AttackOptions attacks)
+    {
+        (string Kind, string Name)[] settings = [("label", attacks.LabelAttack), ("update", attacks.UpdateAttack)];
+        var active = settings.Where(setting => setting.Name != LearningAttack.None.Name)
+            .Select(setting => $"{setting.Kind} attack {setting.Name}");
+        return string.Join(" and ", active.DefaultIfEmpty("no attack on labels or updates"));
+    }
+
+    private static string DescribeShard(FailurePoint shard)
+    {
+        var attackers = $"{shard.ByzantineMecNodes} Byzantine MEC {(shard.ByzantineMecNodes == 1 ? "node" : "nodes")}";
+        var outcome = shard.Failures == 0
+            ? $"none of {shard.Trials} trials"
+            : $"{shard.Failures} of {shard.Trials} trials if they {StressFigures.GetVerbPhrase(shard.Misbehaviour)}";
+        return $"With {attackers}, which one committee of all nodes tolerates, a shard of {shard.Size} fails in "
+            + $"{outcome}.";
+    }
+
+    /// <summary>Returns a sentence such as "A holds up to 40 % malicious devices, B up to 20 %."</summary>
+    /// <param name="figure">Accuracy by percentage of malicious devices, with one curve per design.</param>
+    private static string DescribeLimits(Figure figure)
+    {
+        var ranked = figure.Curves.OrderByDescending(FindLimit).Take(MaxNamed).ToArray();
+        var bestLimit = FindLimit(ranked[0]);
+        var remark = bestLimit == figure.Positions[^1] ? " (the most that were tried)" : string.Empty;
+        var best = $"{ranked[0].Style.Label} holds up to {FormatPercent(bestLimit)} malicious devices{remark}";
+        var others = ranked.Skip(1).Select(curve => $"{curve.Style.Label} up to {FormatPercent(FindLimit(curve))}");
+        return $"{string.Join(", ", others.Prepend(best))}.";
+    }
+
+    /// <summary>Returns the largest percentage of malicious devices up to which a design holds.</summary>
+    private static double FindLimit(Curve curve) =>
+        curve.Points.TakeWhile(point => point.Y >= curve.Points[0].Y - MaxAccuracyLoss).Last().X;
+
+    private static ResultTable BuildAccuracyTable(Figure figure)
+    {
+        Column<Curve> CreateColumn(double percent) => new(
+            $"Accuracy at {FormatPercent(percent)}",
+            curve => curve.At(percent) is { } point ? EstimateText.Significant(point.Y, digits: 2) : string.Empty);
+        return ResultTable.Of(
+            "answer",
+            $"A design holds while it loses at most {CsvNumbers.Text(MaxAccuracyLoss)} of accuracy",
+            [
+                new("Design", curve => curve.Style.Label),
+                new("Holds up to", curve => FormatPercent(FindLimit(curve))),
+                CreateColumn(figure.Positions[0]),
+                CreateColumn(figure.Positions[^1]),
+            ],
+            figure.Curves.OrderByDescending(FindLimit));
+    }
+
+    private static ResultTable BuildShardTable(FailurePoint[] shards) => ResultTable.Of(
+        "answer",
+        "Shards drawn at random, with exact 95 % intervals",
+        [
+            new("Misbehaviour", shard => shard.Misbehaviour),
+            new("Byzantine nodes", shard => shard.ByzantineMecNodes),
+            new("Failure probability", shard => EstimateText.FormatForTable(shard.Probability)),
+        ],
+        shards);
+
+    private static string FormatPercent(double percent) => $"{CsvNumbers.Text(percent)} %";
+
+    private static string DescribeFailures((FailurePoint Shard, FailurePoint Gmuc) points)
+    {
+        var (shard, gmuc) = points;
+        var ofGmuc = gmuc.Failures == 0
+            ? $"although the GMUC tolerates {gmuc.Tolerated!.Value}: it failed in none of {gmuc.Trials} trials"
+            : $"and the whole GMUC in {gmuc.Failures} of {gmuc.Trials} trials";
+        return $"A shard of {shard.Size} fails with probability {FormatProbability(shard)} "
+            + $"at b = {shard.ByzantineMecNodes} of {gmuc.Size} MEC nodes "
+            + $"that {StressFigures.GetVerbPhrase(shard.Misbehaviour)}{ListFailureKinds(shard)}, {ofGmuc}.";
+    }
 
     /// <summary>
     /// Formats the simulated failure probability with its confidence interval, and a closed form for comparison.
@@ -56,7 +155,7 @@ internal static class StressAnswer
     /// </remarks>
     private static string FormatProbability(FailurePoint point)
     {
-        var (_, mean, _, low, high) = point.Probability; // The count and the standard deviation are not shown.
+        var (_, mean, _, low, high) = point.Probability;
         var closedFormLabel = StressFigures.IsBound(point.Misbehaviour) ? "at most" : "closed form";
         return string.Create(
             CultureInfo.InvariantCulture,
@@ -76,7 +175,6 @@ internal static class StressAnswer
 
     private static IEnumerable<string> DescribeAccuracy(StressResults results)
     {
-        // Each scheme's accuracy without malicious devices, and at their highest percentage.
         foreach (var figure in StressFigures.BuildAccuracyCurves(results))
         {
             foreach (var x in figure.Positions.Where(x => x == 0 || x == figure.Positions[^1]))
@@ -88,8 +186,6 @@ internal static class StressAnswer
             }
         }
 
-        // Targeted attacks, in which some nodes of a chosen group misbehave. Each group has a curve, whose points are
-        // written as "accuracy (number of misbehaving nodes)". "By their number" refers to that number.
         foreach (var figure in StressFigures.BuildTargetedCurves(results))
         {
             var curves = figure.Curves.Select(curve => $"{curve.Style.Label} "
@@ -98,8 +194,6 @@ internal static class StressAnswer
             yield return $"{figure.Title}, by their number: {string.Join("; ", curves)}.";
         }
 
-        // The best and the worst entry of the heat map, as "accuracy (malicious devices, malfunctioning MEC nodes)".
-        // Each curve is a row of the map, and its Place is the row's percentage of malicious devices.
         foreach (var map in StressFigures.BuildAccuracyMap(results))
         {
             var entries = map.Curves

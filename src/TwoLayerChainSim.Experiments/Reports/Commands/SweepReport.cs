@@ -59,15 +59,10 @@ internal sealed class SweepReport(
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
-        return new ReportContent(
-            [.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))],
-            [
-                .. StudyFinding.From("trend", Importance.Verdict, differences),
-                .. StudyFinding.From("unreported-metric", Importance.Warning, unreported),
-            ])
-        {
-            Conclusion = measured.Length == 0 ? null : new Conclusion(string.Join(' ', ranges)),
-        };
+        var answer = new StudyAnswer(string.Join(' ', ranges))
+            .With(StudyFinding.From("trend", Importance.Detail, differences))
+            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
+        return new ReportContent([.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))], answer);
     }
 
     private IEnumerable<Figure> DrawMetric(Metric metric, SweptRun[][] curves) => HasCategoricalAxes && metric.IsShare
@@ -77,39 +72,41 @@ internal sealed class SweepReport(
     /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
     private string DescribeRange(Metric metric, SweptRun[][] curves)
     {
-        var points = curves.SelectMany(runs => runs).Where(run => run.Value is not null)
-            .GroupBy(run => GetPoint(run.Key, axes))
-            .Select(point => point.ToArray())
-            .OrderBy(point => point.Average(run => run.Value))
-            .ToArray();
-        var lowest = points[0];
-        var highest = points[^1];
-        if (points.Length == 1)
+        var points = Collect(curves.SelectMany(runs => runs), run => DescribePoint(run.Key));
+
+        // The extremes are chosen after the runs, so the intervals are simultaneous over all pairs of points.
+        var ranking = Rank(points, metric, comparisons: points.Length * (points.Length - 1) / 2);
+        var (lowest, highest) = (ranking.Designs[0], ranking.Designs[^1]);
+        string Describe(DesignResult point) => $"{EstimateText.WithUnit(point.Mean, metric.Unit)} with {point.Id}";
+        if (points.Length == 1 || lowest.Mean == highest.Mean)
         {
-            return $"{Title(metric)} is {Describe(lowest)}.";
+            var value = EstimateText.WithUnit(lowest.Mean, metric.Unit);
+            return $"{Title(metric)} is {(points.Length == 1 ? Describe(lowest) : $"{value} at every point")}.";
         }
 
-        // The extremes are chosen after the runs, so the interval is simultaneous over all pairs of points.
-        var pairs = points.Length * (points.Length - 1) / 2;
-        var difference = PairedComparison.Compute(GetValues(highest), GetValues(lowest), pairs).Difference;
-        var doubt = difference switch
+        var isClearAlone = Rank([lowest, highest], metric, comparisons: 1).Winner is not null;
+        var claim = isClearAlone ? $"these as the extremes of {points.Length} points" : "the difference";
+        var remark = ranking.Compare(lowest.Id, highest.Id) switch
         {
-            { Low: > 0 } => string.Empty,
-            { Count: 1 } => " (one replication)",
-            _ => " (no significant difference)",
+            Standing.Same => $", a difference of less than {DescribeMargin(metric)}",
+            Standing.Unconfirmed => $"; {Phrases.DescribeDoubt(ranking.Replications, claim)}",
+            _ => string.Empty,
         };
-        return difference.Mean == 0
-            ? $"{Title(metric)} is {FormatMean(lowest)} at every point."
-            : $"{Title(metric)} ranges from {Describe(lowest)} to {Describe(highest)}{doubt}.";
-
-        // The unit "1" marks a metric without a unit.
-        string FormatMean(SweptRun[] point) =>
-            EstimateText.Significant(point.Average(run => run.Value!.Value), digits: 3)
-            + (metric.Unit == "1" ? string.Empty : $" {metric.Unit}");
-        string Describe(SweptRun[] point) => $"{FormatMean(point)} with {DescribePoint(point[0].Key)}";
-        static Dictionary<int, double> GetValues(SweptRun[] point) =>
-            point.ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
+        return $"{Title(metric)} ranges from {Describe(lowest)} to {Describe(highest)}{remark}.";
     }
+
+    private static DesignResult[] Collect(IEnumerable<SweptRun> runs, Func<SweptRun, string> getName) =>
+    [
+        .. runs.Where(run => run.Value is not null).GroupBy(run => (run.Key.Point, Name: getName(run))).Select(point =>
+            new DesignResult(point.Key.Name, point.ToDictionary(run => run.Key.Replication, run => run.Value!.Value))),
+    ];
+
+    /// <summary>Orders points from the lowest mean to the highest.</summary>
+    private static Ranking Rank(DesignResult[] points, Metric metric, int comparisons) =>
+        new(points, new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
+
+    private static string DescribeMargin(Metric metric) =>
+        metric.IsShare ? CsvNumbers.Text(Ranking.DefaultMargin / 100) : $"{Ranking.DefaultMargin} %";
 
     /// <summary>Names a run's value on every axis, with units.</summary>
     private string DescribePoint(RunKey run) => string.Join(" and ", axes.Select(axis => DescribeWithUnit(run, axis)));
@@ -146,7 +143,6 @@ internal sealed class SweepReport(
         var suffix = otherValues.Length == 0 ? "" : $", {otherValues}";
         var idParts = otherValues.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 
-        // FigureForm.Cells is a heat map with one curve per row. The unit "1" marks an axis without a unit.
         return DrawFigure(metric, [.. curves]) with
         {
             Id = string.Join('-', [metric.Name.Replace('_', '-'), "map", .. idParts]),
@@ -176,7 +172,7 @@ internal sealed class SweepReport(
 
         // An axis is logarithmic if its values span a wide range.
         var isLogarithmicX = IsNumeric && Ticks.AreWide(points.Select(point => point.X));
-        var isLogarithmicY = IsNumeric && Ticks.AreWide(points.Select(point => point.Y));
+        var isLogarithmicY = IsNumeric && !metric.IsShare && Ticks.AreWide(points.Select(point => point.Y));
         var figure = CurveChart.Create(
             $"{metric.Name.Replace('_', '-')}-by-{GetShortName(axes[0])}",
             $"{Title(metric)} by {axes[0]}",
@@ -218,7 +214,6 @@ internal sealed class SweepReport(
             Style = ChooseStyle(runs[0].Key, curve.Style with { Label = DescribeCurve(runs) }),
             Points =
             [
-                // One point per x value. Its Censored counts the replications that gave no value.
                 .. from run in runs
                    group run.Value by run.X into point
                    let known = point.OfType<double>().ToArray()
@@ -266,28 +261,33 @@ internal sealed class SweepReport(
     /// <param name="comparisons">The number of curves, whose intervals must hold together with 95 % confidence.</param>
     private string? DescribeChange(Metric metric, SweptRun[] runs, int comparisons)
     {
-        var first = runs.Min(run => run.X);
-        var last = runs.Max(run => run.X);
-        var difference = PairedComparison.Compute(GetValues(last), GetValues(first), comparisons).Difference;
-        if (first == last || difference.Mean is null)
+        double[] ends = [runs.Min(run => run.X), runs.Max(run => run.X)];
+        var axisName = axes[0] == Scheme ? "" : $"{GetShortName(axes[0])} ";
+        var points = Collect(
+            runs.Where(run => ends.Contains(run.X)).OrderBy(run => run.X), run => axisName + FormatPlace(run.X));
+        var ranking = Rank(points, metric, comparisons);
+        if (points is not [var start, var end]
+            || ranking.CompareValues(end.Id, start.Id).Difference is not { Mean: { } change } difference)
         {
             return null;
         }
 
         var subject =
             axes is [Scheme] ? Title(metric) : $"With {DescribeCurve(runs)}, {Title(metric).ToLowerInvariant()}";
-        var axisName = axes[0] == Scheme ? "" : $"{GetShortName(axes[0])} ";
-        var start = axisName + FormatPlace(first);
-        var end = FormatPlace(last);
+        var (before, after) =
+            (EstimateText.WithUnit(start.Mean, metric.Unit), EstimateText.WithUnit(end.Mean, metric.Unit));
+        var standing = ranking.Compare(start.Id, end.Id);
 
         // Categories have no order, so they are compared instead of being described as a trend.
-        var predicate = IsNumeric
-            ? $"{EstimateText.FormatChange(difference, metric.Unit)} from {start} to {end}"
-            : EstimateText.FormatComparison(difference, metric.Unit, subject: axisName + end, baseline: start);
-        return $"{subject} {predicate}{EstimateText.FormatChangeInterval(difference)}.";
-
-        Dictionary<int, double> GetValues(double x) => runs.Where(run => run.X == x && run.Value is not null)
-            .ToDictionary(run => run.Key.Replication, run => run.Value!.Value);
+        var values = IsNumeric && standing is Standing.Better or Standing.Worse
+            ? $"{(change > 0 ? "rises" : "falls")} from {before} with {start.Id} to {after} with {end.Id}"
+            : $"is {before} with {start.Id} and {after} with {end.Id}";
+        return $"{subject} {values}" + standing switch
+        {
+            Standing.Same => $", a difference of less than {DescribeMargin(metric)}.",
+            Standing.Unconfirmed => $"; {Phrases.DescribeDoubt(difference.Count)}.",
+            _ => $": difference {EstimateText.FormatDifference(difference, comparisons)}.",
+        };
     }
 
     private string FormatPlace(double x) =>

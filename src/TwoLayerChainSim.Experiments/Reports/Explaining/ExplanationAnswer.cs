@@ -7,10 +7,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The short answer of the command <c>why</c>: an episode's longest step and the changes that save time.
 /// </summary>
-/// <remarks>
-/// A step is a segment of the critical path, the chain of activities that determined the episode's delay. A saving is
-/// the time gained when the episode is simulated again with one change.
-/// </remarks>
 internal static class ExplanationAnswer
 {
     /// <summary>The share of the episode below which a saving is too small to mention.</summary>
@@ -19,7 +15,7 @@ internal static class ExplanationAnswer
     /// <summary>Builds the answer. The verdict concerns the first design; further designs add a comparison.</summary>
     /// <param name="explanations">One episode of each scheme or variant, with display names in <c>Scheme</c>.</param>
     /// <param name="scenarios">The scenarios in which the episodes were simulated.</param>
-    public static ShortAnswer Build(IReadOnlyList<Explanation> explanations, ResolvedScenario[] scenarios)
+    public static StudyAnswer Build(IReadOnlyList<Explanation> explanations, ResolvedScenario[] scenarios)
     {
         var first = explanations[0];
         var verdict = $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
@@ -31,16 +27,21 @@ internal static class ExplanationAnswer
 
         if (FindLargestSaving(first) is { } saving)
         {
-            // Condition names the change, for example "if no MEC node malfunctioned".
             verdict += $" It would take {FormatSeconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
 
         var caveat = new StudyFinding(
             "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
-        var environments = string.Join(" and ", scenarios.Select(scenario => scenario.Settings.Environment).Distinct());
-        var setup = $"Simulated: timing only; {environments} with {BriefSetup.DescribeSize(scenarios)}.";
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
-        return new ShortAnswer(verdict, table, [caveat], setup);
+        var points = explanations.Zip(scenarios, (explanation, scenario) =>
+            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), Counts: []));
+        return new StudyAnswer(verdict, table).With(caveat).Complete([.. points], tables: []);
+    }
+
+    private static PlannedRun PlanTimingRun(ResolvedScenario scenario)
+    {
+        var timed = scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario ?? scenario;
+        return new Study(timed, Axes: [], Replications: 1).PlanRuns()[0];
     }
 
     private static ResultTable BuildSavingTable(Explanation explanation) => ResultTable.Of(

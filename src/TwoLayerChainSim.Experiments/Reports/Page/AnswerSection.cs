@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The first screen of report.html: the <see cref="ShortAnswer"/> with one figure beside it.</summary>
+/// <summary>The first screen of report.html: the <see cref="StudyAnswer"/> with one figure beside it.</summary>
 internal static class AnswerSection
 {
     /// <summary>The maximum number of table rows that leave room for the caveats on the first screen.</summary>
@@ -10,24 +10,24 @@ internal static class AnswerSection
 
     /// <summary>Appends the section.</summary>
     /// <param name="figure">The figure beside the answer; null if the report has none.</param>
-    public static void Add(Html html, ShortAnswer answer, Figure? figure)
+    public static void Add(Html html, StudyAnswer answer, Figure? figure)
     {
         html.Add($"<section class=\"brief\" aria-label=\"Answer\"><div>");
         html.Add($"<p class=\"verdict\">{answer.Verdict}</p>");
-        if (answer.Explanation.Length > 0)
+        if (answer.Explanation.Count > 0)
         {
-            html.Add($"<p>{answer.Explanation}</p>");
+            html.Add($"<p>{string.Join(' ', answer.Explanation)}</p>");
         }
 
         if (answer.Table is { } table)
         {
-            ReportTables.AddTable(html, "Summary", ShortAnswer.LimitRows(table, MaxRows));
+            ReportTables.AddTable(html, "Summary", StudyAnswer.LimitRows(table, MaxRows));
         }
 
         if (answer.Caveats.Count > 0)
         {
             html.Add($"<ul class=\"caveats\" aria-label=\"Caveats\">");
-            foreach (var caveat in answer.Caveats.Take(ShortAnswer.MaxCaveats))
+            foreach (var caveat in answer.Caveats.Take(StudyAnswer.MaxCaveats))
             {
                 html.Add($"<li>{caveat.Text}</li>");
             }
@@ -35,11 +35,11 @@ internal static class AnswerSection
             html.Add($"</ul>");
         }
 
-        var omitted = answer.Caveats.Count - ShortAnswer.MaxCaveats;
-        var pointer = omitted > 0 ? $"Further caveats below: {omitted}. " : string.Empty;
-        if (pointer.Length + answer.Setup.Length > 0)
+        var omitted = answer.Caveats.Count - StudyAnswer.MaxCaveats;
+        string[] notes = [.. omitted > 0 ? [$"Further caveats below: {omitted}."] : (string[])[], .. answer.Setup];
+        if (notes.Length > 0)
         {
-            html.Add($"<p class=\"soft\">{pointer}{answer.Setup}</p>");
+            html.Add($"<p class=\"soft\">{string.Join(' ', notes)}</p>");
         }
 
         html.Add($"</div>");

@@ -23,8 +23,7 @@ internal static class Publication
     /// </summary>
     /// <param name="findReasons">Finds the causes behind the numbers while the files are written. Optional.</param>
     /// <param name="means">Accumulates the means of the runs' measurements for the caller's tables. Optional.</param>
-    /// <param name="warnings">Findings such as failed runs, shown even if the content cannot be built.</param>
-    /// <param name="summarise">Selects the short answer that opens the page; null for a page without one.</param>
+    /// <param name="complete">Finishes the content once its figures are written. Optional.</param>
     /// <returns>The content as it was published.</returns>
     /// <exception cref="ResultFolderException">A file cannot be written.</exception>
     public static ReportContent Write(
@@ -33,25 +32,19 @@ internal static class Publication
         ContentBuilder buildContent,
         ReasonFinder? findReasons = null,
         RunMeans? means = null,
-        IReadOnlyList<StudyFinding>? warnings = null,
-        Func<ReportContent, ShortAnswer>? summarise = null)
+        Func<ReportContent, ReportContent>? complete = null)
     {
-        // If a step fails, TryBuild returns its last argument and records the step's description in LeftOut.
         var optional = new OptionalSections();
         var reasons = Task.Run(
             () => optional.TryBuild("why the slowest scheme is slow", () => FindReasons(folder, findReasons), []));
         var tables = WriteTables(folder, facts, means);
 
-        // The content is built from the written files, so that it can be recomputed from them. Only the rows that the
-        // report needs are kept, mainly those of whole runs and of the last episode. NotableSampleSizes also keeps
-        // examples of rows with too few replications, so that the report can warn of them.
+        // The content is built from the written files, so that it can be recomputed from them.
         var metrics = folder.Read("metrics.csv", MetricCsv.ReadLast);
         var summary =
             folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.NotableSampleSizes));
         var content = optional.TryBuild(
             "the figures and the answer", () => buildContent(metrics, summary), ReportContent.Empty);
-
-        // Exact holds the command's tables with unrounded values.
         tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(folder, $"{table.Name}.csv")));
 
         var figures = new List<Figure>();
@@ -71,12 +64,10 @@ internal static class Publication
         content = content with
         {
             Figures = figures,
-            Findings = [.. content.Findings, .. foundReasons],
-            Warnings = warnings ?? [],
+            Answer = content.Answer.With(foundReasons),
             LeftOut = [.. content.LeftOut, .. optional.LeftOut],
         };
-        content = content with { ShortAnswer = summarise?.Invoke(content) };
-        content = WritePage(folder, facts, metrics, summary, content);
+        content = WritePage(folder, facts, metrics, summary, complete?.Invoke(content) ?? content);
         folder.Finish(facts);
         return content;
     }
@@ -88,7 +79,6 @@ internal static class Publication
             return [];
         }
 
-        // LastRows has the rows that describe whole runs, and the last row of each series over the episodes.
         var metrics = folder.LastRows();
         return [.. findReasons(metrics, Summary.Compute(metrics))];
     }
@@ -109,9 +99,9 @@ internal static class Publication
             null);
         if (page is null)
         {
-            // Retry without the figures, the map of the nodes and the interactive replay of episodes (Player).
             string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
-            content = content with { Figures = [], Map = null, Player = null, LeftOut = leftOut };
+            var answer = content.Answer.With(StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut));
+            content = new ReportContent(Figures: [], answer) { Tables = content.Tables, LeftOut = leftOut };
             page = ReportPage.Write(folder.Plan, facts, metrics, summary: [], content);
         }
 

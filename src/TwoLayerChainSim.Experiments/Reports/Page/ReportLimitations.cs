@@ -29,7 +29,7 @@ internal static class ReportLimitations
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
     {
         // Idealised schemes that ignore attacks need no defence and are left out.
-        var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.IsWhatIf)
+        var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.Purpose.IsAside)
             .Select(run => run.Scenario.Settings)
             .Where(settings => !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks)
             .Select(DescribeDefence)

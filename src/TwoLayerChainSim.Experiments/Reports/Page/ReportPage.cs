@@ -57,7 +57,7 @@ internal static class ReportPage
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
         var mainFigure = AddShortAnswer(html, content);
-        AddWarnings(html, content.Warnings);
+        AddWarnings(html, [.. content.Answer.Caveats.Where(caveat => caveat.Importance == Importance.Warning)]);
 
         // If a verdict is unexpected, the verdicts come before the findings. A study that answers a user's question is
         // an exception, because its short answer already gives the outcome.
@@ -67,7 +67,7 @@ internal static class ReportPage
             AddVerdicts(html, facts);
         }
 
-        AddFindings(html, facts, content);
+        AddFindings(html, content.Answer);
         AddFigures(html, content with { Figures = [.. content.Figures.Where(figure => figure != mainFigure)] });
         content.Player?.AddSection(html);
         if (!hasSurprise)
@@ -92,22 +92,25 @@ internal static class ReportPage
     private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
     {
         double?[] completed = [.. table.GetRows(Metrics.Completed).Select(row => row.Measurement.Value)];
-        var state = facts.IsInterrupted ? "Interrupted: " : string.Empty;
         var allOrCount = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
+
+        // A search has no planned number of runs.
+        var state = facts.IsInterrupted && plan.IsOpen
+            ? $"Interrupted after {Phrases.Count([completed.Length], "run")}."
+            : $"{(facts.IsInterrupted ? "Interrupted: " : "")}{allOrCount} {completed.Length} planned runs completed.";
         html.Add($"<header><h1>{facts.Title}</h1>");
-        html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.")
-            .Add($"{state}{allOrCount} {completed.Length} planned runs completed.</p></header>");
+        html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.").Add($"{state}</p></header>");
     }
 
     /// <summary>Appends the first screen, and returns the figure that it shows; null if it shows none.</summary>
     private static Figure? AddShortAnswer(Html html, ReportContent content)
     {
-        if (content.ShortAnswer is not { Verdict.Length: > 0 } answer)
+        if (content.Answer is not { Verdict.Length: > 0 } answer)
         {
             return null;
         }
 
-        var figure = content.Figures.FirstOrDefault(candidate => candidate.Id == content.Conclusion?.FigureId)
+        var figure = content.Figures.FirstOrDefault(candidate => candidate.Id == answer.FigureId)
             ?? content.Figures.ElementAtOrDefault(0);
         AnswerSection.Add(html, answer, figure);
         return figure;
@@ -155,12 +158,11 @@ internal static class ReportPage
         html.Add($"</ul></section>");
     }
 
-    private static void AddFindings(Html html, ExperimentFacts facts, ReportContent content)
+    private static void AddFindings(Html html, StudyAnswer answer)
     {
-        // The first screen has room for only some of the caveats.
-        var otherCaveats = (content.ShortAnswer?.Caveats ?? []).Skip(ShortAnswer.MaxCaveats)
-            .Except([.. content.Findings, .. content.Warnings]);
-        string[] sentences = [.. content.Answer, .. otherCaveats.Select(caveat => caveat.Text)];
+        var otherCaveats =
+            answer.Caveats.Skip(StudyAnswer.MaxCaveats).Where(caveat => caveat.Importance != Importance.Warning);
+        string[] sentences = [.. otherCaveats.Select(caveat => caveat.Text), .. answer.Details];
         if (sentences.Length == 0)
         {
             return;
@@ -172,15 +174,10 @@ internal static class ReportPage
             html.Add($"<p class=\"answer\">{sentence}</p>");
         }
 
-        foreach (var footnote in content.ListFootnotes(facts))
-        {
-            html.Add($"<p class=\"soft\">{footnote.Text}</p>");
-        }
-
-        if (content.Details.Count > 0)
+        if (answer.Statistics.Count > 0)
         {
             html.Add($"<details><summary>With intervals and comparisons</summary><ul>");
-            foreach (var sentence in content.Details)
+            foreach (var sentence in answer.Statistics)
             {
                 html.Add($"<li>{sentence}</li>");
             }

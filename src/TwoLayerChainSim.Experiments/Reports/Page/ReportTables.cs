@@ -28,7 +28,7 @@ internal static class ReportTables
         html.Add($"<section><h2>Tables</h2>");
 
         // Digest is no hash here: it holds the command's tables with labels and rounded values.
-        foreach (var table in content.Tables.Digest)
+        foreach (var table in content.Tables.Rounded)
         {
             AddTable(html, table.Title, table);
         }

@@ -35,7 +35,7 @@ internal static class SuiteChart
         var pointsByCell = points.ToDictionary(point => point.Cell);
         MatrixRow BuildRow(string design, string partition)
         {
-            var cells = suite.Attacks.Select(attack => pointsByCell[new SuiteCell(design, partition, attack)]);
+            var cells = suite.Attacks.Select(attack => pointsByCell[new SuiteCase(design, partition, attack)]);
             return new MatrixRow(legend.Label(design), [.. cells.Select(BuildCell)]);
         }
 

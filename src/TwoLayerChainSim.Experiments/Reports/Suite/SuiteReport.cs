@@ -6,12 +6,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the attack suite: each design's weakest point, the chart and the tables.</summary>
-/// <remarks>
-/// A design is a scheme or a variant. Its baseline is its result without attackers. A share is a percentage of
-/// attackers. A breaking point is the smallest share at which a design becomes inaccurate, backdoored, stalled or
-/// unsafe. A point's <c>Cell</c> is no radio cell: it names the design, the partition of the data and the attack. A
-/// point's <c>Worst</c> is the replication that broke at the smallest share.
-/// </remarks>
 /// <param name="points">The breaking point of each design, partition of the data and attack.</param>
 internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
 {
@@ -30,11 +24,9 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     {
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite.Settings.Suite, points);
         var baselines = SuiteTables.BuildBaselines(_baselines);
-        var verdict = DescribeWeakestPoints();
         var summary = BuildSummary();
         StudyFinding[] findings =
         [
-            new("weakest-points", Importance.Verdict, verdict),
             .. StudyFinding.From("unbeaten-attacks", Importance.Caveat, DescribeUnbeatenAttacks()),
             .. StudyFinding.From("unequal-baselines", Importance.Caveat, DescribeUnequalBaselines()),
             .. StudyFinding.From("no-learning", Importance.Warning, DescribeWeakBaselines()),
@@ -42,13 +34,11 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             new("suite", Importance.Setup, DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, suite.Designs.Select(ListBreakingPoints)),
         ];
-        return new ReportContent([SuiteChart.Build(suite, points, legend, breakingPoints)], findings)
+        var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
+        return new ReportContent([SuiteChart.Build(suite, points, legend, breakingPoints)], answer)
         {
-            Conclusion = new Conclusion(verdict, summary),
-
-            // Exact has the unrounded tables for CSV and JSON. Digest has the rounded summary; it is not a hash.
-            Tables = new OutcomeTables(Exact: [breakingPoints, baselines], Digest: [summary]),
-        }.WithLegend(legend);
+            Tables = new OutcomeTables(Exact: [breakingPoints, baselines], Rounded: [summary]),
+        };
     }
 
     /// <summary>Lists the results in which a design broke: smallest share first, then most severe outcome.</summary>

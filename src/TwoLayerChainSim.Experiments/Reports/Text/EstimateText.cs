@@ -76,54 +76,12 @@ internal static class EstimateText
             + $"{FormatSigned(high, decimals)}{family})";
     }
 
-    /// <summary>Formats a difference as a verb phrase, such as <c>falls by 0.70 s</c>.</summary>
-    /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
-    public static string FormatChange(Estimate difference, string unit)
-    {
-        if (IsInsignificant(difference))
-        {
-            return "does not change significantly";
-        }
-
-        var direction = difference.Mean > 0 ? "rises" : "falls";
-        var suffix = unit == "1" ? "" : $" {unit}";
-        return $"{direction} by {Significant(Math.Abs(difference.Mean!.Value), digits: 2)}{suffix}";
-    }
-
-    /// <summary>Formats a difference as a comparison, such as <c>is 0.70 s lower with B than with A</c>.</summary>
-    /// <param name="difference">The value of <paramref name="subject"/> minus that of the baseline.</param>
-    /// <param name="unit">The unit; <c>1</c> for a dimensionless number.</param>
-    public static string FormatComparison(Estimate difference, string unit, string subject, string baseline)
-    {
-        if (IsInsignificant(difference))
-        {
-            return $"does not differ significantly between {baseline} and {subject}";
-        }
-
-        var direction = difference.Mean > 0 ? "higher" : "lower";
-        var suffix = unit == "1" ? "" : $" {unit}";
-        var amount = Significant(Math.Abs(difference.Mean!.Value), digits: 2);
-        return $"is {amount}{suffix} {direction} with {subject} than with {baseline}";
-    }
-
-    /// <summary>
-    /// Formats the interval that goes with <see cref="FormatChange"/>, in brackets. Its bounds have two significant
-    /// digits.
-    /// </summary>
-    public static string FormatChangeInterval(Estimate difference) => difference switch
-    {
-        // A significant decrease is worded "falls by 0.70", without a sign, so its bounds lose their signs too.
-        { Low: { } low, High: { } high } when high < 0 =>
-            $" (95 % CI {Significant(-high, 2)} to {Significant(-low, 2)})",
-        { Low: { } low, High: { } high } => $" (95 % CI {Significant(low, 2)} to {Significant(high, 2)})",
-        _ => difference.Count == 1 ? " (one replication)" : " (the same in each replication)",
-    };
+    /// <summary>Formats a value with its unit, which is left out if it is "1".</summary>
+    public static string WithUnit(double value, string unit, int digits = 3) =>
+        Significant(value, digits) + (unit == "1" ? string.Empty : $" {unit}");
 
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));
-
-    private static bool IsInsignificant(Estimate difference) =>
-        difference.Mean == 0 || (difference.Low <= 0 && difference.High >= 0);
 
     /// <summary>Returns true if a half width is only floating-point noise, such as 1E-17 for a mean of 0.01.</summary>
     private static bool IsRoundingNoise(double half, double mean) => half <= 1e-12 * Math.Max(1, Math.Abs(mean));

@@ -1,10 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The messages about runs that ended with an error.</summary>
+/// <summary>The messages about runs that failed, were overloaded or diverged.</summary>
 internal static class FailedRuns
 {
     /// <summary>The id of the findings that <see cref="ListWarnings"/> returns.</summary>
@@ -13,35 +12,50 @@ internal static class FailedRuns
     /// <summary>The maximum number of different errors that are quoted for one scheme.</summary>
     private const int MaxErrors = 3;
 
-    /// <summary>Returns the number of failed runs and the first error; null if there are no errors.</summary>
-    /// <param name="errors">The error of each failed run.</param>
+    /// <summary>Returns the number of failed runs and the first error; null if none failed.</summary>
     /// <param name="runs">The number of all runs.</param>
-    public static string? Summarise(IReadOnlyList<string> errors, int runs) =>
-        errors.Count == 0 ? null : $"{errors.Count} of {runs} runs failed; {errors[0]}";
+    public static string? Summarise(IEnumerable<RunOutcome> outcomes, int runs) =>
+        outcomes.Where(outcome => outcome.Status == RunStatus.Failed).ToArray() is [var first, ..] failed
+            ? $"{failed.Length} of {runs} runs failed; {first.Cause}"
+            : null;
+
+    /// <summary>Returns one sentence per exceeded capacity, which lists the points that were skipped.</summary>
+    public static IEnumerable<string> DescribeOverloads(IEnumerable<ReplicationResult> results) =>
+        from result in results
+        where result.Outcome.Status == RunStatus.Overloaded
+        group string.Join(", ", [result.Run.Scheme, .. result.Run.Swept.Select(swept => $"{swept}")])
+            by result.Outcome.Cause into points
+        select $"Overloaded and not run: {string.Join("; ", points.Distinct())}. There {points.Key}.";
+
+    /// <summary>Names the schemes whose models diverged; empty if no model did.</summary>
+    public static string DescribeDivergence(IEnumerable<ReplicationResult> results)
+    {
+        var schemes = string.Join(", ", results.Where(result => result.Outcome.DivergedInEpisode is not null)
+            .CountBy(result => result.Run.Scheme)
+            .Select(scheme => $"{Phrases.Count([scheme.Value], "run")} of {scheme.Key}"));
+        return schemes.Length == 0
+            ? string.Empty
+            : $"The model diverged under attack in {schemes}. These runs count as results; "
+                + "updates that were not finite were dropped.";
+    }
 
     /// <summary>
     /// Returns one warning for each distinct error of each scheme or variant. It gives the number of runs with that
     /// error and quotes the message of the first.
     /// </summary>
-    /// <param name="results">
-    /// The runs that have ended. A run that was skipped because the simulated system is overloaded is no failure.
-    /// </param>
     public static IEnumerable<StudyFinding> ListWarnings(IEnumerable<ReplicationResult> results, Legend legend) =>
         results.GroupBy(result => result.Run.Scheme).SelectMany(scheme =>
             StudyFinding.From(FindingId, Importance.Warning, DescribeErrors(legend.Label(scheme.Key), [.. scheme])));
 
     private static IEnumerable<string> DescribeErrors(string label, ReplicationResult[] runs)
     {
-        // CensoredBecause is the reason why a run has no measurements, or null if it finished. A reason has the form
-        // "scenario, scheme, swept values, replication, seed: error". Group the reasons by the error, which is the text
-        // after the first ": ".
-        var errors = runs.Select(run => run.CensoredBecause).OfType<string>()
-            .Where(reason => !Overload.IsReason(reason))
-            .GroupBy(reason => reason.Split(": ", count: 2)[^1])
+        // A cause has the form "scenario, scheme, swept values, replication, seed: error".
+        var errors = runs.Select(run => run.Outcome).Where(outcome => outcome.Status == RunStatus.Failed)
+            .GroupBy(outcome => outcome.Cause.Split(": ", count: 2)[^1])
             .ToArray();
         foreach (var reasons in errors.Take(MaxErrors))
         {
-            yield return $"{label}: {Summarise([.. reasons], runs.Length)}";
+            yield return $"{label}: {Summarise(reasons, runs.Length)}";
         }
 
         if (errors.Length > MaxErrors)

@@ -7,16 +7,10 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>
-/// One point of a study (a scheme or variant with one combination of swept values): its settings, and the attacks
-/// and defences that were counted in its finished runs.
-/// </summary>
+/// <summary>One point of a study, with the attacks and defences that were counted in its finished runs.</summary>
 /// <param name="Label">The display name of the scheme or variant.</param>
 /// <param name="Run">Any run of the point.</param>
-/// <param name="Counts">
-/// For each finished run, the counts of attackers, checks and so on. Empty if all runs were stored by an earlier
-/// release of the simulator, which did not record counts.
-/// </param>
+/// <param name="Counts">What acted in each finished run; empty for <c>why</c> and for runs of release 0.2.0.</param>
 internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArray<RunActivity> Counts)
 {
     public ScenarioSettings Settings => Run.Scenario.Settings;
@@ -24,6 +18,27 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public SchemeEntry Scheme => SchemeCatalog.Find(Settings.Scheme);
 
     public AttackOptions Attacks => Settings.World.Attacks;
+
+    /// <summary>True if a ledger failed in every run, which may have kept updates from being processed.</summary>
+    public bool HasStalled { get; init; }
+
+    /// <summary>For each run, the share of malicious devices, whether or not they were selected to train.</summary>
+    /// <remarks>A run counts each sybil identity as a device, but the share refers to physical devices.</remarks>
+    public IEnumerable<double> MaliciousPercentages => Counts.IsEmpty
+        ? [100.0 * Rounding.Nearest(Attacks.MaliciousFraction * Devices) / Devices]
+        : from run in Counts
+          let physical = (double)run.MaliciousDevices / Attacks.SybilIdentities
+          select 100 * physical / (run.Devices - run.MaliciousDevices + physical);
+
+    /// <summary>True if a device attacked. Without counts, the settings decide.</summary>
+    public bool HasAttackingDevices => Counts.IsEmpty
+        ? HasLabelAttack || HasUpdateAttack || HasTimedAttack
+        : Counts.Any(run => Run.Trains ? run.LabelTamperers + run.UpdateFalsifiers > 0 : run.Attackers > 0);
+
+    /// <summary>The MEC nodes that corrupt data in an episode. Without counts, the settings decide.</summary>
+    public int MalfunctioningNodes => Counts.IsEmpty
+        ? (HasMalfunction ? Attacks.MalfunctioningMecNodes : 0)
+        : Counts.Max(run => run.MalfunctioningNodes);
 
     /// <summary>True if the user's training program ignores the simulator's samples and labels.</summary>
     public bool ProgramLoadsOwnData => Settings.World.Learning.ProgramFacts is { LoadsOwnData: true };
@@ -80,33 +95,32 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         }
     }
 
+    private int Devices => Settings.World.DeviceCount;
+
     /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
     /// <remarks>
-    /// These are the points that train a model, or all points if none does. Two kinds of run are left out: what-if
-    /// runs, which only test whether the conclusion is robust, and trials, which simulate one committee on its own.
+    /// These are the points that train a model, or all points if none does, without what-ifs and consensus trials.
     /// </remarks>
     /// <param name="planned">At least one run of each point.</param>
     public static ImmutableArray<ObservedPoint> Collect(
         IEnumerable<PlannedRun> planned, IEnumerable<ReplicationResult> results, Legend legend)
     {
         PlannedRun[] points =
-            [.. planned.Where(run => run.Trials is null && !run.IsWhatIf).DistinctBy(run => Identify(run.Key))];
+            [.. planned.Where(run => run.Trials is null && !run.Purpose.IsAside).DistinctBy(run => run.Key.Point)];
         var anyTrains = points.Any(point => point.Trains);
-
-        // A run has finished if there is no reason why its measurements are missing (censored).
-        var finished = results.Where(result => result.CensoredBecause is null).ToLookup(result => Identify(result.Run));
+        var finished = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
         return
         [
             .. from point in points
-               // If any point trains, this keeps only the points that train. Otherwise it keeps all finished points.
-               where point.Trains == anyTrains && finished.Contains(Identify(point.Key))
-               let counts = finished[Identify(point.Key)].Select(result => result.Activity).OfType<RunActivity>()
-               select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts]),
+               let runs = finished[point.Key.Point]
+               where point.Trains == anyTrains && runs.Any()
+               let counts = runs.Select(result => result.Activity).OfType<RunActivity>()
+               select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts])
+               {
+                   HasStalled = runs.All(result => result.Ledgers.Any(ledger => ledger.Problem is not null)),
+               },
         ];
     }
-
-    /// <summary>Returns a text that is equal for all runs of a point: the scheme and the swept values.</summary>
-    private static string Identify(RunKey run) => $"{run.Scheme}: {string.Join(", ", run.Swept)}";
 
     private static bool IsAttack(string name) => name != LearningAttack.None.Name;
 }

@@ -6,12 +6,12 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The tables that a command prints, in two versions.</summary>
 /// <param name="Exact">Tables for programs (CSV and JSON), with unrounded values.</param>
-/// <param name="Digest">Tables for people, with labels and rounded values. "Digest" here means a summary.</param>
-internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, ImmutableArray<ResultTable> Digest)
+/// <param name="Rounded">Tables for people, with labels and rounded values.</param>
+internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, ImmutableArray<ResultTable> Rounded)
 {
-    /// <summary>
-    /// Returns the values of figures: one exact table of all curve points, and one digest per figure.
-    /// </summary>
+    public static OutcomeTables None { get; } = new([], []);
+
+    /// <summary>Returns one exact table of all curve points, and one rounded table per figure.</summary>
     public static OutcomeTables FromFigures(IReadOnlyList<Figure> figures)
     {
         figures = [.. figures.Where(figure => figure.HasSummaryTable)];
@@ -24,28 +24,27 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         ResultTable[] pointTables = curveFigures.Length > 0 || figures.Count == 0 ? [Points(curveFigures)] : [];
         return new(
             Exact: [.. pointTables, .. otherFigures.Select(figure => figure.ToTable())],
-            Digest: [.. figures.Select(BuildDigest)]);
+            Rounded: [.. figures.Select(BuildRounded)]);
     }
 
-    /// <summary>Adds the tables of figures: first among the exact tables, last among the digests.</summary>
+    /// <summary>Adds the tables of figures: first among the exact tables, last among the rounded.</summary>
     public OutcomeTables With(OutcomeTables figureTables) =>
-        new([.. figureTables.Exact, .. Exact], [.. Digest, .. figureTables.Digest]);
+        new([.. figureTables.Exact, .. Exact], [.. Rounded, .. figureTables.Rounded]);
 
     /// <summary>Returns a copy with one more table in each version. An empty table is skipped.</summary>
-    public OutcomeTables Append(ResultTable exact, ResultTable digest) =>
-        new(exact.Rows.IsEmpty ? Exact : [.. Exact, exact], digest.Rows.IsEmpty ? Digest : [.. Digest, digest]);
+    public OutcomeTables Append(ResultTable exact, ResultTable rounded) =>
+        new(exact.Rows.IsEmpty ? Exact : [.. Exact, exact], rounded.Rows.IsEmpty ? Rounded : [.. Rounded, rounded]);
 
-    /// <summary>Builds tables with one row per episode. The digest has a task column only for several tasks.</summary>
+    /// <summary>Builds tables with one row per episode. Only several tasks get a task column on screen.</summary>
     /// <param name="hasIncentive">Whether to add the metrics of an incentive mechanism.</param>
     public static OutcomeTables BuildEpisodeTables(string schemeName, RunMeans means, bool hasIncentive)
     {
-        // The Shown lists hold the metrics that get a column in the table of episodes.
         ImmutableArray<Metric<EpisodeReport>> metrics =
             hasIncentive ? [.. Metrics.Shown, .. Metrics.ShownOfIncentives] : Metrics.Shown;
         var hasSeveralTasks = means.Tasks.Count > 1;
         var tables = new OutcomeTables(
             Exact: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTaskColumn: true)],
-            Digest: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTaskColumn: hasSeveralTasks)]);
+            Rounded: [BuildEpisodeTable("episodes", "Episodes", means, metrics, hasTaskColumn: hasSeveralTasks)]);
         var scheme = SchemeCatalog.Find(schemeName);
         if (scheme.Metrics is not { } schemeMetrics)
         {
@@ -74,8 +73,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         select (Metric: metric, Mean: mean));
 
     /// <summary>
-    /// Builds the digest of the table of load metrics, which say how busy each kind of resource (station) is. The title
-    /// names the busiest kind as the bottleneck.
+    /// Builds the table of load metrics for the screen. Its title names the busiest kind of resource as the bottleneck.
     /// </summary>
     public static ResultTable WithBottleneck(ResultTable load, RunMeans means)
     {
@@ -110,11 +108,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         select (Figure: figure, Curve: curve, Point: point));
 
     /// <summary>Builds the table of one figure, in a layout that suits the figure's form.</summary>
-    /// <remarks>
-    /// <c>EstimateWords</c> says what the numbers are, such as a mean with its interval. An axis's <c>Cell</c> gives a
-    /// position as a number or a category name, and its <c>TextOf</c> gives the tick label, such as "20 Mbit/s".
-    /// </remarks>
-    private static ResultTable BuildDigest(Figure figure) => figure.Form switch
+    private static ResultTable BuildRounded(Figure figure) => figure.Form switch
     {
         // Scatter plots (Panels) and stacked bars (Stacks). Their tables omit the column that counts replications.
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
@@ -168,7 +162,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             : string.Empty;
         return ResultTable.Of(name, title + remark, [.. hasTaskColumn ? columns : columns[1..]], means.Episodes) with
         {
-            KeyColumns = hasTaskColumn ? 2 : 1, // The number of leading columns that identify a row.
+            KeyColumns = hasTaskColumn ? 2 : 1,
         };
     }
 }

@@ -25,9 +25,7 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
     /// <summary>Adds the measurements of one run.</summary>
     public void Add(ReplicationResult run, IEnumerable<Measurement> numbers)
     {
-        // CensoredBecause says why a run did not finish; it is null for a finished run. The metric Completed is 1 for a
-        // finished run and 0 otherwise. It would only repeat that information, so the loop skips it.
-        Finished += run.CensoredBecause is null ? 1 : 0;
+        Finished += run.IsFinished ? 1 : 0;
         (string Task, int? Episode) previous = default;
         foreach (var (metric, value, episode, task) in numbers.Where(item => item.Metric != Metrics.Completed))
         {

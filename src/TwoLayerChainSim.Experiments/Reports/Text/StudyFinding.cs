@@ -3,9 +3,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The role of a finding in an answer. Sorting by it puts the most important findings first.</summary>
 internal enum Importance
 {
-    /// <summary>A direct answer to the user's question.</summary>
-    Verdict,
-
     /// <summary>A sign that the study did not run as configured, such as failed runs.</summary>
     Warning,
 
@@ -19,10 +16,7 @@ internal enum Importance
     Detail,
 }
 
-/// <summary>
-/// One statement about the results of a study. Its id and importance let a command sort its statements and choose which
-/// to print.
-/// </summary>
+/// <summary>One statement of a <see cref="StudyAnswer"/> besides its verdict.</summary>
 /// <param name="Id">The kind of statement, such as <c>ranking</c>. Several findings may share an id.</param>
 /// <param name="Importance">The role of the statement in the answer.</param>
 /// <param name="Text">One or more complete sentences, as plain text.</param>

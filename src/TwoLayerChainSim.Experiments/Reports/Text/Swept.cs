@@ -28,14 +28,8 @@ internal static class Swept
     public static string GetPoint(RunKey run, IEnumerable<string> axes) =>
         string.Join(", ", axes.Select(axis => GetValue(run, axis)));
 
-    /// <summary>
-    /// Returns a run's value of a metric, averaged over its tasks. For each task, it takes the value for the whole run
-    /// (the row without an episode number) if there is one, or else that of the last episode.
-    /// </summary>
-    public static double? GetValue(IEnumerable<MetricRow> run, Metric metric) => run
-        .Select(row => row.Measurement).Where(measurement => measurement.Metric == metric)
-        .GroupBy(measurement => measurement.Task)
-        .Average(task => task.MaxBy(measurement => measurement.Episode ?? int.MaxValue).Value);
+    public static double? GetValue(IEnumerable<MetricRow> run, Metric metric) =>
+        Measurement.GetFinal(run.Select(row => row.Measurement), metric);
 
     /// <summary>Returns the display text of an axis value, such as <c>shards 4</c> or a scheme's label.</summary>
     public static string DescribeValue(string axis, string value, Legend? legend = null) =>

@@ -1,13 +1,10 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>
 /// The effect of an alternative value of a setting on the baseline's conclusion. assumptions.csv uses these names.
 /// </summary>
-/// <remarks>
-/// A design is a scheme or a variant. The baseline ranks the designs with the scenario's own settings. Its conclusion
-/// is that one design wins, or that the best designs are tied. One design clearly beats another if its lead exceeds
-/// <c>Ranking.TiePoints</c> and the 95 % confidence interval of the lead lies above 0.
-/// </remarks>
 internal enum AlternativeOutcome
 {
     /// <summary>
@@ -52,6 +49,9 @@ internal sealed record AlternativeResult(Alternative Alternative, AlternativeOut
     /// unless the setting is numeric and the alternative defeats the winner.
     /// </summary>
     public Crossover? Crossover { get; init; }
+
+    /// <inheritdoc cref="ProbeResult.Updates"/>
+    public IReadOnlyDictionary<string, double?> Updates { get; init; } = new Dictionary<string, double?>();
 
     /// <summary>The reason why the alternative failed or is invalid; otherwise empty.</summary>
     public string Problem { get; init; } = string.Empty;

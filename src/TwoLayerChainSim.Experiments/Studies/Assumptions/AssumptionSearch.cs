@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The search for the alternatives that change which design (scheme or variant) wins.</summary>
@@ -8,8 +10,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 /// </remarks>
 internal sealed class AssumptionSearch
 {
-    // A lead of one design over another is in percent of the longer delay, or in percentage points of accuracy.
-
     /// <summary>The lead that a winner must keep in the screening to be safe without confirmation.</summary>
     private const double MinSafeLead = 5;
 
@@ -31,25 +31,21 @@ internal sealed class AssumptionSearch
     private readonly MeasureProbes _measure;
     private readonly Ranking _baseline;
 
-    /// <summary>
-    /// The baseline's best design; it is unrelated to a consensus leader. It counts as the winner only if it clearly
-    /// beats all other designs.
-    /// </summary>
-    private readonly string _leader;
+    /// <summary>The design with the best mean in the baseline. It need not be a clear winner.</summary>
+    private readonly string _best;
 
     private AssumptionSearch(RankingQuestion question, MeasureProbes measure, Ranking baseline)
     {
         _question = question;
         _measure = measure;
         _baseline = baseline;
-        _leader = baseline.Designs[0].Id;
+        _best = baseline.Designs[0].Id;
     }
 
     /// <summary>Measures the baseline and tries the alternatives. Their results do not depend on each other.</summary>
     public static AssumptionReview Run(
         RankingQuestion question, IReadOnlyList<Alternative> alternatives, MeasureProbes measure)
     {
-        // A probe is a request to simulate and rank designs. Without an alternative, it measures the baseline.
         var baseline = measure([new Probe(Alternative: null, question.Designs.Values, question.Replications)])[0];
         var results = baseline.Ranking is { } ranking
             ? new AssumptionSearch(question, measure, ranking).TryAll(alternatives)
@@ -70,12 +66,12 @@ internal sealed class AssumptionSearch
             Confirm(EarlyReplications);
 
             // An alternative is settled if the winner stays, or if its measurement failed and gave no ranking.
-            doubtful.RemoveAll(index => results[index].Ranking is not { } ranking || ranking.Winner == _leader);
+            doubtful.RemoveAll(index => results[index].Ranking is not { } ranking || ranking.Winner == _best);
         }
 
         Confirm(_question.Replications);
 
-        var baselineLead = _baseline.ComputeLead(_leader);
+        var baselineLead = _baseline.ComputeLead(_best);
         double MeasureEffect(AlternativeResult result) => Math.Abs((result.Lead ?? baselineLead) - baselineLead);
         return [.. results.OrderBy(result => result.Outcome).ThenByDescending(MeasureEffect)];
 
@@ -102,26 +98,27 @@ internal sealed class AssumptionSearch
         // One replication gives a noisy lead, but a good estimate of the change, because it shares the baseline's
         // random numbers. So add that change to the baseline's lead, which rests on all replications.
         var lead = ranking.Replications == 1
-            ? _baseline.ComputeLead(_leader, rival) + ComputeChange(ranking, rival)
-            : ranking.ComputeLead(_leader, rival);
+            ? _baseline.ComputeLead(_best, rival) + ComputeChange(ranking, rival)
+            : ranking.ComputeLead(_best, rival);
         // A result with fewer replications counts as unchanged; if it is doubtful, a confirmation replaces it.
         var isConfirmed = ranking.Replications == _question.Replications;
         var outcome = isConfirmed ? Classify(ranking, rival) : AlternativeOutcome.Holds;
         return new AlternativeResult(alternative, outcome, ranking)
         {
             Rival = rival,
+            Updates = result.Updates,
             Lead = Math.Clamp(lead, -100, 100),
         };
     }
 
     /// <summary>Computes how much an alternative changes the leader's lead in the same replications.</summary>
     private double ComputeChange(Ranking ranking, string rival) =>
-        ranking.ComputeLead(_leader, rival) - _baseline.Take(ranking.Replications).ComputeLead(_leader, rival);
+        ranking.ComputeLead(_best, rival) - _baseline.Take(ranking.Replications).ComputeLead(_best, rival);
 
     /// <summary>Chooses the design whose distance from the leader decides whether the conclusion changes.</summary>
     private string ChooseRival(Ranking ranking)
     {
-        var bestOther = ranking.FindBestOther(_leader).Id;
+        var bestOther = ranking.FindBestOther(_best).Id;
         if (_baseline.Winner is not null)
         {
             return bestOther;
@@ -130,22 +127,22 @@ internal sealed class AssumptionSearch
         // Without a winner, the conclusion is a tie. It ends if a design pulls ahead of the leader or a tied one falls
         // behind, so take the candidate that is furthest from the leader in either direction.
         return ranking.Designs.Select(design => design.Id)
-            .Where(id => id != _leader)
+            .Where(id => id != _best)
             .Where(id => IsTiedInBaseline(id) || id == bestOther)
-            .MaxBy(id => Math.Abs(ranking.ComputeLead(_leader, id)))!;
+            .MaxBy(id => Math.Abs(ranking.ComputeLead(_best, id)))!;
     }
 
-    private bool IsTiedInBaseline(string design) => !_baseline.IsClearlyBetter(_leader, design);
+    private bool IsTiedInBaseline(string design) => !_baseline.IsBetter(_best, design);
 
     private AlternativeOutcome Classify(Ranking ranking, string rival)
     {
-        var endsTie = IsTiedInBaseline(rival) && ranking.IsClearlyBetter(_leader, rival);
-        if (endsTie || ranking.IsClearlyBetter(rival, _leader))
+        var endsTie = IsTiedInBaseline(rival) && ranking.IsBetter(_best, rival);
+        if (endsTie || ranking.IsBetter(rival, _best))
         {
             return AlternativeOutcome.Reverses;
         }
 
-        return ranking.Winner == _leader || _baseline.Winner is null
+        return ranking.Winner == _best || _baseline.Winner is null
             ? AlternativeOutcome.Holds
             : AlternativeOutcome.Ties;
     }
@@ -159,17 +156,16 @@ internal sealed class AssumptionSearch
         }
 
         var change = Math.Abs(ComputeChange(ranking, rival));
-        var noise = NoiseDeviations * (_baseline.EstimateLead(_leader, rival).StandardDeviation ?? 0);
+        var noise = NoiseDeviations * (_baseline.EstimateLead(_best, rival).StandardDeviation ?? 0);
         if (_baseline.Winner is null)
         {
-            // TiePoints is the lead up to which two designs count as equal.
-            return change > Math.Max(Ranking.TiePoints, noise);
+            return change > Math.Max(Ranking.DefaultMargin, noise);
         }
 
-        var leadInScreening = ranking.ComputeLead(_leader, rival);
+        var leadInScreening = ranking.ComputeLead(_best, rival);
         var smallerLead = Math.Min(estimatedLead, leadInScreening);
         var isFarAhead = smallerLead > Math.Max(MinSafeLead, noise);
-        return !isFarAhead && change > NegligibleShare * _baseline.ComputeLead(_leader, rival);
+        return !isFarAhead && change > NegligibleShare * _baseline.ComputeLead(_best, rival);
     }
 
     /// <summary>
@@ -178,7 +174,7 @@ internal sealed class AssumptionSearch
     /// </summary>
     private Probe CreateConfirmation(AlternativeResult earlier, int replications)
     {
-        bool IsContender(string design) => design == _leader || design == earlier.Rival
+        bool IsContender(string design) => design == _best || design == earlier.Rival
             || (_baseline.Winner is not null && earlier.Ranking!.ComputeLead(earlier.Rival!, design) < HopelessLead);
         var measured = earlier.Ranking!.Designs.Select(design => design.Id);
         var contenders = _question.Designs.Values.Intersect(measured).Where(IsContender);

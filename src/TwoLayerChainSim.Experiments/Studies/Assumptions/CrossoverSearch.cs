@@ -1,12 +1,9 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The value of a numeric setting at which the baseline's winner loses its lead.</summary>
-/// <remarks>
-/// The baseline is the scenario with its own settings. Its winner is the best design, where a design is a scheme or a
-/// variant. The lead is the winner's advantage over the best other design; it is negative if the winner is behind.
-/// </remarks>
 /// <param name="Number">
 /// The value in SI units. For an integer setting, it is rounded towards the side on which the lead is lost.
 /// </param>
@@ -64,7 +61,6 @@ internal static class CrossoverSearch
                 : (ahead.Number + behind.Number) / 2;
             var alternative = assumption.CreateAlternative(question.Baseline, middle);
 
-            // Simulate and rank the designs at the middle value. The one request (Probe) gives one result.
             if (measure([new Probe(alternative, designs, question.Replications)])[0].Ranking is not { } ranking)
             {
                 return null;

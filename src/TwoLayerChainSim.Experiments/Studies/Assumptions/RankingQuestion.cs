@@ -6,15 +6,10 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>A question that <c>--assumptions</c> examines: which design is the fastest, or the most accurate.</summary>
-/// <remarks>
-/// A design is a scheme or a variant. The baseline compares the designs with the scenario's own settings. An
-/// alternative changes one of those settings, to test whether the answer still holds.
-/// </remarks>
 internal sealed partial class RankingQuestion(
     Affects subject, ResolvedScenario baseline, Axis designs, int replications)
 {
-    /// <summary>The columns that identify a run in metrics.csv.</summary>
-    public static readonly ImmutableArray<string> Columns = [Study.PurposeColumn, "setting", "alternative"];
+    private static readonly string[] Columns = [RunPurpose.Column, "setting", "alternative"];
 
     private const int MinDelayReplications = 6;
     private const int MinAccuracyReplications = 4;
@@ -26,8 +21,7 @@ internal sealed partial class RankingQuestion(
     public Affects Subject { get; } = subject;
 
     /// <summary>
-    /// The scenario with the last value of each key that the comparison varies, such as the last device count.
-    /// The key <c>compare.defence</c>, which selects the designs' quality checks, has not been applied to it yet,
+    /// The scenario at the point of the comparison's verdict. <c>compare.defence</c> has not been applied to it yet,
     /// because an alternative may change that key.
     /// </summary>
     public ResolvedScenario Baseline { get; } = baseline;
@@ -61,14 +55,13 @@ internal sealed partial class RankingQuestion(
                 + "incentives; give one, or make each a variant: --variant \"NAME: incentive=contract\"");
         }
 
-        // Apply the environment (compare.edge) and the data partition (compare.partition), as the comparison does.
         var compared = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
-        var (timed, timedDesigns) = Comparison.FindLastPoint(compared, trains: false);
+        var (timed, timedDesigns) = Comparison.FindVerdictPoint(compared, trains: false);
         var delayReplications = Math.Max(MinDelayReplications, settings.Compare.DelayReplications);
         List<RankingQuestion> questions = [new RankingQuestion(Affects.Delay, timed, timedDesigns, delayReplications)];
         if (scenario.Trains)
         {
-            var (trained, designs) = Comparison.FindLastPoint(compared, trains: true);
+            var (trained, designs) = Comparison.FindVerdictPoint(compared, trains: true);
             var episodes = Math.Min(MaxTrainedEpisodes, settings.Episodes).ToString(CultureInfo.InvariantCulture);
             var shortened = trained.Changed(new ScenarioOverride("episodes", episodes));
             var replications = Math.Max(MinAccuracyReplications, settings.Replications);
@@ -99,7 +92,6 @@ internal sealed partial class RankingQuestion(
     /// <exception cref="InputException">The alternative is invalid in this scenario.</exception>
     public ImmutableArray<PlannedRun> PlanRuns(Alternative? alternative, IEnumerable<string> designs, int replications)
     {
-        // A run's Key.Scheme holds the name of its design, which may be a variant.
         PlannedRun[] baseline =
             [.. BaselineRuns.Where(run => designs.Contains(run.Key.Scheme) && run.Key.Replication < replications)];
         if (alternative is null)

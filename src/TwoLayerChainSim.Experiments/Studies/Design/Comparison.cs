@@ -6,41 +6,37 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The run plan of the command <c>compare</c>.</summary>
-/// <remarks>
-/// It has up to four kinds of study: accuracy by episode, delay by devices per MEC node, the time that malfunctions
-/// cost, and what-ifs. A what-if repeats a comparison with one change. Each study has a label, its <em>purpose</em>,
-/// which marks its result rows.
-/// <para>
-/// "The paper" is Feng et al. 2022, whose comparison this command extends. A <em>design</em> is one of the things that
-/// are compared: a variant if the scenario has variants, and otherwise a scheme. The <em>ideal reference</em> is a
-/// scheme that ignores all attacks, to show the best possible result.
-/// </para>
-/// </remarks>
+/// <remarks>It has one study for each <see cref="RunPurpose"/>. "The paper" is Feng et al. 2022.</remarks>
 internal static class Comparison
 {
-    /// <summary>The purpose of the study that measures the time that malfunctioning MEC nodes cost.</summary>
-    public const string Malfunctions = "malfunctions";
-
     /// <summary>The key that the malfunction study varies.</summary>
     public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
 
-    /// <summary>The prefix of the purpose of a what-if study, followed by the what-if's id.</summary>
-    public const string WhatIfPrefix = "if-";
-
-    /// <summary>The purpose of the study of accuracy by episode.</summary>
-    public const string AccuracyPurpose = "accuracy";
-
-    /// <summary>
-    /// The purpose of the accuracy study under the paper's conditions. It has the prefix of a what-if, which keeps it
-    /// out of the main ranking. The dot prevents a clash with the id of a user's what-if.
-    /// </summary>
-    public const string PaperAccuracyPurpose = WhatIfPrefix + "feng2022.fig5a";
-
+    private const string SizesKey = "compare.delay-devices";
+    private const string DevicesKey = "network.devices-per-mec";
     private const string EnvironmentKey = "environment";
     private const string PaperEnvironment = "feng2022";
 
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
+
+    /// <summary>Adds the scenario's number of devices to the timed sizes, if it is written and they are not.</summary>
+    public static ResolvedScenario AddOwnSize(ResolvedScenario scenario)
+    {
+        if (scenario[DevicesKey].Origin == ValueOrigin.Default || scenario[SizesKey].Origin != ValueOrigin.Default)
+        {
+            return scenario;
+        }
+
+        var sizes = scenario.Settings.Compare.DelayDevices.Union([scenario.Settings.World.DevicesPerMec]).Order();
+        return scenario.Changed(new ScenarioOverride(SizesKey, $"[{string.Join(", ", sizes)}]", DevicesKey));
+    }
+
+    /// <summary>Returns the devices per MEC node that the verdict is for: the own size or else the largest.</summary>
+    public static int GetVerdictDevices(ResolvedScenario scenario) =>
+        scenario[SizesKey].Origin == new ValueOrigin(DevicesKey)
+            ? scenario.Settings.World.DevicesPerMec
+            : scenario.Settings.Compare.DelayDevices[^1];
 
     /// <summary>Plans all runs. With several incentives, it plans only their comparison.</summary>
     public static IReadOnlyList<PlannedRun> PlanRuns(ResolvedScenario scenario)
@@ -99,24 +95,23 @@ internal static class Comparison
             : scenario;
 
     /// <summary>
-    /// Returns the scenario at the last point of a study (for delay, the last device count), and the schemes or
-    /// variants to compare there, without the ideal reference.
+    /// Returns the scenario at the point for which the verdict is, and the designs other than the ideal reference.
     /// </summary>
     /// <param name="trains">True for the accuracy study, false for the delay study.</param>
-    public static (ResolvedScenario Scenario, Axis Designs) FindLastPoint(ResolvedScenario scenario, bool trains)
+    public static (ResolvedScenario Scenario, Axis Designs) FindVerdictPoint(ResolvedScenario scenario, bool trains)
     {
         var study =
             trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
         var designs = study.Axes[0];
-        var lastValues =
-            study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
-        return (study.Base.Changed(lastValues), designs.Only(SelectAttacked(scenario, designs)));
+        var values = study.Axes.Skip(1).Select(axis => new ScenarioOverride(
+            axis.Key, axis.Key == DevicesKey ? $"{GetVerdictDevices(scenario)}" : axis.Values[^1], axis.Source));
+        return (study.Base.Changed(values), designs.Only(SelectAttacked(scenario, designs)));
     }
 
     /// <summary>Creates the study of accuracy by episode.</summary>
     /// <param name="axes">The schemes and any other axes.</param>
     public static Study Accuracy(ResolvedScenario scenario, params ImmutableArray<Axis> axes) =>
-        new(scenario, axes, scenario.Settings.Replications) { Purpose = AccuracyPurpose };
+        new(scenario, axes, scenario.Settings.Replications) { Purpose = RunPurpose.Accuracy };
 
     /// <summary>Creates the study of delay by devices per MEC node, without training or malfunctions.</summary>
     /// <exception cref="InputException">The MEC nodes are too few for the task.</exception>
@@ -139,12 +134,12 @@ internal static class Comparison
             WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
             [
                 Axis.FromDesigns(scenario, "compare.delay-schemes"),
-                Axis.FromList("network.devices-per-mec", scenario, "compare.delay-devices"),
+                Axis.FromList(DevicesKey, scenario, SizesKey),
                 .. countedDelays,
             ],
             compare.DelayReplications)
         {
-            Purpose = "delay",
+            Purpose = RunPurpose.Delay,
         };
     }
 
@@ -179,7 +174,7 @@ internal static class Comparison
         var paper = scenario.Changed(
             new ScenarioOverride(EnvironmentKey, PaperEnvironment, Key),
             new ScenarioOverride("episodes", episodes.ToString(CultureInfo.InvariantCulture), Key));
-        return (Accuracy(paper, schemes) with { Purpose = PaperAccuracyPurpose }).PlanRuns();
+        return (Accuracy(paper, schemes) with { Purpose = RunPurpose.PaperAccuracy }).PlanRuns();
     }
 
     /// <summary>Plans timing-only runs of the attacked schemes with and without malfunctioning MEC nodes.</summary>
@@ -196,8 +191,8 @@ internal static class Comparison
 
         var malfunctions = new Axis(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml]);
         var replications = scenario.Settings.Compare.DelayReplications;
-        return new Study(WithoutTraining(scenario), [schemes, malfunctions], replications) { Purpose = Malfunctions }
-            .PlanRuns();
+        var study = new Study(WithoutTraining(scenario), [schemes, malfunctions], replications);
+        return (study with { Purpose = RunPurpose.Malfunctions }).PlanRuns();
     }
 
     /// <summary>Returns the compared designs except the ideal reference, which ignores attacks.</summary>
@@ -228,8 +223,8 @@ internal static class Comparison
             new("flchain.transfer", "separate"));
 
     /// <summary>
-    /// Plans a what-if: the accuracy study if the change asks for training, otherwise the last point of the delay
-    /// study.
+    /// Plans a what-if: the accuracy study if the change asks for training, otherwise the delay at the size of the
+    /// verdict.
     /// </summary>
     private static ImmutableArray<PlannedRun> PlanWhatIf(ResolvedScenario scenario, Variant change)
     {
@@ -239,8 +234,8 @@ internal static class Comparison
             return [];
         }
 
-        var (lastPoint, rivals) = FindLastPoint(scenario, trains);
-        var changed = ApplyDefence(lastPoint.WithVariant(change));
+        var (point, rivals) = FindVerdictPoint(scenario, trains);
+        var changed = ApplyDefence(point.WithVariant(change));
         if (rivals.Values.Length < 2 || (trains && !scenario.Trains))
         {
             return [];
@@ -250,7 +245,7 @@ internal static class Comparison
         var replications = change.Sets("replications")
             ? changed.Settings.Replications
             : Math.Min(WhatIfReplications, available);
-        return new Study(changed, [rivals], replications) { Purpose = WhatIfPrefix + change.Id }.PlanRuns();
+        return new Study(changed, [rivals], replications) { Purpose = RunPurpose.OfWhatIf(change.Id) }.PlanRuns();
     }
 
     /// <summary>

@@ -19,9 +19,12 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 
     public bool Trains => Trials is null && Scenario.Trains;
 
-    /// <summary>Whether the run belongs to a what-if, which repeats a comparison with one assumption changed.</summary>
-    public bool IsWhatIf =>
-        Key.GetSweptValue(Study.PurposeColumn).StartsWith(Comparison.WhatIfPrefix, StringComparison.Ordinal);
+    public RunPurpose Purpose => RunPurpose.Of(Key);
+
+    public static IReadOnlyList<string> ListSweptKeys(IEnumerable<PlannedRun> runs) =>
+        [.. runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
+
+    public PlannedRun WithReplication(int replication) => this with { Key = Key.WithReplication(replication) };
 }
 
 /// <summary>A full factorial experiment: a scenario run at every combination (point) of its axes' values.</summary>
@@ -31,17 +34,14 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 /// <param name="Replications">The number of runs per point, at least 1.</param>
 internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, int Replications)
 {
-    /// <summary>The result column that holds <see cref="Purpose"/>.</summary>
-    public const string PurposeColumn = "study";
-
     private const string Scheme = "scheme";
 
     // All points and runs are planned in memory before the first run starts, so their numbers are limited.
     private const int MaximumPoints = 100_000;
     private const int MaximumRuns = 5_000_000;
 
-    /// <summary>The label of this study's rows when a table holds several studies; otherwise empty.</summary>
-    public string Purpose { get; init; } = string.Empty;
+    /// <summary>The label of this study's rows when a table holds several studies; otherwise null.</summary>
+    public RunPurpose? Purpose { get; init; }
 
     /// <summary>
     /// A function that gives the consensus trials to execute at a point instead of its scheme. Default: none.
@@ -73,7 +73,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             throw new InputException(errors);
         }
 
-        // SweptLabels turns axis values into labels for result tables. All points share it, to keep the labels unique.
+        // All points share one instance, which keeps their labels unique.
         var labels = new SweptLabels();
         ImmutableArray<PlannedRun> runs =
             [.. points.SelectMany(point => PlanReplications(point.Result.Scenario!, point.Coordinates, labels))];
@@ -109,10 +109,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(longestAxis.Source), Key: "", problem)]);
     }
 
-    /// <summary>
-    /// Returns the variant at a point; null if no axis has variants as its values. A variant is a named set of changed
-    /// keys.
-    /// </summary>
+    /// <summary>Returns the variant at a point; null if no axis has variants as its values.</summary>
     private Variant? FindVariant(ImmutableArray<int> coordinates) =>
         Axes.Select((axis, i) => axis.FindVariant(axis.Values[coordinates[i]])).OfType<Variant>().FirstOrDefault();
 
@@ -165,7 +162,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     /// </summary>
     private SweptValue[] GetSweptValues(ResolvedScenario point, ImmutableArray<int> coordinates, SweptLabels labels)
     {
-        List<SweptValue> swept = Purpose.Length > 0 ? [new SweptValue(PurposeColumn, Purpose)] : [];
+        List<SweptValue> swept = Purpose is null ? [] : [new SweptValue(RunPurpose.Column, Purpose.Label)];
         foreach (var (axis, index) in Axes.Zip(coordinates))
         {
             // An axis may bring its own column name and values, to be shown in place of its keys.

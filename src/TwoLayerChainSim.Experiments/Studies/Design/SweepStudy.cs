@@ -15,21 +15,22 @@ internal sealed class SweepStudy
     private const string MetricComment = "# Drawn: ";
 
     /// <param name="given">The axes of <c>--axis</c>, the horizontal one first; empty for the scenario's.</param>
-    /// <param name="metric">The metric of <c>--metric</c>; null for the scenario's.</param>
+    /// <param name="metrics">The names given with <c>--metric</c>; empty for the scenario's.</param>
     /// <exception cref="InputException">An axis or a metric is invalid.</exception>
-    public SweepStudy(ResolvedScenario scenario, ImmutableArray<Axis> given, string? metric)
+    public SweepStudy(ResolvedScenario scenario, ImmutableArray<Axis> given, string[] metrics)
     {
         if (scenario.Stored is { PredatesStoredAxes: true } stored)
         {
             given = given.IsEmpty ? ReadCommentedAxes(scenario, stored) : given;
-            metric ??= IsFromFile(scenario, MetricsKey) ? stored.FindComments(MetricComment).FirstOrDefault() : null;
+            var usesStored = metrics.Length == 0 && IsFromFile(scenario, MetricsKey);
+            metrics = usesStored ? [.. stored.FindComments(MetricComment).Take(1)] : metrics;
             scenario = DependentDefaults.RestoreInOldConfig(scenario);
         }
 
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         Axes = AddVariants(scenario, axes);
         Runs = new Study(scenario, Axes, scenario.Settings.Replications).PlanRuns();
-        Scenario = StoreOptions(scenario, given, metric);
+        Scenario = StoreOptions(scenario, given, [.. metrics.Distinct()]);
         DrawnMetrics = ResolveMetrics(Scenario);
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
@@ -64,11 +65,11 @@ internal sealed class SweepStudy
         return axes.Add(variants);
     }
 
-    private static ResolvedScenario StoreOptions(ResolvedScenario scenario, ImmutableArray<Axis> axes, string? metric)
+    private static ResolvedScenario StoreOptions(ResolvedScenario scenario, ImmutableArray<Axis> axes, string[] names)
     {
         var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}");
         scenario = axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
-        return metric is null ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, [metric], "--metric"));
+        return names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names, "--metric"));
     }
 
     private static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)

@@ -169,7 +169,7 @@ internal static class BackboneFile
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {
-            var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(LatencyError.Echo));
+            var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(InputFile.Quote));
             var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
             throw CreateError(
                 scenario,

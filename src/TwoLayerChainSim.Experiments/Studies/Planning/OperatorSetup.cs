@@ -8,43 +8,51 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <remarks>The question must have been expanded: its scenario already holds the assumed values.</remarks>
 internal static class OperatorSetup
 {
+    private const string CommitteeKey = "two-layer.lmuc-committee";
+
     /// <summary>Describes all main assumptions, and says how to change them.</summary>
     public static string Describe(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
         var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
-        string[] parts =
+        var model = OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning));
+        var devices = Invariant($"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}");
+        var parts = JoinFixed(scenario,
         [
-            Invariant($"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}"),
-            $"a model of {OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning))}",
-            $"radio and phones of {GetText(scenario, "environment")}",
-            DescribeLinks(scenario),
-            .. DescribeCells(scenario),
-            $"{GetText(scenario, "gmuc.consensus")} among the sites",
-            $"{GetText(scenario, "two-layer.lmuc-committee")} devices validate in each cell",
-            world.D2d.Enabled ? "D2D links" : "no D2D links",
-            DescribeAttackers(scenario),
-        ];
-        return $"Assumed: {string.Join("; ", parts)}. config.yaml lists every value, and --set changes any.";
+            (devices, ["network.mec-nodes", "network.devices-per-mec", "load.tasks"]),
+            ($"a model of {model}", ["learning.parameters"]),
+            .. ListMain(scenario),
+            .. DescribeCells(scenario).Select(cells => (cells, (string[])["backbone.file"])),
+            ($"{GetText(scenario, CommitteeKey)} devices validate in each cell", [CommitteeKey]),
+            (world.D2d.Enabled ? "D2D links" : "no D2D links", ["d2d.enabled"]),
+        ]);
+        return $"Assumed: {parts}. config.yaml lists every value, and --set changes any.";
     }
 
     /// <summary>Describes the assumptions that matter most, in two or three lines.</summary>
-    public static string DescribeBriefly(ResolvedScenario scenario)
-    {
-        string[] parts =
-        [
-            $"radio and phones of {GetText(scenario, "environment")}",
-            DescribeLinks(scenario),
-            $"{GetText(scenario, "gmuc.consensus")} among the sites",
-            DescribeAttackers(scenario),
-        ];
-        return $"Assumed: {string.Join("; ", parts)}.";
-    }
+    public static string DescribeBriefly(ResolvedScenario scenario) =>
+        $"Assumed: {JoinFixed(scenario, ListMain(scenario))}.";
+
+    /// <summary>Returns whether the plan chooses the value of a key, which is then no assumption.</summary>
+    public static bool IsVaried(ResolvedScenario scenario, string key) =>
+        PlanStudy.ParseAxes(scenario).Any(axis => axis.Keys.Contains(key));
+
+    private static (string Text, string[] Keys)[] ListMain(ResolvedScenario scenario) =>
+    [
+        ($"radio and phones of {GetText(scenario, "environment")}", ["environment"]),
+        (DescribeLinks(scenario), ["environment", "backbone.file", "backbone.delay-mean", "backbone.rate"]),
+        ($"{GetText(scenario, "gmuc.consensus")} among the sites", ["gmuc.consensus"]),
+        (DescribeAttackers(scenario), ["attacks.malicious-fraction", "attacks.malfunctioning-mec-nodes"]),
+    ];
+
+    /// <summary>Joins the phrases none of whose keys the plan varies.</summary>
+    private static string JoinFixed(ResolvedScenario scenario, (string Text, string[] Keys)[] phrases) => string.Join(
+        "; ", phrases.Where(phrase => !phrase.Keys.Any(key => IsVaried(scenario, key))).Select(phrase => phrase.Text));
 
     private static string GetText(ResolvedScenario scenario, string key) => scenario[key].Value.Yaml;
 
     private static string DescribeAttackers(ResolvedScenario scenario) =>
-        scenario.Settings.World.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0 }
+        scenario.Settings.World.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
             ? "no attackers"
             : "the scenario's attackers";
 

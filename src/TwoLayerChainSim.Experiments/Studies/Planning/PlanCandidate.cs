@@ -88,6 +88,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The values of the varied settings.</summary>
     public ImmutableArray<string> Values => [.. Key.Swept.Select(swept => swept.Value)];
 
+    /// <summary>The varied keys with their values as the user wrote them, units included.</summary>
+    public ImmutableArray<(string Key, string Value)> Choices { get; init; } = [];
+
     /// <summary>
     /// The kind of station with the highest utilisation, and that utilisation; null without shared stations.
     /// </summary>

@@ -18,7 +18,6 @@ internal sealed class PlanSession
 
     private readonly PlanStudy _study;
     private readonly TimeProvider _clock;
-    private readonly CancellationToken _cancellation;
     private readonly ImmutableArray<PlanCandidate> _candidates;
 
     /// <summary>
@@ -27,6 +26,7 @@ internal sealed class PlanSession
     /// </summary>
     /// <remarks>The search, the forecast and the runs identify a candidate by its position k in this array.</remarks>
     private readonly int[] _tried;
+    private readonly Dictionary<string, int> _positions;
     private readonly PlanBudget _budget;
     private readonly PlanForecast _forecast;
 
@@ -36,14 +36,14 @@ internal sealed class PlanSession
     /// <summary>The runs of each variation of a candidate, so that none is repeated; null if it cannot run.</summary>
     private readonly Dictionary<(RunKey Candidate, string Variation), PlanRuns?> _variationRuns = [];
 
-    public PlanSession(PlanStudy study, TimeProvider clock, CancellationToken cancellation)
+    public PlanSession(PlanStudy study, TimeProvider clock)
     {
         _study = study;
         _clock = clock;
-        _cancellation = cancellation;
         _candidates = study.Candidates();
         _tried =
             [.. Enumerable.Range(0, _candidates.Length).Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
+        _positions = _tried.Index().ToDictionary(tried => _candidates[tried.Item].Key.Point, tried => tried.Index);
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
@@ -61,25 +61,19 @@ internal sealed class PlanSession
     {
         var start = _clock.GetTimestamp();
         var rounds = enough > TimeSpan.Zero ? MaximumTimingRounds : 0;
-        for (var round = 0; round < rounds && (round < 2 || _clock.GetElapsedTime(start) < enough); round++)
+        try
         {
-            for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
+            for (var round = 0; round < rounds && (round < 2 || _clock.GetElapsedTime(start) < enough); round++)
             {
-                var key = _candidates[_tried[k]].Key.WithReplication(round);
-                var factory = _study.Factories[_tried[k]];
-                var began = _clock.GetTimestamp();
-                var cpuBefore = Environment.CpuUsage.TotalTime;
-                var run = PlanRuns.Attempt(key, () => _study.Execute(factory, key, _cancellation));
-                if (run is { CensoredBecause: null })
+                for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
                 {
-                    // The run succeeded. Take the smaller of its two times: other programs inflate the wall time, and
-                    // the JIT compiler's threads inflate the processor time.
-                    var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
-                    var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
-                    _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
-                    _forecast.Add(k, PlanSample.FromResult(run));
+                    TimeTrialRun(k, replication: round);
                 }
             }
+        }
+        catch (OperationCanceledException)
+        {
+            // The runs so far give the forecast.
         }
 
         if (_tried.Length == 0)
@@ -93,16 +87,14 @@ internal sealed class PlanSession
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
     /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
-    public PlanState Run(ResultFolder folder, int threads, Action<Func<PlanState>, Func<double>> onRun)
+    public PlanState Run(Action<Func<PlanState>, Func<double>> onRun)
     {
         if (_tried.Length == 0)
         {
             return Beforehand;
         }
 
-        var runs = new PlanRuns(
-            [.. _tried.Select(i => _candidates[i].Key)], (k, key) => RunTimed(k, key, threads), folder, threads,
-            _budget);
+        var runs = new PlanRuns([.. _tried.Select(i => _study.Points[i])], _study.Runner, MeasureTimed, _budget);
 
         // The search's callback reports progress on the search itself, so the variable must exist first.
         PlanSearch? search = null;
@@ -115,9 +107,7 @@ internal sealed class PlanSession
         search.Run();
         EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
         var analysis = new OperatorAnalysis(
-            _study,
-            (candidate, variation, first) =>
-                RunVariation(candidate, variation, first, folder, threads).Select(ReportProgress));
+            _study, (candidate, variation, first) => RunVariation(candidate, variation, first).Select(ReportProgress));
         var state = analysis.AddTo(Snapshot(runs, search));
         return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
 
@@ -162,33 +152,43 @@ internal sealed class PlanSession
     }
 
     /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
-    private IEnumerable<PlanSample> RunVariation(
-        PlanCandidate candidate, PlanVariation variation, int firstReplication, ResultFolder folder, int threads)
+    private IEnumerable<PlanSample> RunVariation(PlanCandidate candidate, PlanVariation variation, int firstReplication)
     {
         var id = (candidate.Key, variation.Name);
         if (!_variationRuns.TryGetValue(id, out var runs))
         {
             var mayRun = !_budget.IsCancelled && _budget.Left > 0;
-            if (mayRun && _study.PrepareVariation(candidate, variation) is { } prepared)
-            {
-                ReplicationResult Execute(int _, RunKey key) => _study.Execute(prepared.Factory, key, _cancellation);
-                runs = new PlanRuns([prepared.First], Execute, folder, threads, _budget);
-            }
-
-            _variationRuns[id] = runs;
+            _variationRuns[id] = runs = mayRun && _study.PrepareVariation(candidate, variation) is { } first
+                ? new PlanRuns([first], _study.Runner, _study.Measure, _budget)
+                : null;
         }
 
         return runs?.EnumerateFrom(candidate: 0, firstReplication) ?? [];
     }
 
-    private ReplicationResult RunTimed(int k, RunKey key, int threads)
+    private void TimeTrialRun(int k, int replication)
+    {
+        var run = _study.Points[_tried[k]].WithReplication(replication);
+        var began = _clock.GetTimestamp();
+        var cpuBefore = Environment.CpuUsage.TotalTime;
+        if (_study.Runner.Simulate(_study.Scenario, [run], _study.Measure) is [{ IsFinished: true } result])
+        {
+            // Other programs inflate the wall time, and the JIT compiler's threads inflate the processor time.
+            var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
+            var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
+            _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
+            _forecast.Add(k, PlanSample.FromResult(result));
+        }
+    }
+
+    private ReplicationResult MeasureTimed(RunKey key, RunFactory factory, CancellationToken cancellation)
     {
         var start = _clock.GetTimestamp();
-        var result = _study.Execute(_study.Factories[_tried[k]], key, _cancellation);
+        var result = _study.Measure(key, factory, cancellation);
         lock (_forecast)
         {
             // Runs execute in parallel, so each adds only a share of its time to the wait.
-            _forecast.AddTime(k, _clock.GetElapsedTime(start).TotalSeconds / threads);
+            _forecast.AddTime(_positions[key.Point], _clock.GetElapsedTime(start).TotalSeconds / _study.Runner.Threads);
         }
 
         return result;
@@ -209,7 +209,6 @@ internal sealed class PlanSession
                     samples.Count > 0 && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
             };
 
-            // Reject names the most clearly missed target. Candidates after the answer cost more (are dearer).
             candidates[index] = candidate switch
             {
                 _ when k == search.Best => candidate with { Verdict = PlanVerdict.Answer },

@@ -1,16 +1,11 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>The validated <c>plan</c> section of a scenario: the candidate configurations and the targets.</summary>
-/// <remarks>
-/// A plan looks for the cheapest candidate that meets all targets. A chain is captured when it has more Byzantine
-/// members than it tolerates.
-/// </remarks>
 internal sealed class PlanStudy
 {
     /// <summary>The size of the smallest committee that tolerates one Byzantine member.</summary>
@@ -26,7 +21,6 @@ internal sealed class PlanStudy
     private const double HopelessLoad = 2;
 
     private readonly PlanSettings _settings;
-    private readonly Func<IReadOnlyList<PlannedRun>, Preparation> _prepare;
 
     /// <summary>The price per unit of each priced key, such as the price of one MEC node.</summary>
     private readonly ImmutableArray<(string Key, double Each)> _prices;
@@ -34,13 +28,11 @@ internal sealed class PlanStudy
     /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
     private readonly double? _maxCapture;
 
-    /// <param name="calendar">Creates the event calendar of each run.</param>
-    /// <param name="programs">The user's training programs; null if no run will be executed.</param>
+    /// <param name="runner">The runner that prepares the candidates; null if the caller only checks them.</param>
     /// <exception cref="InputException">
     /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
     /// </exception>
-    public PlanStudy(
-        ResolvedScenario scenario, Func<IEventCalendar>? calendar = null, LearningPrograms? programs = null)
+    public PlanStudy(ResolvedScenario scenario, StudyRunner? runner = null)
     {
         Scenario = scenario;
         _settings = scenario.Settings.Plan;
@@ -62,23 +54,17 @@ internal sealed class PlanStudy
         }
 
         // The sort is stable, so candidates with equal prices keep their order.
-        Points =
-        [
-            .. new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice)
-                .Select(run => run with { Key = run.Key with { Configuration = scenario.Configuration } }),
-        ];
-
-        // Start the user's programs, if any, and add the sizes of their models to the scenarios.
-        Points = programs?.Introduce(Points) ?? Points;
-        _prepare = points => Preparation.Create(scenario, points, calendar, programs);
-        (Data, var factories) = _prepare(Points);
-        Factories = [.. Points.Select(point => factories[point.Scenario])];
+        Runner = runner ?? new StudyRunner();
+        Prepared = Runner.Prepare(
+            scenario, [.. new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice)]);
+        Points = [.. Prepared.Runs];
     }
 
-    public ResolvedScenario Scenario { get; }
+    public StudyRunner Runner { get; }
 
-    /// <summary>The run factory of each candidate, in the order of <see cref="Points"/>.</summary>
-    public ImmutableArray<RunFactory> Factories { get; }
+    public Preparation Prepared { get; }
+
+    public ResolvedScenario Scenario { get; }
 
     /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
@@ -88,6 +74,12 @@ internal sealed class PlanStudy
 
     /// <summary>The targets that are evaluated on runs, that is, all except the capture probability.</summary>
     public ImmutableArray<PlanTarget> Targets { get; }
+
+    /// <summary>True if the scenario or a target is about attackers, so that the risk of capture matters.</summary>
+    public bool HasAttackers => _maxCapture is not null
+        || _settings.ByzantineMecNodes != new PlanSettings().ByzantineMecNodes
+        || Points.Any(point =>
+            point.Scenario.Settings.World.Attacks is { MaliciousFraction: > 0 } or { MaliciousMecNodes: > 0 });
 
     /// <summary>Notes on properties of the scenario that the user may not expect.</summary>
     public IEnumerable<string> Remarks
@@ -120,55 +112,28 @@ internal sealed class PlanStudy
         }
     }
 
-    /// <summary>The training data sets; empty for timing-only runs.</summary>
-    public IReadOnlyList<DataSource> Data { get; }
-
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
     public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(CreateCandidate)];
 
     public ResolvedScenario ScenarioOf(PlanCandidate candidate) =>
         Points.First(point => point.Key == candidate.Key).Scenario;
 
-    /// <summary>Executes one run.</summary>
-    public ReplicationResult Execute(RunFactory factory, RunKey key, CancellationToken cancellation)
-    {
-        cancellation.ThrowIfCancellationRequested();
-        try
-        {
-            // A quantile target has a metric of its own (Shown), which the run must measure too.
-            return PlanSample.Execute(
-                key, factory.Create(key.Replication),
-                [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
-        }
-        catch (Exception) when (cancellation.IsCancellationRequested)
-        {
-            // Cancellation also ends the training programs, which must not count as a failed run.
-            throw new OperationCanceledException(cancellation);
-        }
-    }
+    /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
+    public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation) =>
+        PlanSample.Execute(
+            key, factory.Create(key.Replication),
+            [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
 
-    /// <summary>
-    /// Prepares a changed candidate: its first run key and its run factory. Returns null if the change is invalid or
-    /// too large to simulate.
-    /// </summary>
-    public (RunKey First, RunFactory Factory)? PrepareVariation(PlanCandidate candidate, PlanVariation variation)
+    /// <summary>Prepares the first run of a changed candidate; null if the change is invalid or too large.</summary>
+    public PlannedRun? PrepareVariation(PlanCandidate candidate, PlanVariation variation)
     {
         var original = candidate.Key;
         SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
-        var key = new RunKey(original.Scenario, original.Scheme, swept, replication: 0, original.Seed)
-        {
-            Configuration = original.Configuration,
-        };
+        var key = new RunKey(original.Scenario, original.Scheme, swept, replication: 0, original.Seed);
         try
         {
-            if (ScenarioOf(candidate).With(variation.Changes).Scenario is not { } changed)
-            {
-                return null;
-            }
-
-            var firstRun = new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
-            var factory = _prepare([firstRun]).Factories[changed];
-            return factory.OverloadReason is null ? (key, factory) : null;
+            var changed = ScenarioOf(candidate).Changed(variation.Changes);
+            return Runner.Prepare(Scenario, [new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed))]).Runs[0];
         }
         catch (InputException)
         {
@@ -185,38 +150,36 @@ internal sealed class PlanStudy
         }
     }
 
-    private static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
+    public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
-    /// <summary>
-    /// Creates the candidate at index k. It is left out if its chains are unsafe or far too slow, and otherwise open,
-    /// that is, still to be tested.
-    /// </summary>
-    private PlanCandidate CreateCandidate(PlannedRun point, int k)
+    /// <summary>Creates a candidate. It is left out if its chains are unsafe or far too slow.</summary>
+    private PlanCandidate CreateCandidate(PlannedRun point)
     {
+        var factory = Prepared.Factories[point.Scenario];
         var tasks = point.Scenario.Settings.World.Load.Tasks;
         var asked = Targets.Max(target => target.EpisodesPerSecond(tasks));
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
+            Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => (key, point.Scenario[key].Value.Yaml))],
 
             // This assumes that each task has its own chain. If tasks share chains, it is computed again below.
             Safety = ChainSafety.Compute(point.Scenario, shared: []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
         };
-        if (Factories[k].OverloadReason is { } overload)
+        if (factory.OverloadReason is { } overload)
         {
-            return candidate with { Verdict = PlanVerdict.LeftOut, Reason = overload };
+            return candidate with { Verdict = PlanVerdict.LeftOut, Reason = $"{PlanCandidate.Overloaded}: {overload}" };
         }
 
         // The remaining checks apply only if the tasks share chains. Building a run, without executing it, shows them.
-        if (Factories[k].Create(replication: 0).World.Shared is not { SmallestChain: > 0 } shared)
+        if (factory.Create(replication: 0).World.Shared is not { SmallestChain: > 0 } shared)
         {
             return candidate;
         }
 
-        // Bounds groups the chains by size and gives the capacity limit of one chain in each group. A block carries the
-        // models (parts) of several tasks, at most one of each. The sum is the capacity in episodes per second.
+        // A block carries at most one model of each task, so the sum is the capacity in episodes per second.
         var groups = shared.Bounds();
         var capacity = groups.Sum(
             group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
@@ -243,8 +206,6 @@ internal sealed class PlanStudy
             Reason = reason,
             Safety = safety,
             Bound = groups.MinBy(group => group.Bound.BlocksPerSecond),
-
-            // The capture probability with 1 to 4 Byzantine MEC nodes. LoadMetrics.Captures has a metric for each.
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }

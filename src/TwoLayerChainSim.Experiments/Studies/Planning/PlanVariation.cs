@@ -17,11 +17,10 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     public static PlanVariation Outage(ResolvedScenario scenario)
     {
         var count = scenario.Settings.Plan.Outages;
-        var others = scenario["faults"].Value.Yaml.Trim()[1..^1]; // The user's faults, without the list's brackets.
+        var faults = scenario.Settings.Faults.Select(fault => fault.Yaml).Append($"{{kind: mec-down, count: {count}}}");
         return new(
             "outages", count == 1 ? "1 site down" : $"{count} sites down",
-            new ScenarioOverride(
-                "faults", $"[{others}{(others.Length > 0 ? ", " : "")}{{kind: mec-down, count: {count}}}]"));
+            new ScenarioOverride("faults", $"[{string.Join(", ", faults)}]"));
     }
 
     /// <summary>
@@ -52,6 +51,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// <summary>Returns whether the question itself determines a setting, so that it is no assumption.</summary>
     private static bool IsGiven(string key, ResolvedScenario scenario) => key switch
     {
+        _ when OperatorSetup.IsVaried(scenario, key) => true,
         "learning.parameters" => scenario.Settings.Plan.ModelSizeBits > 0,
         "backbone.delay-mean" => scenario.Settings.World.HasNetwork,
         _ => false,

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -9,17 +8,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// transaction checks. Under such a load, queues grow without bound.
 /// </summary>
 /// <remarks>
-/// Background transactions come from other users of the chains, not from the learning tasks.
-/// A point of a study is one combination of settings. Overloaded points are skipped and reported, because finding the
-/// capacity is a normal goal of a study. A study in which every point is overloaded is rejected.
+/// Overloaded points are skipped and reported, because finding the capacity is a normal goal of a study.
 /// </remarks>
 internal static class Overload
 {
     /// <summary>The scenario key of the transaction rate.</summary>
     public const string Key = "transactions.rate";
-
-    /// <summary>The prefix that marks the reason for a skipped run as an overload.</summary>
-    private const string ReasonPrefix = "overloaded: ";
 
     /// <summary>
     /// Returns the reason for skipping a run, which states the capacity; null if there is no overload.
@@ -27,8 +21,6 @@ internal static class Overload
     /// <param name="run">A run that has not started.</param>
     public static string? FindReason(SchemeRun run)
     {
-        // A utilisation is the load divided by the capacity. "Lasting" marks the constant background load, as opposed
-        // to the messages of episodes.
         var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
 
         // The share of time that the busiest MEC node spends on checking background transactions.
@@ -37,7 +29,7 @@ internal static class Overload
         {
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{ReasonPrefix}a chain checks at most {GetCapacity(checkUtilisation):N0} transactions/s "
+                $"a chain checks at most {GetCapacity(checkUtilisation):N0} transactions/s "
                     + $"(consensus.entry-processing, consensus.workers)");
         }
 
@@ -46,10 +38,9 @@ internal static class Overload
             return null;
         }
 
-        // The message calls the most utilised link "the slowest".
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{ReasonPrefix}the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "
+            $"the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "
             + $"the slowest is {link}");
 
         // Returns the highest whole transaction rate that a resource sustains. Rounding to 6 decimals keeps
@@ -72,30 +63,11 @@ internal static class Overload
                 + $"so a chain can time out and make no progress; lower {Key} or use faster links.");
     }
 
-    /// <summary>Returns whether the reason for a run without results is an overload, which is not a failure.</summary>
-    public static bool IsReason(string reason) => reason.StartsWith(ReasonPrefix, StringComparison.Ordinal);
-
-    /// <summary>Returns one message per distinct overload, which lists the points that it affects.</summary>
-    /// <remarks>
-    /// For example: "Overloaded and not run: two-layer; flchain. There the links carry at most 900 transactions/s".
-    /// </remarks>
-    public static IEnumerable<string> Summarise(IEnumerable<ReplicationResult> results) =>
-        from result in results
-        let skipReason = result.CensoredBecause // Null if the run has results.
-        where skipReason is not null && IsReason(skipReason)
-        group result.Run by skipReason[ReasonPrefix.Length..] into overload
-        let points = overload.Select(DescribePoint).Distinct()
-        let capacityClause = overload.Key
-        select $"Overloaded and not run: {string.Join("; ", points)}. There {capacityClause}.";
-
     /// <summary>Creates the error for a study in which every point is overloaded.</summary>
     public static InputException CreateError(ResolvedScenario point, string reason) => new(
     [
         new ScenarioDiagnostic(
             Severity.Error, point[Key].Origin, Key,
-            $"found {point[Key].Value.Yaml}, but {reason[ReasonPrefix.Length..]}"),
+            $"found {point[Key].Value.Yaml}, but {reason}"),
     ]);
-
-    private static string DescribePoint(RunKey run) =>
-        string.Join(", ", run.Swept.Select(swept => $"{swept}").Prepend(run.Scheme));
 }

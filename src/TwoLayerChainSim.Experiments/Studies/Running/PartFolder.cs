@@ -8,17 +8,23 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Arguments">The command line without the options that concern one machine, such as --threads.</param>
 /// <param name="Part">Number of this part, from 1.</param>
 /// <param name="Of">Number of parts.</param>
-/// <param name="Runs">Number of runs that this part has when it is finished.</param>
+/// <param name="Runs">The runs of the finished part; <see cref="int.MaxValue"/> until it is finished.</param>
 internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int Of, int Runs)
 {
     public const string FileName = "part.json";
+
+    /// <summary>Writes the note, unless this process executes the whole study.</summary>
+    public static void Write(ResultFolder folder, ExperimentSettings settings, bool isFinished)
+    {
+        if (settings.Share is var (part, command))
+        {
+            var runs = isFinished ? folder.Results().Count(result => result.HasEnded) : int.MaxValue;
+            folder.Write(FileName, ResultJson.Write(new PartNote(command, part.Number, part.Count, runs)));
+        }
+    }
 }
 
 /// <summary>The folder that one machine wrote for its part (<c>--part k/n</c>) of a study.</summary>
-/// <param name="Journal">
-/// The content of the part's journal: the tool version and settings (<c>Basis</c>), the identity of the simulator's
-/// binaries (<c>Build</c>), and the finished runs (<c>Kept</c>).
-/// </param>
 internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journal)
 {
     private static readonly DiskStore Store = new();
@@ -128,7 +134,6 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
                 $"{Folder} and {first.Folder} were made by different versions, whose numbers may differ");
         }
 
-        // DescribeAgainst names a build in a way that tells it apart from the other one.
         throw new InputException(
             $"{Folder} was made by another build ({build.DescribeAgainst(firstBuild)}) than {first.Folder} "
             + $"({firstBuild.DescribeAgainst(build)}), and their numbers may differ");

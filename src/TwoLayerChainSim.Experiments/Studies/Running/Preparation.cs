@@ -6,15 +6,14 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The loaded data and the run factories that a study needs before its first run.</summary>
-/// <remarks>
-/// Preparing a study finds the errors that reading the scenario cannot find, before anything is written; the command
-/// <c>validate</c> stops after this step. A point of a study is one combination of settings, with a scenario of its
-/// own.
-/// </remarks>
+/// <remarks>Preparing finds the errors that reading the scenario cannot find, before anything is written.</remarks>
+/// <param name="Runs">The runs, with the facts that their training programs reported.</param>
 /// <param name="Data">The image data sets: none if no run trains, several if the study varies the data.</param>
 /// <param name="Factories">The factory of the runs of each point.</param>
 internal sealed record Preparation(
-    IReadOnlyList<DataSource> Data, IReadOnlyDictionary<ResolvedScenario, RunFactory> Factories)
+    IReadOnlyList<PlannedRun> Runs,
+    IReadOnlyList<DataSource> Data,
+    IReadOnlyDictionary<ResolvedScenario, RunFactory> Factories)
 {
     /// <summary>The scenario keys that determine whether the devices fit into a cell.</summary>
     private static readonly string[] PlacementKeys =
@@ -58,7 +57,6 @@ internal sealed record Preparation(
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
-        // A run with Trials only tests single consensus decisions (the command stress) and simulates no scheme.
         var schemeRuns = runs.Where(run => run.Trials is null).ToArray();
         CheckPlacement(schemeRuns, factories);
         foreach (var point in schemeRuns.Select(run => run.Scenario).Distinct())
@@ -66,8 +64,7 @@ internal sealed record Preparation(
             CheckFirstRun(point, factories[point]);
         }
 
-        // A point is overloaded if its background transactions exceed the capacity of a link or a chain. The runs of
-        // such a point are skipped later. If that would leave no run at all, the study is rejected now.
+        // Overloaded points are skipped later. If that would leave no run at all, the study is rejected now.
         var hasOnlySchemeRuns = schemeRuns.Length > 0 && schemeRuns.Length == runs.Count;
         if (hasOnlySchemeRuns && schemeRuns.All(run => factories[run.Scenario].OverloadReason is not null))
         {
@@ -75,7 +72,7 @@ internal sealed record Preparation(
             throw Overload.CreateError(firstPoint, factories[firstPoint].OverloadReason!);
         }
 
-        return new Preparation([.. data.Values], factories);
+        return new Preparation(runs, [.. data.Values], factories);
     }
 
     /// <summary>Checks that the devices fit into their cells in every replication.</summary>
@@ -85,7 +82,6 @@ internal sealed record Preparation(
     /// </remarks>
     private static void CheckPlacement(PlannedRun[] runs, Dictionary<ResolvedScenario, RunFactory> factories)
     {
-        // Factories have an equal PlacementKey if they place devices in the same way. It is not a scenario key.
         foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].PlacementKey)))
         {
             var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
@@ -15,25 +14,14 @@ internal static class ResumeCheck
     /// <summary>Returns the reason against continuing, as a clause of a sentence; null if there is none.</summary>
     /// <param name="kept">The runs in the journal.</param>
     /// <param name="planned">All runs of the study.</param>
-    /// <param name="factories">For each scenario, the factory that creates its runs.</param>
     public static string? FindObjection(
-        IReadOnlyList<ReplicationResult> kept,
-        IReadOnlyList<PlannedRun> planned,
-        IReadOnlyDictionary<ResolvedScenario, RunFactory> factories,
-        int threads,
-        CancellationToken cancellation)
+        IReadOnlyList<ReplicationResult> kept, IReadOnlyList<PlannedRun> planned, StudyRunner runner)
     {
-        // A censored run, one that failed or was skipped, has no numbers to compare.
-        var finished = kept.Where(result => result.CensoredBecause is null).ToDictionary(result => result.Run);
+        var finished = kept.Where(result => result.IsFinished).ToDictionary(result => result.Run);
         var sample = ChooseSample(planned.Where(run => finished.ContainsKey(run.Key)));
-
-        var repeated = new ConcurrentBag<ReplicationResult>();
-        var batch = new RunBatch(factories, sample, new Progress<ExperimentProgress>());
-        batch.Execute(isDone: _ => false, store: repeated.Add, threads, cancellation);
-        cancellation.ThrowIfCancellationRequested();
-
+        var repeated = runner.Simulate(planned[0].Scenario, sample);
         var different = repeated.Count(result => !HasSameNumbers(finished[result.Run], result));
-        return different > 0 ? $"{different} of {repeated.Count} runs give different numbers when repeated" : null;
+        return different > 0 ? $"{different} of {repeated.Length} runs give different numbers when repeated" : null;
     }
 
     /// <summary>
@@ -42,7 +30,6 @@ internal static class ResumeCheck
     /// </summary>
     private static PlannedRun[] ChooseSample(IEnumerable<PlannedRun> runs)
     {
-        // The replications of a point share one scenario. Work is a run's estimated processor time.
         var onePerPoint = runs.GroupBy(run => run.Scenario).Select(point => point.MinBy(run => run.Key.Replication)!);
         var rankedWithinScheme = onePerPoint
             .GroupBy(run => run.Key.Scheme)

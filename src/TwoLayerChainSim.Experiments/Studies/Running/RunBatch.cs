@@ -8,16 +8,17 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The parallel executor of a set of runs. It passes on each result as soon as its run finishes.</summary>
-/// <remarks>
-/// Long runs start first. Neither the order nor the number of threads affects the results. The work of a run is its
-/// estimated processor time.
-/// </remarks>
+/// <summary>Executes one run in a command's own way, and returns its measurements. It must be thread-safe.</summary>
+internal delegate ReplicationResult MeasureRun(RunKey run, RunFactory factory, CancellationToken cancellation);
+
+/// <summary>The parallel executor of a set of runs, which only <see cref="StudyRunner"/> uses.</summary>
+/// <remarks>Long runs start first. Neither the order nor the number of threads affects the results.</remarks>
 internal sealed class RunBatch
 {
     private readonly IReadOnlyDictionary<ResolvedScenario, RunFactory> _factories;
     private readonly ImmutableArray<PlannedRun> _runs;
     private readonly IProgress<ExperimentProgress> _progress;
+    private readonly MeasureRun? _measure;
     private readonly Lock _gate = new();
     private double _totalWork;
     private double _doneWork;
@@ -27,8 +28,9 @@ internal sealed class RunBatch
 
     public RunBatch(
         IReadOnlyDictionary<ResolvedScenario, RunFactory> factories, IReadOnlyList<PlannedRun> runs,
-        IProgress<ExperimentProgress> progress)
+        IProgress<ExperimentProgress> progress, MeasureRun? measure)
     {
+        _measure = measure;
         _factories = factories;
         _progress = progress;
 
@@ -37,54 +39,24 @@ internal sealed class RunBatch
         _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
     }
 
-    /// <summary>The number of runs.</summary>
-    public int Count => _runs.Length;
-
-    /// <summary>Executes runs without a result folder, and returns their metrics.</summary>
+    /// <param name="store">Gets each result as soon as its run ends. Several threads call it concurrently.</param>
     /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
-    /// <exception cref="InvalidOperationException">A run failed.</exception>
-    public static MetricTable Measure(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, int threads)
+    /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
+    public void Execute(Action<ReplicationResult> store, int threads, CancellationToken cancellation)
     {
-        var results = new ConcurrentBag<ReplicationResult>();
-        var batch =
-            new RunBatch(Preparation.Create(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
-        batch.Execute(isDone: _ => false, results.Add, threads, CancellationToken.None);
-
-        // A censored run is one without results, because it failed or was skipped.
-        if (results.FirstOrDefault(result => result.CensoredBecause is not null) is { } failed)
-        {
-            throw new InvalidOperationException(failed.CensoredBecause);
-        }
-
-        var sweptKeys = runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct();
-        return new MetricTable([.. sweptKeys], results.SelectMany(result => result.Rows()));
-    }
-
-    /// <summary>Executes the runs that are not done yet. On cancellation, returns without an exception.</summary>
-    /// <param name="isDone">Returns whether a run already has a result.</param>
-    /// <param name="store">Stores the result of a run. Several threads call it concurrently.</param>
-    /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
-    public void Execute(
-        Func<RunKey, bool> isDone, Action<ReplicationResult> store, int threads, CancellationToken cancellation)
-    {
-        PlannedRun[] pending = [.. _runs.Where(run => !isDone(run.Key))];
-        _totalWork = pending.Sum(run => run.Work);
+        _totalWork = _runs.Sum(run => run.Work);
 
         // With fewer runs than threads, the runs share the spare threads for training.
-        _threadsPerRun = Math.Max(1, threads / Math.Max(1, pending.Length));
+        _threadsPerRun = Math.Max(1, threads / Math.Max(1, _runs.Length));
         _progress.Report(new ExperimentProgress(0, _totalWork, "starting"));
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
         try
         {
             // With NoBuffering, each thread takes one run at a time, so the runs start in their sorted order.
             Parallel.ForEach(
-                Partitioner.Create(pending, EnumerablePartitionerOptions.NoBuffering),
+                Partitioner.Create(_runs, EnumerablePartitionerOptions.NoBuffering),
                 options,
                 run => Execute(run, store, cancellation));
-        }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-        {
-            // The caller checks its token. Finished runs are already stored.
         }
         catch (AggregateException exception)
         {
@@ -95,20 +67,18 @@ internal sealed class RunBatch
 
     private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
     {
-        // Skip a run whose background transactions exceed the capacity of a link or a chain. A run with Trials only
-        // tests single consensus decisions (the command stress) and has no such load.
-        if (planned.Trials is null && _factories[planned.Scenario].OverloadReason is { } reason)
+        var factory = _factories[planned.Scenario];
+        if (planned.Trials is null && factory.OverloadReason is { } capacity)
         {
-            store(ReplicationResult.Censored(planned.Key, reason));
+            store(ReplicationResult.Censored(planned.Key, new RunOutcome(RunStatus.Overloaded, capacity)));
             return;
         }
 
         try
         {
-            var result = planned.Trials is { } trials
+            store(planned.Trials is { } trials
                 ? RunTrials(planned, trials, cancellation)
-                : RunScheme(planned, cancellation);
-            store(result);
+                : _measure?.Invoke(planned.Key, factory, cancellation) ?? RunScheme(planned, cancellation));
         }
         catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
         {
@@ -149,17 +119,11 @@ internal sealed class RunBatch
         return ReplicationResult.Finished(
             planned.Key, [.. setUp, .. Measurement.Collect(reports), .. timesToAccuracy, .. loadMetrics]) with
         {
-            // The counts of the attacks and defences that acted in this run.
+            Outcome = RunOutcome.Finished with { DivergedInEpisode = Divergence.FindFirstEpisode(run) },
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
-
-            // The consensus decisions in which a malicious coalition got its own proposal accepted.
             Captured = reports.Sum(report => report.Counts.Captured),
-
-            // Each remark is empty unless it applies. The first says that the model's parameters diverged.
-            Remark = Divergence.CreateRemark(run)
-                + DescribeIncentive(planned.Key.Replication, reports)
-                + DescribeMissingMovement(run.World),
+            Remark = DescribeIncentive(planned.Key.Replication, reports) + DescribeMissingMovement(run.World),
         };
     }
 
@@ -223,8 +187,6 @@ internal sealed class RunBatch
             return string.Empty;
         }
 
-        // The clause says when a device first moves in the trace file: never, or only after this run has ended. It
-        // names the key movement.trace-offset, with which the user can skip the start of the trace.
         var firstMoveClause = firstMove is null
             ? "in movement.trace-file nobody does"
             : FormattableString.Invariant(

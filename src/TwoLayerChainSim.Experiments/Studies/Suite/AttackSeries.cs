@@ -12,12 +12,12 @@ internal sealed record AttackStep(int Percent, PlannedRun Run);
 /// </summary>
 /// <param name="Design">The id of a scheme or variant.</param>
 /// <param name="Partition">The division of the data among devices, as a word of <c>learning.partition</c>.</param>
-internal sealed record SuiteCell(string Design, string Partition, SuiteAttack Attack);
+internal sealed record SuiteCase(string Design, string Partition, SuiteAttack Attack);
 
-/// <summary>The runs of one replication of a <c>SuiteCell</c>, with a growing share of attackers.</summary>
+/// <summary>The runs of one replication of a <c>SuiteCase</c>, with a growing share of attackers.</summary>
 /// <param name="Baseline">The run without attackers. Several attacks share it.</param>
 /// <param name="Steps">The runs under attack, the smallest share first.</param>
-internal sealed record AttackSeries(SuiteCell Cell, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
+internal sealed record AttackSeries(SuiteCase Cell, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
 {
     /// <summary>
     /// All runs, in the order in which they are tried to find the smallest share that breaks the design.

@@ -1,15 +1,15 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
-/// The smallest share of attackers that breaks a design, for one attack and one kind of data (a <c>SuiteCell</c>). The
+/// The smallest share of attackers that breaks a design, for one attack and one kind of data (a <c>SuiteCase</c>). The
 /// worst replication decides.
 /// </summary>
 /// <remarks>
 /// A design breaks if its model becomes inaccurate or backdoored, or its ledger stalls or becomes unsafe.
 /// </remarks>
-internal sealed class BreakingPoint(SuiteCell cell, ImmutableArray<SeriesResult> replications)
+internal sealed class BreakingPoint(SuiteCase cell, ImmutableArray<SeriesResult> replications)
 {
-    public SuiteCell Cell => cell;
+    public SuiteCase Cell => cell;
 
     public ImmutableArray<SeriesResult> Replications => replications;
 
@@ -29,7 +29,7 @@ internal sealed class BreakingPoint(SuiteCell cell, ImmutableArray<SeriesResult>
         .DistinctBy(result => (result.IsBroken, result.Percent))
         .Count() > 1;
 
-    /// <summary>Returns one breaking point for each <c>SuiteCell</c> that occurs in the results.</summary>
+    /// <summary>Returns one breaking point for each <c>SuiteCase</c> that occurs in the results.</summary>
     public static ImmutableArray<BreakingPoint> Collect(IEnumerable<SeriesResult> results) =>
         [.. results.GroupBy(result => result.Series.Cell).Select(group => new BreakingPoint(group.Key, [.. group]))];
 }

@@ -57,8 +57,7 @@ internal sealed class BreakingSearch(StressSettings thresholds, Func<RunKey, Rep
                 return state with { NextRun = run };
             }
 
-            // A censored run failed or was skipped, and has no measurements.
-            if (result.CensoredBecause is not null)
+            if (!result.IsFinished)
             {
                 return state;
             }

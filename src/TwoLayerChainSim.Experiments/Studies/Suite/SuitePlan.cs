@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <remarks>
 /// A series is one design under one attack with a growing share of attackers. Its baseline is the run without them.
 /// </remarks>
-internal sealed record SuitePlan
+internal sealed class SuitePlan
 {
     /// <summary>The result column for the name of the attack.</summary>
     public const string AttackColumn = "attack";
@@ -52,7 +52,7 @@ internal sealed record SuitePlan
 
     public ImmutableArray<SuiteAttack> Attacks { get; }
 
-    public ImmutableArray<AttackSeries> Series { get; private init; }
+    public ImmutableArray<AttackSeries> Series { get; }
 
     /// <summary>The settings that hold the thresholds of the outcomes.</summary>
     public StressSettings Settings => _scenario.Settings.Stress;
@@ -60,17 +60,6 @@ internal sealed record SuitePlan
     /// <summary>Returns the runs of some series, with each shared baseline once.</summary>
     public static ImmutableArray<PlannedRun> ListRuns(IEnumerable<AttackSeries> series) =>
         [.. series.SelectMany(one => one.Runs).DistinctBy(run => run.Key)];
-
-    /// <summary>Returns a copy in which a function has replaced each run.</summary>
-    public SuitePlan WithRuns(Func<PlannedRun, PlannedRun> replace)
-    {
-        AttackSeries ReplaceRuns(AttackSeries series) => series with
-        {
-            Baseline = replace(series.Baseline),
-            Steps = [.. series.Steps.Select(step => step with { Run = replace(step.Run) })],
-        };
-        return this with { Series = [.. Series.Select(ReplaceRuns)] };
-    }
 
     /// <summary>Selects the series of one machine. Series that share a baseline stay on the same machine.</summary>
     public ImmutableArray<AttackSeries> SelectPart(StudyPart part) =>
@@ -131,8 +120,7 @@ internal sealed record SuitePlan
                 .ToArray();
             foreach (var (index, baseline) in baselines.Index())
             {
-                // A SuiteCell is one combination of design, partition and attack. It is not a radio cell.
-                var cell = new SuiteCell(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
+                var cell = new SuiteCase(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
                 var steps = runsByShare.Select(share => new AttackStep(share.Percent, share.Runs[index]));
                 yield return new AttackSeries(cell, baseline, [.. steps]);
             }

@@ -138,7 +138,7 @@ internal sealed record LatencyColumns(LatencyRow? Header, int From, int To, int 
         }
 
         var names = candidates.Take(6)
-            .Select(column => hasHeader ? $"'{LatencyError.Echo(column.FirstCell)}'" : $"{column.Index + 1}");
+            .Select(column => hasHeader ? $"'{InputFile.Quote(column.FirstCell)}'" : $"{column.Index + 1}");
         var found =
             candidates.Length == 0 ? "no column of numbers" : $"numbers in the columns {string.Join(", ", names)}";
         throw LatencyError.Expected(

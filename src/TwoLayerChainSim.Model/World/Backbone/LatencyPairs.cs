@@ -89,8 +89,8 @@ internal static class LatencyPairs
         {
             throw LatencyError.Expected(
                 other.Line,
-                $"one {header[column]} in all rows, found '{LatencyError.Echo(other[column])}' after "
-                + $"'{LatencyError.Echo(rows[0][column])}'; keep only the rows with round trips, or remove "
+                $"one {header[column]} in all rows, found '{InputFile.Quote(other[column])}' after "
+                + $"'{InputFile.Quote(rows[0][column])}'; keep only the rows with round trips, or remove "
                 + $"that column");
         }
     }
@@ -107,7 +107,7 @@ internal static class LatencyPairs
         }
 
         return new LatencyHeading(unit).UnitMs
-            ?? throw LatencyError.Expected(row.Line, $"the unit s, ms, us or ns, found '{LatencyError.Echo(unit)}'");
+            ?? throw LatencyError.Expected(row.Line, $"the unit s, ms, us or ns, found '{InputFile.Quote(unit)}'");
     }
 
     private static int? FindColumn(LatencyRow? header, Func<LatencyHeading, bool> matches)

@@ -56,7 +56,7 @@ internal static class LatencySquare
             {
                 throw LatencyError.Expected(
                     row.Line,
-                    $"each name once; {LatencyError.Echo(row[0])} is in line {rowOfPlace[from].Line} too, with "
+                    $"each name once; {InputFile.Quote(row[0])} is in line {rowOfPlace[from].Line} too, with "
                         + $"other values");
             }
 
@@ -221,7 +221,7 @@ internal static class LatencySquare
 
         if (places.GroupBy(place => place).FirstOrDefault(same => same.Count() > 1) is { } repeated)
         {
-            throw LatencyError.Expected(line, $"each name once, found '{LatencyError.Echo(repeated.Key)}' twice");
+            throw LatencyError.Expected(line, $"each name once, found '{InputFile.Quote(repeated.Key)}' twice");
         }
     }
 
@@ -232,6 +232,6 @@ internal static class LatencySquare
         return index >= 0
             ? index
             : throw LatencyError.Expected(
-                row.Line, $"the name of a place above the columns, found '{LatencyError.Echo(row[0])}'");
+                row.Line, $"the name of a place above the columns, found '{InputFile.Quote(row[0])}'");
     }
 }

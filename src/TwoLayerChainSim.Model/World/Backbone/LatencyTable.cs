@@ -96,7 +96,7 @@ internal sealed class LatencyTable
             return;
         }
 
-        var pair = $"a round trip from {LatencyError.Echo(Places[from])} to {LatencyError.Echo(Places[to])}, or back";
+        var pair = $"a round trip from {InputFile.Quote(Places[from])} to {InputFile.Quote(Places[to])}, or back";
         const string Advice = "add it, or list only measured places in backbone.regions";
         if (hasZero)
         {

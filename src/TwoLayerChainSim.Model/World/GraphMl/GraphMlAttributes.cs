@@ -165,7 +165,7 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             || !(number >= minimum && number <= maximum))
         {
-            var shortenedText = LatencyError.Echo(text);
+            var shortenedText = InputFile.Quote(text);
             errors.Add(
                 line, $"{attribute.Names[0]} is '{shortenedText}', which is not a number from {minimum} to {maximum}");
             return null;

@@ -59,8 +59,8 @@ internal static partial class GmlReader
             }
             else
             {
-                var shortenedToken = LatencyError.Echo(token);
-                var expected = pending is null ? "a key" : $"the value of {LatencyError.Echo(pending.Key)}";
+                var shortenedToken = InputFile.Quote(token);
+                var expected = pending is null ? "a key" : $"the value of {InputFile.Quote(pending.Key)}";
                 throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");
             }
 
@@ -75,7 +75,7 @@ internal static partial class GmlReader
             var unfinished = pending ?? openEntries.Peek();
             throw errors.ToException(
                 unfinished.Line,
-                $"the file ends before this {LatencyError.Echo(unfinished.Key)} does; copy the whole file again");
+                $"the file ends before this {InputFile.Quote(unfinished.Key)} does; copy the whole file again");
         }
 
         return root;

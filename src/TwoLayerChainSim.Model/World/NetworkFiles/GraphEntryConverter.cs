@@ -24,7 +24,7 @@ internal static class GraphEntryConverter
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
-                var shortenedId = LatencyError.Echo(id);
+                var shortenedId = InputFile.Quote(id);
                 errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
         }
@@ -78,7 +78,7 @@ internal static class GraphEntryConverter
 
             if (!nodeById.ContainsKey(end))
             {
-                errors.Add(edge.Line, $"the edge ends at node {LatencyError.Echo(end)}, which does not exist");
+                errors.Add(edge.Line, $"the edge ends at node {InputFile.Quote(end)}, which does not exist");
                 return null;
             }
 

@@ -18,7 +18,7 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
     /// <exception cref="FormatException">The file is a list of sites with an invalid row.</exception>
     public static NetworkFile Read(string path)
     {
-        var beginning = InputFile.Read(path, ReadBeginning).TrimStart();
+        var beginning = InputFile.ReadBeginning(path, BeginningLength).TrimStart();
         if (beginning.StartsWith('<') && beginning.Contains("graphml", StringComparison.Ordinal))
         {
             return FromGraph(GraphMlReader.ReadFile(path));
@@ -54,13 +54,6 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         return sites is null ? new NetworkFile(graph, Sites: null) : new NetworkFile(Graph: null, sites);
     }
 
-    private static string ReadBeginning(Stream content)
-    {
-        using var text = new StreamReader(content);
-        var characters = new char[BeginningLength];
-        return new string(characters, startIndex: 0, length: text.ReadBlock(characters));
-    }
-
     private static string DescribeUnknown(string beginning, bool isBinary)
     {
         if (isBinary)
@@ -74,8 +67,6 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         }
 
         var firstLine = beginning.Split('\r', '\n')[0];
-
-        var shortenedLine = LatencyError.Echo(firstLine);
-        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{shortenedLine}'";
+        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{InputFile.Quote(firstLine)}'";
     }
 }

@@ -69,7 +69,7 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
             }
             else if (!row.Cells.SequenceEqual(rowById[id].Cells))
             {
-                var shortenedId = LatencyError.Echo(id);
+                var shortenedId = InputFile.Quote(id);
                 throw table.CreateError(
                     row.Line,
                     $"device {shortenedId} is already in line {rowById[id].Line}; keep one row for each "

@@ -171,8 +171,8 @@ internal sealed class PositionTable
 
         var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
 
-        var shortenedLatitude = LatencyError.Echo(latitude);
-        var shortenedLongitude = LatencyError.Echo(longitude);
+        var shortenedLatitude = InputFile.Quote(latitude);
+        var shortenedLongitude = InputFile.Quote(longitude);
         throw CreateError(
             line,
             $"found latitude '{shortenedLatitude}' and longitude '{shortenedLongitude}'; "

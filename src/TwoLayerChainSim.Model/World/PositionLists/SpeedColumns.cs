@@ -55,8 +55,8 @@ internal sealed class SpeedColumns(PositionTable table)
             var numberLength = cell.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
             var unit = numberLength < cell.Length ? KeepLetters(cell[numberLength..]) : headingUnit;
 
-            var shortenedHeading = LatencyError.Echo(table.Headings[index]);
-            var shortenedCell = LatencyError.Echo(cell);
+            var shortenedHeading = InputFile.Quote(table.Headings[index]);
+            var shortenedCell = InputFile.Quote(cell);
             var found = $"{shortenedHeading} is '{shortenedCell}'";
             if (!HertzPerUnit.ContainsKey(unit) && !MetresPerSecondPerUnit.ContainsKey(unit))
             {

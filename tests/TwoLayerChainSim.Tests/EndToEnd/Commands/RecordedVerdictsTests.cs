@@ -41,7 +41,7 @@ public sealed class RecordedVerdictsTests : IDisposable
 
         Assert.True(asRecorded.IsAsExpected);
         Assert.False(changed.IsAsExpected);
-        Assert.Contains("is not the verdict on record", changed.Findings[0], StringComparison.Ordinal);
+        Assert.Contains("is not the verdict on record", changed.Findings[1], StringComparison.Ordinal);
     }
 
     [Fact]

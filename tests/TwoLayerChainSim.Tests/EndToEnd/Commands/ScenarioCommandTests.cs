@@ -147,6 +147,19 @@ public sealed class ScenarioCommandTests : IDisposable
     }
 
     [Fact]
+    public void The_help_groups_the_commands_by_question_within_80_columns()
+    {
+        var help = InProcessCli.Run("--help").Out;
+
+        Assert.Matches(@"(?s)\nCompare: .*\n  sweep .*\nPlan: .*\n  plan .*\nStress: .*\nRarely.*\n  game ", help);
+        Assert.All(help.Split('\n'), line => Assert.InRange(line.Length, 0, 80));
+    }
+
+    [Fact]
+    public void Metrics_are_listed_with_their_units() => Assert.Matches(
+        "^metric,unit,meaning\n(?s:.*)\nenergy,J,", InProcessCli.Run("list", "metrics", "--format", "csv").Out);
+
+    [Fact]
     public void Everything_that_can_be_selected_is_listed_with_its_source()
     {
         var result = InProcessCli.Run("list", "--format", "json");

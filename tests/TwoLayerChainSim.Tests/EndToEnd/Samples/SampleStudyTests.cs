@@ -53,7 +53,7 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Every_command_that_answers_a_question_has_a_sample()
     {
         var answering = CommandCatalog.Create(terminal: null!, interruption: null!, runner: null!)
-            .Select(command => command.Create())
+            .SelectMany(group => group.Commands, (_, command) => command.Create())
             .Where(command => command.Options.Contains(SharedOptions.Verbose))
             .Select(command => command.Name);
 

@@ -69,7 +69,7 @@ public sealed class LongTableTests : ResultScratch
         [
             Run(0, (Metrics.Delay, 1, 1), (Metrics.Accuracy, 0.5, 1)), Run(1, (Metrics.Delay, 2, 1)),
             Run(2, (Metrics.Delay, 3, 1), (Metrics.Delay, 9, 2)), Run(3, (Metrics.Delay, 6, 1)),
-            ReplicationResult.Censored(Key(4), "failed"),
+            ReplicationResult.Censored(Key(4), RunOutcome.Parse("failed")),
         ];
 
         var summary = Summary.Compute(new MetricTable([], results.SelectMany(result => result.Rows())));

@@ -202,7 +202,7 @@ public class TableTests
     public void A_run_without_result_is_counted_in_every_row_of_its_cell()
     {
         var table =
-            Table(Finished(0, 1), Finished(1, 3), ReplicationResult.Censored(Run(2), "limit of events reached"));
+            Table(Finished(0, 1), Finished(1, 3), ReplicationResult.Censored(Run(2), RunOutcome.Unfinished));
 
         var rows = Summary.Compute(table);
 

@@ -23,7 +23,8 @@ public class FailedRunsTests
     [Fact]
     public void An_overloaded_run_is_not_a_failure()
     {
-        var result = ReplicationResult.Censored(new RunKey("s", "flchain", [], 0, seed: 1), "overloaded: too slow");
+        var result = ReplicationResult.Censored(
+            new RunKey("s", "flchain", [], 0, seed: 1), new RunOutcome(RunStatus.Overloaded, "too slow"));
 
         Assert.Empty(FailedRuns.ListWarnings([result], Legend.OfSchemes));
     }

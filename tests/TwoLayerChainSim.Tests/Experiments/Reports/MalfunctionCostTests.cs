@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Reports;
 public class MalfunctionCostTests
 {
     [Theory]
-    [InlineData(0.9, "These malfunctions also add delay per episode: Two-layer 0.90 s.")]
+    [InlineData(0.9, "Malfunctions add delay per episode: Two-layer 0.90 s.")]
     [InlineData(0.0, "")]
     public void The_cost_comes_from_paired_replications(double cost, string sentence)
     {
@@ -19,14 +19,15 @@ public class MalfunctionCostTests
             from nodes in new[] { 0, 1 }
             let swept = new SweptValue[]
             {
-                new(Study.PurposeColumn, Comparison.Malfunctions), new(Comparison.MalfunctioningNodes, $"{nodes}"),
+                new(RunPurpose.Column, RunPurpose.Malfunctions.Label),
+                new(Comparison.MalfunctioningNodes, $"{nodes}"),
             }
             let own = scheme == "two-layer" ? nodes * cost : 0
             select new MetricRow(
                 new("s", scheme, swept, replication, 1),
-                new(Metrics.Delay, replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
+                new(Metrics.Delay, 10 + replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
 
         Assert.Equal(
-            sentence, MalfunctionCost.Describe(new([Study.PurposeColumn, Comparison.MalfunctioningNodes], rows)));
+            sentence, MalfunctionCost.Describe(new([RunPurpose.Column, Comparison.MalfunctioningNodes], rows)));
     }
 }

@@ -26,9 +26,10 @@ public class MapReportTests
                 "FLchain is fastest where devices-per-mec is 4 and mec-nodes is 3, by 0.61 s, because Two-layer, the "
                     + "next best, "
                     + "is 1.6 s slower in the stage Local chains.",
-                "At 1 of 6 points no winner is certain (95 %, all points together); they are blank.",
+                "At 1 of 6 points no winner is certain (95 %, all points together) and ahead by more than 1 %; they "
+                    + "are blank.",
             ],
-            content.Answer);
+            content.Answer.Sentences);
         var table = content.Figures[0].ToTable().ToCsv().Split('\n');
         Assert.StartsWith("network.devices-per-mec,network.mec-nodes,best,lead,", table[0], StringComparison.Ordinal);
         Assert.Equal(6, table.Count(line => line.Length > 0));
@@ -41,9 +42,9 @@ public class MapReportTests
         static double Value(RunKey run, int devices, int nodes) =>
             run.Scheme == "flchain" ? 0.8 : 0.7 + (0.001 * run.Replication);
         Assert.StartsWith(
-            "FLchain is most accurate everywhere", Report("accuracy", Value).Answer[0], StringComparison.Ordinal);
+            "FLchain is most accurate everywhere", Report("accuracy", Value).Answer.Verdict, StringComparison.Ordinal);
         Assert.StartsWith(
-            "Two-layer needs the least energy", Report("energy", Value).Answer[0], StringComparison.Ordinal);
+            "Two-layer needs the least energy", Report("energy", Value).Answer.Verdict, StringComparison.Ordinal);
     }
 
     /// <summary>

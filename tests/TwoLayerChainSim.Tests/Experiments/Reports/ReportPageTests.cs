@@ -111,7 +111,8 @@ public class ReportPageTests
         var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Compute(SampleExperiment.Table));
 
         GoldenFile.AssertEqual(
-            "report/answer.txt", string.Join('\n', [.. content.Answer, "", .. content.Details]) + "\n");
+            "report/answer.txt",
+            string.Join('\n', [.. content.Answer.Sentences, "", .. content.Answer.Statistics]) + "\n");
     }
 
     [Fact]
@@ -130,7 +131,7 @@ public class ReportPageTests
     [Fact]
     public void An_experiment_without_any_result_still_has_a_page()
     {
-        var runs = SampleExperiment.Plan.Runs.Select(run => ReplicationResult.Censored(run, "stopped"));
+        var runs = SampleExperiment.Plan.Runs.Select(run => ReplicationResult.Censored(run, RunOutcome.Unfinished));
         var table = new MetricTable([SampleExperiment.Key], runs.SelectMany(run => run.Rows()));
 
         var page = Parse(Page(SampleExperiment.Facts with { IsInterrupted = true, Verdicts = [] }, table: table));
@@ -147,7 +148,7 @@ public class ReportPageTests
     {
         var lost = SampleExperiment.Results()[^1].Run;
         var rows = SampleExperiment.Results()
-            .Select(result => result.Run == lost ? ReplicationResult.Censored(lost, "limit reached") : result)
+            .Select(result => result.Run == lost ? ReplicationResult.Censored(lost, RunOutcome.Unfinished) : result)
             .SelectMany(result => result.Rows());
 
         var page = Page(SampleExperiment.Facts, table: new MetricTable([SampleExperiment.Key], rows));

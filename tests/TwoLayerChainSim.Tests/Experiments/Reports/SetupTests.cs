@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -27,7 +26,7 @@ public class SetupTests
         [.. SchemeCatalog.Entries.Where(scheme => !scheme.IgnoresAttacks).Select(scheme => scheme.Name)];
 
     [Theory]
-    [InlineData("33.33 % of devices tamper with their labels (flip); 1 of 3 MEC nodes malfunctions in each episode")]
+    [InlineData("33.3 % of devices tamper with their labels (flip); 1 of 3 MEC nodes malfunctions in each episode")]
     [InlineData(
         "% of devices falsify their updates (absolute);", "attacks.label-attack=none",
         "attacks.update-attack=absolute")]
@@ -36,14 +35,14 @@ public class SetupTests
     [InlineData("no MEC node malfunctions;", "attacks.malfunction-strength=0")]
     [InlineData("; no update is checked.", "aggregation.rule=median")]
     [InlineData("; all updates are checked alike (cosine).", "aggregation.check=cosine")]
-    [InlineData("33.33 % of devices count as attackers", TimingOnly)]
+    [InlineData("33.3 % of devices count as attackers", TimingOnly)]
     [InlineData("no device attacks;", TimingOnly, "attacks.detected=0", "attacks.detected-first=0")]
     public void Attacks_and_checks_that_acted_are_stated_without_a_warning(string expected, params string[] settings)
     {
         var points = Observe(settings);
 
-        Assert.Contains(expected, SetupSentence.Describe(points), StringComparison.Ordinal);
-        Assert.Empty(InactiveSettings.ListWarnings(points));
+        Assert.Contains(expected, AttackText.Describe(points), StringComparison.Ordinal);
+        Assert.Empty(UnusedMechanisms.ListWarnings(points));
     }
 
     [Theory]
@@ -52,8 +51,8 @@ public class SetupTests
     {
         var points = Observe([$"scheme={scheme}", "aggregation.check=cosine", "aggregation.rule=median"]);
 
-        Assert.Matches("devices tamper.*1 of 3 MEC nodes.*checked alike", SetupSentence.Describe(points));
-        Assert.Empty(InactiveSettings.ListWarnings(points));
+        Assert.Matches("devices tamper.*1 of 3 MEC nodes.*checked alike", AttackText.Describe(points));
+        Assert.Empty(UnusedMechanisms.ListWarnings(points));
     }
 
     [Theory]
@@ -66,8 +65,8 @@ public class SetupTests
     {
         var points = Observe(settings);
 
-        Assert.DoesNotContain("% of devices", SetupSentence.Describe(points), StringComparison.Ordinal);
-        Assert.Contains(cause, Assert.Single(InactiveSettings.ListWarnings(points)).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("% of devices", AttackText.Describe(points), StringComparison.Ordinal);
+        Assert.Contains(cause, Assert.Single(UnusedMechanisms.ListWarnings(points)).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,8 +76,9 @@ public class SetupTests
 
         var points = Observe([], program);
 
-        Assert.Matches("no device tampers.*splits its own data", SetupSentence.Describe(points));
-        Assert.EndsWith("the program loads its own data.", Assert.Single(InactiveSettings.ListWarnings(points)).Text);
+        Assert.Contains("no device tampers", AttackText.Describe(points), StringComparison.Ordinal);
+        Assert.Contains("the program's own data", SetupText.Describe(points), StringComparison.Ordinal);
+        Assert.EndsWith("the program loads its own data.", Assert.Single(UnusedMechanisms.ListWarnings(points)).Text);
     }
 
     [Fact]
@@ -86,11 +86,11 @@ public class SetupTests
     {
         ImmutableArray<ObservedPoint> points = [.. Observe([]), .. Observe(["scheme=vanilla-ideal"])];
 
-        var sentence = SetupSentence.Describe(points);
+        var sentence = AttackText.Describe(points);
 
         Assert.Contains("(flip), except in Vanilla (ideal); 1 of 3", sentence, StringComparison.Ordinal);
         Assert.Contains("(absolute), except in Vanilla (ideal);", sentence, StringComparison.Ordinal);
-        Assert.Empty(InactiveSettings.ListWarnings(points));
+        Assert.Empty(UnusedMechanisms.ListWarnings(points));
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public class SetupTests
         ImmutableArray<ObservedPoint> points =
             [.. Observe(["attacks.malicious-fraction=0"]), .. Observe(["attacks.malicious-fraction=0.5"])];
 
-        Assert.Contains("0 to 50 % of devices tamper", SetupSentence.Describe(points), StringComparison.Ordinal);
+        Assert.Contains("0 to 50 % of devices tamper", AttackText.Describe(points), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -110,13 +110,26 @@ public class SetupTests
         var activity = RunOwnScheme(settings, (world, task) => new UncheckedScheme(world, task));
         ImmutableArray<ObservedPoint> points = [builtIn, builtIn with { Label = "Mine", Counts = [activity] }];
 
-        Assert.EndsWith("updates are checked (cosine), except in Mine.", SetupSentence.Describe(points));
+        Assert.EndsWith("updates are checked (cosine), except in Mine.", AttackText.Describe(points));
         Assert.Equal(
             [
                 "The malfunction of MEC nodes (absolute) never acted in Mine",
                 "The quality check (cosine) never acted in Mine",
             ],
-            InactiveSettings.ListWarnings(points).Select(warning => warning.Text.Split(':')[0]));
+            UnusedMechanisms.ListWarnings(points).Select(warning => warning.Text.Split(':')[0]));
+    }
+
+    [Fact]
+    public void A_check_that_a_stall_kept_from_acting_gets_no_warning()
+    {
+        var points = Observe(
+            ["scheme=blockfl-bft", "aggregation.check=cosine", "faults=[{kind: crash, on: validators, fraction: 1}]"]);
+        var withoutChecks = points[0] with { Counts = [points[0].Counts[0] with { Checks = [] }] };
+
+        Assert.DoesNotContain(UnusedMechanisms.ListWarnings([withoutChecks]), IsAboutCheck);
+        Assert.Contains(UnusedMechanisms.ListWarnings([withoutChecks with { HasStalled = false }]), IsAboutCheck);
+
+        static bool IsAboutCheck(StudyFinding warning) => warning.Text.Contains("check", StringComparison.Ordinal);
     }
 
     [Fact]
@@ -129,7 +142,7 @@ public class SetupTests
     }
 
     [Fact]
-    public void Timing_only_runs_without_attacks_have_no_setup_sentence() => Assert.Empty(SetupSentence.Describe(
+    public void Timing_only_runs_without_attacks_have_no_setup_sentence() => Assert.Empty(AttackText.Describe(
         Observe([TimingOnly, "attacks.malicious-fraction=0", "attacks.malfunctioning-mec-nodes=0"])));
 
     private static ImmutableArray<ObservedPoint> Observe(string[] settings, ProgramFacts? program = null)
@@ -141,11 +154,8 @@ public class SetupTests
             runs = [.. runs.Select(run => run with { Scenario = run.Scenario.WithProgramFacts(program) })];
         }
 
-        var results = new ConcurrentBag<ReplicationResult>();
-        var batch =
-            new RunBatch(Preparation.Create(scenario, runs).Factories, runs, new Progress<ExperimentProgress>());
-        batch.Execute(_ => false, results.Add, threads: 1, CancellationToken.None);
-        Assert.All(results, result => Assert.Null(result.CensoredBecause));
+        var results = new StudyRunner().Simulate(scenario, runs);
+        Assert.All(results, result => Assert.Null(result.Outcome.Reason));
         return ObservedPoint.Collect(runs, results, Legend.OfSchemes);
     }
 

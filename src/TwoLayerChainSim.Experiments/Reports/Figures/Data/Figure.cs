@@ -158,9 +158,14 @@ public sealed record Figure
     /// <summary>Returns the opacity of a curve's bars in the <see cref="BarColors"/>; later curves are paler.</summary>
     internal double GetBarOpacity(int curveIndex) => 1 - ((double)curveIndex / Curves.Count);
 
-    /// <summary>The end of the x axis in words, such as <c>after episode 30</c>.</summary>
-    internal string LastPlace =>
-        string.Format(CultureInfo.InvariantCulture, Words!.At, FigureText.FormatTick(Positions[^1]));
+    /// <summary>The x value at which the answer ranks the curves, if it is not the last.</summary>
+    internal double? Focus { get; init; }
+
+    internal double RankedX => Focus is { } x && Positions.Contains(x) ? x : Positions[^1];
+
+    /// <summary>Returns a position on the x axis in words, such as <c>after episode 30</c>.</summary>
+    internal string DescribePlace(double x) =>
+        string.Format(CultureInfo.InvariantCulture, Words!.At, FigureText.FormatTick(x));
 
     /// <summary>Width in points.</summary>
     internal double WidthPoints => PointsOf(WidthMillimetres);

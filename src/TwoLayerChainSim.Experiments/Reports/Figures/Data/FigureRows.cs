@@ -35,6 +35,14 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
             && GetPanel(XKey, row.Run.Swept, task) == Panel;
     }
 
+    /// <summary>Returns each scheme's values at one x position.</summary>
+    internal DesignResult[] Collect(MetricTable table, double x) =>
+        MetricRanking.Collect(table.GetRows(Metric).Where(row => IsAt(x, row)), Metric);
+
+    /// <summary>Returns one scheme's value in each replication at an x position.</summary>
+    internal IReadOnlyDictionary<int, double> GetValues(MetricTable table, double x, string scheme) =>
+        Array.Find(Collect(table, x), design => design.Id == scheme)?.Values ?? new Dictionary<int, double>();
+
     /// <summary>Returns the file name of a figure, with the panel appended if there are several panels.</summary>
     /// <param name="figure">The base name, e.g. <c>fig5b</c>.</param>
     /// <param name="panels">The number of panels.</param>
@@ -82,7 +90,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
     /// </summary>
     internal static string GetPanel(string? xKey, IReadOnlyList<SweptValue> swept, string task)
     {
-        var parts = swept.Where(value => value.Key != xKey && value.Key != Study.PurposeColumn)
+        var parts = swept.Where(value => value.Key != xKey && value.Key != RunPurpose.Column)
             .Select(value => $"{value.Key} = {value.Value}");
         return string.Join(", ", task.Length > 0 ? parts.Append($"task {task}") : parts);
     }

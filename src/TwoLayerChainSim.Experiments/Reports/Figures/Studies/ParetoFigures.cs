@@ -35,10 +35,8 @@ internal static class ParetoFigures
     /// <summary>Builds one figure per task; none if no device was paid and no incentives are compared.</summary>
     public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary, Legend? legend = null)
     {
-        // Keep the rows in which no key is swept except the incentive. PurposeColumn is allowed too, because it is not
-        // a key: it labels a row's study when one table holds several studies.
         var rows =
-            summary.Where(row => row.Swept.All(value => value.Key is Incentive or Study.PurposeColumn)).ToArray();
+            summary.Where(row => row.Swept.All(value => value.Key is Incentive or RunPurpose.Column)).ToArray();
         var hasPayments = rows.Any(row => row.Metric == Metrics.Payment && row.Estimate.Mean > 0);
         var comparesIncentives =
             rows.Any(row => row.Metric == Metrics.Payment && row.GetSweptValue(Incentive).Length > 0);

@@ -25,7 +25,7 @@ internal static class TimeFigures
         // episode delays from the accuracy runs of this figure's panel. The x key is null because the x axis shows
         // episodes, not a setting.
         var delays = table.GetRows(Metrics.Delay)
-            .Where(row => row.Run.GetSweptValue(Study.PurposeColumn) == Comparison.AccuracyPurpose)
+            .Where(row => RunPurpose.Of(row.Run) == RunPurpose.Accuracy)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
             .Where(row => FigureRows.GetPanel(xKey: null, row.Run.Swept, row.Measurement.Task) == rows.Panel)
             .ToLookup(row => row.Run.Scheme, row => row.Measurement);
@@ -76,9 +76,7 @@ internal static class TimeFigures
             return null;
         }
 
-        // SchemeComparisons.Values returns the delay of each run, keyed so that runs can be paired.
-        var baselineRuns = delay.Positions.ToDictionary(
-            x => x, x => SchemeComparisons.Values(table, rows, x, baseline.Scheme));
+        var baselineRuns = delay.Positions.ToDictionary(x => x, x => rows.GetValues(table, x, baseline.Scheme));
         var differences = delay.Curves.Where(curve => curve.Scheme != baseline.Scheme).Select(curve => curve with
         {
             Points = [.. curve.Points.Select(point => Subtract(curve, point)).Where(HasMean)],
@@ -108,7 +106,7 @@ internal static class TimeFigures
 
         CurvePoint Subtract(Curve curve, CurvePoint point)
         {
-            var runs = SchemeComparisons.Values(table, rows, point.X, curve.Scheme);
+            var runs = rows.GetValues(table, point.X, curve.Scheme);
             return point with { Estimate = PairedComparison.Compute(runs, baselineRuns[point.X]).Difference };
         }
 

@@ -73,7 +73,7 @@ public class AssumptionCatalogTests
 
     private static double?[] MeasureDelays(ResolvedScenario scenario)
     {
-        var table = RunBatch.Measure(scenario, Study.FromScenario(scenario).PlanRuns(), threads: 1);
+        var table = StudyRunner.Measure(scenario, Study.FromScenario(scenario).PlanRuns(), threads: 1);
         return [.. table.GetRows(Metrics.Delay).Select(row => row.Measurement.Value)];
     }
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
@@ -78,8 +79,8 @@ public class AssumptionSearchTests
             var value = question.Baseline.Changed(probe.Alternative?.Changes ?? [])[key].Value.Number;
             var replications = Enumerable.Range(0, probe.Replications);
             var results = probe.Designs.Select(id => new DesignResult(
-                id, [.. replications.Select(number => id == "b" ? delayOfB(value, number) : 100)], Updates: 1));
-            return new ProbeResult(new Ranking(isDelay: true, results));
+                id, replications.ToDictionary(number => number, number => id == "b" ? delayOfB(value, number) : 100)));
+            return new ProbeResult(new Ranking(results, RankingScale.Delay, comparisons: 1));
         }
     }
 }

@@ -80,15 +80,16 @@ public class ShippedWhatIfTests
         {
             var runs = question.PlanRuns(probe.Alternative, probe.Designs, probe.Replications);
             PlannedRun[] missing = [.. runs.Where(run => !delays.ContainsKey(run.Key))];
-            var rows = RunBatch.Measure(question.Baseline, missing, Environment.ProcessorCount).GetRows(Metrics.Delay);
+            var rows = StudyRunner.Measure(question.Baseline, missing, Environment.ProcessorCount)
+                .GetRows(Metrics.Delay);
             foreach (var row in rows.Where(row => row.Measurement.Episode is null))
             {
                 delays[row.Run] = row.Measurement.Value!.Value;
             }
 
-            var designs = runs.GroupBy(run => run.Key.Scheme, run => delays[run.Key])
-                .Select(design => new DesignResult(design.Key, [.. design], Updates: null));
-            return new ProbeResult(new Ranking(isDelay: true, designs));
+            var designs = runs.GroupBy(run => run.Key.Scheme, run => (run.Key.Replication, delays[run.Key]))
+                .Select(design => new DesignResult(design.Key, design.ToDictionary()));
+            return new ProbeResult(new Ranking(designs, RankingScale.Delay, comparisons: 1));
         }
         catch (InputException exception)
         {

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Experiments.Measurements;
 
@@ -7,11 +9,10 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 
 public class PlanRunsTests
 {
-    private static readonly ImmutableArray<RunKey> Candidates =
-        [
-            .. Enumerable.Range(1, 2)
-                .Select(shards => new RunKey("plan", "two-layer", [new("gmuc.shards", $"{shards}")], 0, 7)),
-        ];
+    private static readonly ImmutableArray<PlannedRun> Candidates = new Study(
+        ScenarioReader.ReadText("{name: plan, seed: 7, learning: {mode: timing-only}}", "plan.yaml").Scenario!,
+        [new Axis("gmuc.shards", ["1", "3"])],
+        Replications: 1).PlanRuns();
 
     private readonly MemoryStore _store = new();
 
@@ -19,7 +20,7 @@ public class PlanRunsTests
     public void Runs_arrive_in_order_and_only_consumed_runs_are_stored()
     {
         using var folder = Open();
-        var runs = new PlanRuns(Candidates, Make, folder, threads: 3);
+        var runs = new PlanRuns(Candidates, CreateRunner(folder, threads: 3), Make);
 
         Assert.Equal([2, 3, 4, 5], runs.EnumerateFrom(0, 2).Take(4).Select(run => run.Delays[0]));
         Assert.Equal(4, runs.Used(0).Count);
@@ -31,19 +32,19 @@ public class PlanRunsTests
     {
         using (var folder = Open())
         {
-            _ = new PlanRuns(Candidates, Make, folder, threads: 1).EnumerateFrom(1, 0).Take(3).Count();
+            _ = new PlanRuns(Candidates, CreateRunner(folder, threads: 1), Make).EnumerateFrom(1, 0).Take(3).Count();
         }
 
         var made = new List<int>();
         using var again = Open();
         var runs = new PlanRuns(
             Candidates,
-            (candidate, key) =>
+            CreateRunner(again, threads: 1),
+            (key, factory, cancellation) =>
             {
                 made.Add(key.Replication);
-                return Make(candidate, key);
-            },
-            again, threads: 1);
+                return Make(key, factory, cancellation);
+            });
 
         Assert.Equal([0, 1, 2, 3], runs.EnumerateFrom(1, 0).Take(4).Select(run => run.Delays[0]));
         Assert.Equal([3], made);
@@ -55,24 +56,24 @@ public class PlanRunsTests
         using var folder = Open();
         var runs = new PlanRuns(
             Candidates,
-            (candidate, key) => candidate == 0 && key.Replication == 2
+            CreateRunner(folder, threads: 2),
+            (key, factory, cancellation) => key == Candidates[0].Key.WithReplication(2)
                 ? throw new ArgumentException("no room")
-                : Make(candidate, key),
-            folder, threads: 2);
+                : Make(key, factory, cancellation));
 
         Assert.Equal(2, runs.EnumerateFrom(0, 0).Take(20).Count());
         Assert.Empty(runs.EnumerateFrom(0, 20).Take(20));
         Assert.Equal(20, runs.EnumerateFrom(1, 0).Take(20).Count());
         Assert.Equal(
             "plan, two-layer, gmuc.shards = 1, replication 2, seed 7: no room",
-            Assert.Single(folder.Results(), run => run.CensoredBecause is not null).CensoredBecause);
+            Assert.Single(folder.Results(), run => !run.IsFinished).Outcome.Reason);
     }
 
     /// <summary>A run with one episode, whose length is the number of the run.</summary>
-    private static ReplicationResult Make(int candidate, RunKey key) => ReplicationResult.Finished(key, []) with
-    {
-        Delays = [key.Replication],
-    };
+    private static ReplicationResult Make(RunKey key, RunFactory factory, CancellationToken cancellation) =>
+        ReplicationResult.Finished(key, []) with { Delays = [key.Replication] };
+
+    private static StudyRunner CreateRunner(ResultFolder folder, int threads) => new(threads) { Folder = folder };
 
     private ResultFolder Open() => ResultFolder.Create(
         new() { Output = SampleExperiment.Folder, Resume = true },

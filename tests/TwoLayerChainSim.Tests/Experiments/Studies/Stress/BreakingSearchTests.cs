@@ -67,9 +67,11 @@ public class BreakingSearchTests
     [Fact]
     public void A_failed_run_does_not_count_as_holding()
     {
-        var report = BuildReport(key => ReplicationResult.Censored(key, "the program ended"), BreakAt(100));
+        var report = BuildReport(
+            key => ReplicationResult.Censored(key, new RunOutcome(RunStatus.Failed, "the program ended")),
+            BreakAt(100));
 
-        Assert.Equal("Weakest point of FLchain: unknown, because runs failed.", report.Conclusion!.Verdict);
+        Assert.Equal("Weakest point of FLchain: unknown, because runs failed.", report.Answer.Verdict);
     }
 
     [Fact]
@@ -77,7 +79,7 @@ public class BreakingSearchTests
     {
         var report = BuildReport(key => CreateRun(key, "updates_aggregated", 0), BreakAt(100));
 
-        Assert.Equal("Weakest point of FLchain: stalled even without attackers.", report.Conclusion!.Verdict);
+        Assert.Equal("Weakest point of FLchain: stalled even without attackers.", report.Answer.Verdict);
     }
 
     [Fact]
@@ -85,7 +87,8 @@ public class BreakingSearchTests
     {
         var report = BuildReport(key => CreateRun(key, "accuracy", 0.1), key => CreateRun(key, "accuracy", 0.1));
 
-        Assert.Contains(report.Findings, finding => finding is { Id: "no-learning", Importance: Importance.Warning });
+        Assert.Contains(
+            report.Answer.Findings, finding => finding is { Id: "no-learning", Importance: Importance.Warning });
     }
 
     [Fact]
@@ -94,14 +97,14 @@ public class BreakingSearchTests
         var report = BuildReport(BreakAt(100), BreakAt(40));
 
         Assert.Equal(
-            "Weakest point of FLchain: inaccurate at 40 % attackers (Label flip).", report.Conclusion!.Verdict);
+            "Weakest point of FLchain: inaccurate at 40 % attackers (Label flip).", report.Answer.Verdict);
         Assert.Contains(
             "flchain,iid,label-flip,40,inaccurate,20,2,1,false,holds at 60; inaccurate at 40,",
             report.Tables.Exact[0].ToCsv(),
             StringComparison.Ordinal);
         Assert.Contains(">40 i*<", report.Figures[0].ToSvg(), StringComparison.Ordinal);
         Assert.Contains("{40 i*}", report.Figures[0].ToTex(), StringComparison.Ordinal);
-        Assert.Contains(report.Answer, text => text.Contains("disagree on 1 of 1", StringComparison.Ordinal));
+        Assert.Contains(report.Answer.Sentences, text => text.Contains("disagree on 1 of 1", StringComparison.Ordinal));
     }
 
     /// <summary>Creates a healthy run in which one metric has another value in some episodes.</summary>

@@ -53,7 +53,7 @@ public class StressFiguresTests
     [Fact]
     public void The_answer_says_what_a_shard_risks_where_the_GMUC_holds()
     {
-        var answer = StressAnswer.Describe(Sample);
+        var answer = StressAnswer.ListDetails(Sample);
         Assert.Equal(
             "A shard of 4 fails with probability 0.310 (95 % CI 0.221 to 0.410, closed form 0.333) at b = 3 of 10 MEC "
                 + "nodes that stay "

@@ -108,7 +108,7 @@ public class SuitePlanTests
         string suite, string setting, string commonCheck, string twoLayerCheck)
     {
         var experiment =
-            Experiment.CreateStress(ReadSuite($"stress.suite={suite}", "stress.byzantine-mec-nodes=[0]", setting));
+            StressExperiment.Create(ReadSuite($"stress.suite={suite}", "stress.byzantine-mec-nodes=[0]", setting));
 
         // The scenario of the experiment becomes config.yaml, so it must have the checks too.
         Assert.All(experiment.Runs.Select(run => run.Scenario).Append(experiment.Scenario), scenario =>

@@ -1,62 +1,30 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The "Setup:" sentence that follows a study's conclusions and says what was simulated.</summary>
-/// <remarks>
-/// For example: "Setup: environment ...; 30 % of devices tamper with their labels (...); no MEC node malfunctions; the
-/// data split is ...; all updates are checked alike (...)." The attacks and quality checks are described from counts
-/// taken in the runs, not from the scenario. A count that varies is given as a range. A scheme in which a count is
-/// always 0 is named as an exception.
-/// </remarks>
-internal static class SetupSentence
+/// <summary>The sentence among an answer's details that names the attacks and checks that acted in the runs.</summary>
+/// <remarks>A scheme in which an attack or a check never acted is named as an exception.</remarks>
+internal static class AttackText
 {
-    /// <summary>The id of the finding that holds the sentence.</summary>
-    public const string FindingId = "setup";
-
-    /// <summary>Returns the sentence; empty if no run finished, or if nothing trains and no attack is set.</summary>
+    /// <summary>Returns the sentence; empty without counts, or if nothing trains and no attack is set.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
         var otherAttacks = DescribeOtherAttacks(points);
-
-        // HasTimedAttack means that a timing-only run has attackers.
-        var hasAttackWithoutTraining = points.Any(point => point.HasTimedAttack || point.HasMalfunction);
-        if (otherAttacks is null && !hasAttackWithoutTraining && !points.Any(point => point.Run.Trains))
+        var hasTrainingOrAttack = points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction);
+        if ((otherAttacks is null && !hasTrainingOrAttack) || points.Any(point => point.Counts.IsEmpty))
         {
             return string.Empty;
         }
 
-        // The caller passes only points that train, or only points that do not. Null clauses are left out below.
-        var trains = points[0].Run.Trains;
-        var environment = DescribeIfEqual(points, point => $"environment {point.Settings.Environment}");
-        var data = trains ? DescribeIfEqual(points, DescribeDataSplit) : "timing only, without training";
-
-        // Counts holds the numbers of attackers and checks in each finished run. Earlier releases did not record them.
-        string?[] clauses = points.Any(point => point.Counts.IsEmpty)
-            ? [environment, data, "attacks and checks were not counted, because an earlier release made the runs"]
-            :
-            [
-                environment, DescribeDevices(points, trains), otherAttacks, DescribeNodes(points), data,
-                DescribeChecks(points),
-            ];
-        return $"Setup: {string.Join("; ", clauses.OfType<string>())}.";
+        string?[] clauses = [DescribeDevices(points), otherAttacks, DescribeNodes(points), DescribeChecks(points)];
+        return $"Attacks and checks: {string.Join("; ", clauses.OfType<string>())}.";
     }
 
-    /// <summary>Returns the description that all points share; null if they differ.</summary>
-    private static string? DescribeIfEqual(
-        ImmutableArray<ObservedPoint> points, Func<ObservedPoint, string> describe) =>
-            points.Select(describe).Distinct().ToArray() is [var shared] ? shared : null;
-
-    private static string DescribeDataSplit(ObservedPoint point) => point.ProgramLoadsOwnData
-        ? "the program loads and splits its own data"
-        : $"the data split is {KeyChoice.Word(point.Settings.World.Learning.Partition.ToString())}";
-
-    private static string DescribeDevices(ImmutableArray<ObservedPoint> points, bool trains)
+    private static string DescribeDevices(ImmutableArray<ObservedPoint> points)
     {
-        if (!trains)
+        if (!points[0].Run.Trains)
         {
-            // Without training, no real attack runs, and the results of quality checks are drawn at random. The
-            // sentence says so in the parentheses that otherwise name the attack.
             return MeasureAttack(points, run => run.Attackers, getName: _ => "check results are drawn") is { } attack
                 ? $"{attack.Percent} % of devices count as attackers ({attack.Names}){attack.Exceptions}"
                 : "no device attacks";
@@ -98,8 +66,7 @@ internal static class SetupSentence
             return null;
         }
 
-        var percentages =
-            affected.SelectMany(point => point.Counts).Select(run => 100.0 * countDevices(run) / run.Devices);
+        var percentages = affected.SelectMany(point => point.MaliciousPercentages);
         return new DeviceAttack(
             FormatRange(percentages), JoinNames(affected.Where(HasActed).Select(getName)), exceptions);
     }
@@ -116,7 +83,7 @@ internal static class SetupSentence
         if (byDevices.Any(attack => attack.SybilIdentities > 1))
         {
             var identities = FormatRange(byDevices.Select(attack => (double)attack.SybilIdentities));
-            clauses.Add($"each malicious device has {identities} identities, which count as devices");
+            clauses.Add($"each malicious device has {identities} identities");
         }
 
         if (byDevices.Any(attack => attack.Whitewashing))
@@ -142,18 +109,17 @@ internal static class SetupSentence
 
     private static string DescribeNodes(ImmutableArray<ObservedPoint> points)
     {
-        static int CountNodes(ObservedPoint point) => point.Counts.Max(run => run.MalfunctioningNodes);
-        var (affected, exceptions) = SplitBySchemes(points, point => CountNodes(point) > 0);
+        var (affected, exceptions) = SplitBySchemes(points, point => point.MalfunctioningNodes > 0);
         if (affected.Length == 0)
         {
             return "no MEC node malfunctions";
         }
 
-        var count = FormatRange(affected.Select(point => (double)CountNodes(point)));
+        var count = FormatRange(affected.Select(point => (double)point.MalfunctioningNodes));
         var total = FormatRange(affected.Select(point => (double)point.Settings.World.MecNodes));
         var verb = count == "1" ? "malfunctions" : "malfunction";
-        var names =
-            JoinNames(affected.Where(point => CountNodes(point) > 0).Select(point => point.Attacks.Malfunction));
+        var names = JoinNames(
+            affected.Where(point => point.MalfunctioningNodes > 0).Select(point => point.Attacks.Malfunction));
         return $"{count} of {total} MEC nodes {verb} in each episode ({names}){exceptions}";
     }
 
@@ -195,14 +161,8 @@ internal static class SetupSentence
 
     private static string JoinNames(IEnumerable<string> names) => string.Join(" or ", names.Distinct());
 
-    private static string FormatRange(IEnumerable<double> values)
-    {
-        string[] texts = [.. values.Order().Select(value => value.ToString("0.##", CultureInfo.InvariantCulture))];
-        return texts[0] == texts[^1] ? texts[0] : $"{texts[0]} to {texts[^1]}";
-    }
-
     /// <summary>The extent of an attack by devices, in words.</summary>
-    /// <param name="Percent">The percentage of devices that attacked, or its range over the runs.</param>
+    /// <param name="Percent">The percentage of malicious devices, or its range over the runs.</param>
     /// <param name="Names">The names of the attacks.</param>
     /// <param name="Exceptions">A phrase that names the schemes in which it never acted; empty for none.</param>
     private sealed record DeviceAttack(string Percent, string Names, string Exceptions);

@@ -6,36 +6,34 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The conclusion of a comparison of incentives: how payments change time, energy and accuracy in one scheme. The
+/// The verdict of a comparison of incentives: how payments change time, energy and accuracy in one scheme. The
 /// incentives are compared with a plain deadline, which drops late devices and pays nothing.
 /// </summary>
 /// <remarks>
 /// The input is a figure of <see cref="ParetoFigures"/>. Each of its curves is one option, a scheme with an incentive,
 /// and holds one mean for each of the figure's quantities.
 /// </remarks>
-internal sealed class PaymentConclusion
+internal sealed class PaymentAnswer
 {
     private readonly Figure _figure;
 
-    /// <summary>The options of the one scheme that the conclusion and its table describe.</summary>
+    /// <summary>The options of the one scheme that the verdict and its table describe.</summary>
     private readonly Curve[] _options;
 
-    private PaymentConclusion(Figure figure)
+    private PaymentAnswer(Figure figure)
     {
         _figure = figure;
 
-        // IsReference is true for an idealised scheme that no attack affects. Take the first scheme that is not
-        // idealised. If all are idealised, take the first.
         var scheme = (figure.Curves.FirstOrDefault(option => !ParetoFigures.IsReference(option)) ?? figure.Curves[0])
             .Scheme;
         _options = [.. figure.Curves.Where(option => option.Scheme == scheme)];
     }
 
-    /// <summary>Builds the conclusion and its table; null without a plain deadline or without a paid option.</summary>
+    /// <summary>Builds the verdict and its table; null without a plain deadline or without a paid option.</summary>
     /// <param name="legend">Supplies the display name of the scheme.</param>
-    public static Conclusion? Build(Figure figure, Legend legend) => new PaymentConclusion(figure).Conclude(legend);
+    public static StudyAnswer? Build(Figure figure, Legend legend) => new PaymentAnswer(figure).Conclude(legend);
 
-    private Conclusion? Conclude(Legend legend)
+    private StudyAnswer? Conclude(Legend legend)
     {
         var deadline = FindOption(PlainDeadline.Entry);
         var mostFrugal = _options
@@ -60,10 +58,10 @@ internal sealed class PaymentConclusion
         var caveat = "Only means are compared; the report has their intervals";
         var hasOtherSchemes = _options.Length < _figure.Curves.Count;
         caveat += hasOtherSchemes ? " and the other schemes." : ".";
-        return new Conclusion(statement, BuildTable(scheme))
+        return new StudyAnswer(statement, BuildTable(scheme))
         {
             FigureId = _figure.Id,
-            Caveats = [new StudyFinding("pareto-by-means", Importance.Caveat, caveat)],
+            Findings = [new StudyFinding("pareto-by-means", Importance.Caveat, caveat)],
         };
     }
 
@@ -73,7 +71,6 @@ internal sealed class PaymentConclusion
         Column<Curve>[] accuracy = hasAccuracy ? [new("Accuracy", option => FormatMean(option, Metrics.Accuracy))] : [];
         return ResultTable.Of(
             name: "answer",
-            // The values are means per episode. "Left out" counts the devices that declined to train or were late.
             $"Mean episode of {scheme}; devices left out abstain or are late",
             [
                 new("Incentive", option => GetLabel(option)),
@@ -109,7 +106,7 @@ internal sealed class PaymentConclusion
     }
 
     private static string DescribeChange(double change, string unit, string noun) => change == 0
-        ? $"the same {noun}"
+        ? $"about the same {noun}"
         : FormattableString.Invariant($"{Math.Abs(change):0.##}{unit} {(change > 0 ? "more" : "less")} {noun}");
 
     // SchemeStyle has the labels of incentives as well as of schemes.

@@ -7,19 +7,9 @@ using TwoLayerChainSim.Tests.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports;
 
-public class SchemeComparisonsTests
+public class FigureRankingTests
 {
     private static readonly FigureRows DelayByDevices = new(Metrics.Delay, SampleExperiment.Key, string.Empty);
-
-    [Fact]
-    public void The_first_scheme_of_the_legend_is_compared_with_each_other_one()
-    {
-        var comparison = Assert.Single(SchemeComparisons.Compare(SampleExperiment.Table, DelayByDevices, 50));
-
-        Assert.Equal(("two-layer", "flchain"), (comparison.First, comparison.Other));
-        Assert.Equal(-2.5, comparison.Comparison.Difference.Mean!.Value, 1e-12);
-        Assert.Equal(3, comparison.Comparison.Difference.Count);
-    }
 
     [Fact]
     public void A_replication_that_one_scheme_did_not_finish_is_left_out_of_both()
@@ -27,11 +17,15 @@ public class SchemeComparisonsTests
         var rows = SampleExperiment.Table.Rows.Where(row =>
             row.Run.Scheme == "flchain" || row.Run.Replication != 1
                 || row.Run.GetSweptValue(SampleExperiment.Key) != "50");
+        PairedComparison Compare(MetricTable table) =>
+            new Ranking(DelayByDevices.Collect(table, 50), RankingScale.Delay).CompareValues("two-layer", "flchain");
 
-        var comparison =
-            Assert.Single(SchemeComparisons.Compare(new MetricTable([SampleExperiment.Key], rows), DelayByDevices, 50));
+        var whole = Compare(SampleExperiment.Table);
+        var reduced = Compare(new MetricTable([SampleExperiment.Key], rows));
 
-        Assert.Equal((2, 1), (comparison.Comparison.Difference.Count, comparison.Comparison.Unpaired));
+        Assert.Equal(-2.5, whole.Difference.Mean!.Value, 1e-12);
+        Assert.Equal((3, 0), (whole.Difference.Count, whole.Unpaired));
+        Assert.Equal((2, 1), (reduced.Difference.Count, reduced.Unpaired));
     }
 
     /// <summary>
@@ -39,7 +33,7 @@ public class SchemeComparisonsTests
     /// finding and the interval beside it must say the same.
     /// </summary>
     [Theory]
-    [InlineData(0.10, "does not differ significantly from")]
+    [InlineData(0.10, "cannot be ranked against")]
     [InlineData(0.40, "is more accurate than")]
     [InlineData(-0.40, "is less accurate than")]
     public void A_finding_agrees_with_its_simultaneous_interval(double difference, string finding)
@@ -54,7 +48,7 @@ public class SchemeComparisonsTests
         var table = new MetricTable([], rows.SelectMany(ofRun => ofRun));
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
-        var answers = ComparisonReport.BuildPlain(table, Summary.Compute(table)).Details
+        var answers = ComparisonReport.BuildPlain(table, Summary.Compute(table)).Answer.Statistics
             .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);
@@ -72,6 +66,6 @@ public class SchemeComparisonsTests
     [Fact]
     public void There_is_nothing_to_compare_where_nothing_was_measured()
     {
-        Assert.Empty(SchemeComparisons.Compare(SampleExperiment.Table, DelayByDevices, 49));
+        Assert.Empty(DelayByDevices.Collect(SampleExperiment.Table, 49));
     }
 }

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>Warnings about settings that the user wrote but that affect none of a command's runs.</summary>
-internal static class IneffectiveSettings
+internal static class InapplicableSettings
 {
     /// <summary>
     /// Returns the scenario's diagnostics that concern these runs, and warnings about corrections of the model,
@@ -13,14 +13,13 @@ internal static class IneffectiveSettings
     public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
         ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
     {
-        // A run with Trials belongs to the command "stress". It tests a single committee and simulates no scheme.
         string[] schemes =
             [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
 
-        // A run with Trials always has faults. Any other run has faults only if its scenario lists some.
         var injectsFaults = runs.Any(run => run.Trials is not null)
-            || points.Any(point => point.Settings.World.Faults.Faults.Any());
+            || points.Any(point =>
+                point.Settings.World is { Faults.Faults.Length: > 0 } or { Attacks.MaliciousMecNodes: > 0 });
         bool IsRelevant(ScenarioDiagnostic diagnostic) =>
             (diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme))
             && (injectsFaults || !diagnostic.IsOnlyForFaults);

@@ -4,15 +4,9 @@ using TwoLayerChainSim.Model.Learning.Quality;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>Warnings about attacks and defences that a scenario configures but that never took effect.</summary>
-/// <remarks>
-/// Each run counts what actually happened, such as the devices that changed labels (<c>Counts</c> has one entry per
-/// run). A setting is inactive at a point of the study if its count is 0 in all runs of that point.
-/// </remarks>
-internal static class InactiveSettings
+/// <remarks>A mechanism is unused at a point if its count is 0 in all runs of that point.</remarks>
+internal static class UnusedMechanisms
 {
-    /// <summary>The maximum number of schemes or points that one warning names.</summary>
-    private const int MaxNamed = 3;
-
     private static readonly string DefaultRule = new AggregationOptions().Rule;
 
     /// <summary>
@@ -60,8 +54,7 @@ internal static class InactiveSettings
             yield return new Inactive($"update attack ({attacks.UpdateAttack})", cause);
         }
 
-        // HasTimedAttack means that devices attack in a timing-only run. Such a run has no real labels or updates, so
-        // there are no changes to count. The attack is inactive only if no device attacked.
+        // A timing-only run has no labels or updates whose changes could be counted.
         if (point.HasTimedAttack && FindWhyNoDeviceAttacked(point) is { } timedCause)
         {
             yield return new Inactive("attack by devices", timedCause);
@@ -78,8 +71,13 @@ internal static class InactiveSettings
 
     private static IEnumerable<Inactive> FindInactiveDefences(ObservedPoint point)
     {
-        // Scheme.Check returns the quality check that the scheme applies under these settings.
-        QualityCheck check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
+        // The answer reports the stall, which is the cause.
+        if (point.HasStalled)
+        {
+            yield break;
+        }
+
+        var check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
             yield return new Inactive(
@@ -117,16 +115,10 @@ internal static class InactiveSettings
     /// <summary>Names a scheme if all of its points are affected, and otherwise each affected point.</summary>
     private static string ListNames(ObservedPoint[] affected, ImmutableArray<ObservedPoint> all)
     {
-        // A point's Label is the name of its scheme or variant. Swept holds the values of the axes at that point.
         var partlyAffected = all.Except(affected).Select(point => point.Label).ToHashSet();
-        string[] names =
-        [
-            .. affected.Select(point => partlyAffected.Contains(point.Label)
-                ? $"{point.Label} ({string.Join(", ", point.Run.Key.Swept)})"
-                : point.Label).Distinct(),
-        ];
-        var others = names.Length > MaxNamed ? $" and {names.Length - MaxNamed} more" : string.Empty;
-        return string.Join(", ", names.Take(MaxNamed)) + others;
+        return Phrases.JoinFirst(affected.Select(point => partlyAffected.Contains(point.Label)
+            ? $"{point.Label} ({string.Join(", ", point.Run.Key.Swept)})"
+            : point.Label));
     }
 
     /// <summary>A setting that never acted, and the cause, each as part of a sentence.</summary>

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -6,12 +8,12 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The verdict of the command <c>run</c>: the delay of an episode, its stages and the final accuracy.
 /// </summary>
-internal static class RunConclusion
+internal static class RunAnswer
 {
-    /// <summary>Builds the verdict and the table of stages; null if no run measured a delay.</summary>
-    /// <param name="label">The display name of the scheme.</param>
-    public static Conclusion? Build(MetricTable table, string label)
+    /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
+    public static StudyAnswer? Build(MetricTable table, ScenarioSettings settings, RunMeans means)
     {
+        var label = Legend.OfSchemes.Label(settings.Scheme);
         var delays = GetValues(table, Metrics.Delay);
         if (delays.Length == 0)
         {
@@ -42,7 +44,6 @@ internal static class RunConclusion
             ? "."
             : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}.";
 
-        // The arguments are the table's name, its title, its columns and its rows.
         var stageTable = ResultTable.Of(
             "answer",
             delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
@@ -52,9 +53,14 @@ internal static class RunConclusion
                 new("Share", stage => FormatShare(stage.Seconds)),
             ],
             stages);
-        return new Conclusion(verdict, stages.Length > 0 ? stageTable : null)
+        var (episodeTable, stalls) = settings.World.Faults.Faults is [_, ..] faults
+            && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
+            ? FaultTimeline.Build(faults, means)
+            : (null, string.Empty);
+        return new StudyAnswer(verdict, episodeTable ?? (stages.Length > 0 ? stageTable : null))
         {
-            Caveats = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
+            Explanation = episodeTable is null ? [] : [stalls],
+            Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
     }
 
@@ -64,7 +70,6 @@ internal static class RunConclusion
     /// </summary>
     private static string DescribeCollection(MetricTable table)
     {
-        // The average of nullable numbers is null, not an error, if no run measured the metric.
         double? GetMean(Metric metric) => GetValues(table, metric).Cast<double?>().Average();
         string FormatPercent(double? share) => FormattableString.Invariant($"{100 * share:0} %");
 
@@ -95,9 +100,6 @@ internal static class RunConclusion
     }
 
     /// <summary>Returns a metric's value in each run that measured it.</summary>
-    /// <remarks>
-    /// <c>Swept.GetValue</c> takes the value for the whole run, or else that of the last episode, averaged over tasks.
-    /// </remarks>
     private static double[] GetValues(MetricTable table, Metric metric) =>
         [.. table.GetRows(metric).GroupBy(row => row.Run).Select(run => Swept.GetValue(run, metric)).OfType<double>()];
 }

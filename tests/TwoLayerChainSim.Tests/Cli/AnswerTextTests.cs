@@ -5,7 +5,7 @@ using TwoLayerChainSim.Experiments.Reports;
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>The selection and the layout of the answer that fits one screen.</summary>
-public class ShortAnswerTextTests
+public class AnswerTextTests
 {
     [Fact]
     public void Oversized_parts_are_cut_to_one_screen_and_the_table_keeps_rows()
@@ -13,14 +13,17 @@ public class ShortAnswerTextTests
         var longText = string.Join(' ', Enumerable.Repeat("[word]", 200));
         var columns = Enumerable.Range(0, 30).Select(i => new Column<int>($"column {i}", row => row));
         var table = ResultTable.Of<int>("table", "Title", [.. columns], Enumerable.Range(0, 100));
-        StudyFinding[] caveats = [.. StudyFinding.From("id", Importance.Caveat, Enumerable.Repeat(longText, 5))];
+        var answer = new StudyAnswer(longText, table)
+            .With(StudyFinding.From("id", Importance.Caveat, Enumerable.Range(0, 5).Select(i => $"{i} {longText}")))
+            .With(new StudyFinding(StudyAnswer.SetupId, Importance.Setup, longText));
 
-        var lines = ShortAnswerText.Format(new ShortAnswer(longText, table, caveats, longText), "report.html");
+        var (lines, caveats) = AnswerText.Format(answer, "report.html");
 
         Assert.InRange(lines.Count, 20, 28);
         Assert.All(lines, line => Assert.InRange(line.Length, 0, 80));
         Assert.Contains(lines, line => line.EndsWith("of 100 rows)", StringComparison.Ordinal));
-        Assert.Contains("Add --verbose for 2 more caveats and the details.", lines);
+        Assert.Equal(caveats, lines.Count(line => line.StartsWith('!')));
+        Assert.Contains($"Add --verbose for {5 - caveats} more caveats and the details.", lines);
     }
 
     [Fact]
@@ -28,16 +31,14 @@ public class ShortAnswerTextTests
     {
         StudyFinding[] findings =
         [
-            new("ranking", Importance.Verdict, "verdict"),
             .. StudyFinding.From("reversal", Importance.Caveat, "reversal 1", "reversal 2", "reversal 3"),
             new("evidence", Importance.Detail, "detail"),
             new("unequal-checks", Importance.Caveat, "unequal"),
             new(FailedRuns.FindingId, Importance.Warning, "failed"),
         ];
 
-        var answer = ShortAnswer.Select(findings, tables: [], conclusion: null, briefSetup: "setup");
+        var answer = new StudyAnswer("verdict").With(findings);
 
-        Assert.Equal("verdict", answer.Verdict);
         Assert.Equal(
             ["failed", "reversal 1", "unequal", "reversal 2", "reversal 3"],
             answer.Caveats.Select(caveat => caveat.Text));

@@ -1,0 +1,146 @@
+using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Reports;
+
+namespace TwoLayerChainSim.Cli.Output;
+
+/// <summary>The renderers of a <see cref="StudyAnswer"/> for the terminal and for JSON.</summary>
+internal static class AnswerText
+{
+    private const int Width = 80;
+
+    /// <summary>
+    /// The maximum number of lines of the answer. Two of the terminal's 30 lines stay free for the path of the result
+    /// folder and a possible error message, which go to standard error.
+    /// </summary>
+    private const int MaxLines = 28;
+
+    // A longer text is cut, so that the table always keeps some rows.
+    private const int MaxVerdictLines = 5;
+    private const int MaxCaveatLines = 3;
+    private const int MaxSetupLines = 4;
+
+    /// <summary>The height of a table for which the later caveats give way.</summary>
+    private const int PreferredTableLines = 8;
+
+    private const string Bullet = "! ";
+    private const string Ellipsis = " ...";
+
+    /// <summary>Adds the members <c>verdict</c>, <c>caveats</c> and <c>setup</c> to a command's JSON output.</summary>
+    public static JsonObject AddTo(this StudyAnswer answer, JsonObject document)
+    {
+        document["verdict"] = string.Join(' ', answer.Explanation.Prepend(answer.Verdict));
+        document["caveats"] = new JsonArray([.. answer.Caveats.Select(caveat => JsonValue.Create(caveat.Text))]);
+        document["setup"] = string.Join(' ', answer.Setup);
+        return document;
+    }
+
+    /// <summary>Writes the parts of the short answer without cuts, followed by the details and all tables.</summary>
+    /// <param name="width">The width of sentences. By default they are wrapped only on a screen.</param>
+    /// <returns>The caveats that were shown.</returns>
+    public static IEnumerable<StudyFinding> WriteLongAnswer(
+        this Terminal terminal, StudyAnswer answer, IEnumerable<ResultTable> tables, int? width = null)
+    {
+        WriteSentences([answer.Verdict, .. answer.Explanation]);
+        WriteBlock<ResultTable>(answer.Table is null ? [] : [answer.Table], WriteTables);
+        WriteBlock([.. answer.Caveats.Select(caveat => Bullet + caveat.Text), .. answer.Setup], WriteSentences);
+        WriteBlock([.. answer.Details], WriteSentences);
+        WriteBlock(
+            [.. tables.Where(table => (table.Name, table.Title) != (answer.Table?.Name, answer.Table?.Title))],
+            WriteTables);
+        return answer.Caveats;
+
+        void WriteTables(ResultTable[] block) => terminal.WriteAsText(block);
+
+        void WriteSentences(string[] block) => Array.ForEach(
+            width is null ? block : [.. block.SelectMany(text => TextTable.ToLines(text, width.Value))],
+            terminal.WriteSentence);
+
+        void WriteBlock<T>(T[] items, Action<T[]> write)
+        {
+            if (items.Length > 0)
+            {
+                terminal.Out.WriteLine();
+                write(items);
+            }
+        }
+    }
+
+    /// <summary>Writes the answer so that it fits a terminal of 30 lines and 80 columns.</summary>
+    /// <param name="report">The path of report.html; null if the command writes none.</param>
+    /// <returns>The caveats that were shown.</returns>
+    public static IEnumerable<StudyFinding> WriteShortAnswer(
+        this Terminal terminal, StudyAnswer answer, string? report = null)
+    {
+        var (lines, caveats) = Format(answer, report);
+        lines.ForEach(terminal.Out.WriteLine);
+        return answer.Caveats.Take(caveats);
+    }
+
+    /// <summary>Lays out the short answer. Only the path is never wrapped, so that it can be copied.</summary>
+    /// <returns>The lines, and the number of caveats in them.</returns>
+    public static (List<string> Lines, int Caveats) Format(StudyAnswer answer, string? report)
+    {
+        var explanation =
+            answer.Explanation.Count > 0 ? Wrap(string.Join(' ', answer.Explanation), Width, MaxVerdictLines) : [];
+        string[] verdict = [.. Wrap(answer.Verdict, Width, MaxVerdictLines), .. explanation];
+
+        // The table gets the room that the other parts leave, less an empty line before and after it.
+        int GetRoom(List<string> closing) => MaxLines - verdict.Length - closing.Count - 2;
+        var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, PreferredTableLines).Length;
+        var caveats = Math.Min(StudyAnswer.MaxCaveats, answer.Caveats.Count);
+        while (caveats > 1 && GetRoom(FormatClosing(answer, caveats, report)) < neededRoom)
+        {
+            caveats--;
+        }
+
+        var closing = FormatClosing(answer, caveats, report);
+        var table = answer.Table is null ? [] : FitTable(answer.Table, GetRoom(closing));
+        return (table.Length > 0 ? [.. verdict, "", .. table, "", .. closing] : [.. verdict, "", .. closing], caveats);
+    }
+
+    private static List<string> FormatClosing(StudyAnswer answer, int caveats, string? report)
+    {
+        var closing = new List<string>();
+        foreach (var caveat in answer.Caveats.Take(caveats))
+        {
+            var lines = Wrap(caveat.Text, Width - Bullet.Length, MaxCaveatLines);
+            closing.AddRange(lines.Select((line, i) => (i == 0 ? Bullet : new string(' ', Bullet.Length)) + line));
+        }
+
+        closing.AddRange(answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines)));
+        var omitted = answer.Caveats.Count - caveats;
+        var more = omitted > 0 ? $"{Phrases.Count([omitted], "more caveat")} and " : string.Empty;
+        closing.Add($"Add --verbose for {more}the details.");
+        return report is null ? closing : [.. closing, $"Report: {report}"];
+    }
+
+    /// <summary>Drops the last columns and rows of a table until it fits; returns no lines if it cannot.</summary>
+    private static string[] FitTable(ResultTable table, int maxLines)
+    {
+        var narrow = TextTable.KeepColumnsThatFit(table, Width);
+        for (var rows = Math.Min(narrow.Rows.Length, maxLines); rows > 0; rows--)
+        {
+            var shortened = StudyAnswer.LimitRows(narrow, rows);
+            string[] lines = [.. TextTable.ToLines(shortened, Width, avoidsWrappedHeaders: true)];
+            if (lines.Length <= maxLines)
+            {
+                return lines;
+            }
+        }
+
+        return [];
+    }
+
+    /// <summary>Breaks a text into lines, and ends it with an ellipsis if it needs too many.</summary>
+    private static string[] Wrap(string text, int width, int maxLines)
+    {
+        string[] lines = [.. TextTable.ToLines(text, width)];
+        if (lines.Length <= maxLines)
+        {
+            return lines;
+        }
+
+        var last = TextTable.ToLines(lines[maxLines - 1], width - Ellipsis.Length).First();
+        return [.. lines[..(maxLines - 1)], last + Ellipsis];
+    }
+}

@@ -1,0 +1,21 @@
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The command <c>map</c>: the best design at each combination of two keys' values.</summary>
+internal sealed class MapExperiment : Experiment
+{
+    private readonly MapStudy _study;
+
+    /// <exception cref="InputException">An axis is missing or invalid.</exception>
+    public MapExperiment(ResolvedScenario scenario)
+        : base(DependentDefaults.RestoreInOldConfig(scenario)) => _study = new MapStudy(Scenario);
+
+    public override IReadOnlyList<PlannedRun> Runs => _study.Runs;
+
+    public override StudyAnalysis Analyse(StudyResults results) =>
+        new((table, _) => new MapReport(table, _study, Scenario.Settings.Map.By).Content);
+}

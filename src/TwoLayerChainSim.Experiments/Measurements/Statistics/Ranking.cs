@@ -1,0 +1,141 @@
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>The values of one metric for one competitor, such as a scheme, a variant or a point of a sweep.</summary>
+/// <param name="Values">The value of each replication, by its number. There is at least one.</param>
+internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> Values)
+{
+    public double Mean { get; } = Values.Values.Average();
+
+    /// <summary>Returns the result without the replications for which the condition is false.</summary>
+    public DesignResult Only(Func<int, bool> isKept) => new(Id, Values.Where(run => isKept(run.Key)).ToDictionary());
+}
+
+/// <summary>The way in which the values of a metric are compared.</summary>
+/// <param name="IsShare">
+/// True for values in [0, 1], whose leads are percentage points. Other leads are percentages of the larger value.
+/// </param>
+internal readonly record struct RankingScale(bool IsLessBetter, bool IsShare)
+{
+    public static RankingScale Delay => new(IsLessBetter: true, IsShare: false);
+
+    public static RankingScale Accuracy => new(IsLessBetter: false, IsShare: true);
+}
+
+/// <summary>What the runs show about one design in comparison with another.</summary>
+internal enum Standing
+{
+    /// <summary>Its lead exceeds the margin, and the interval of the lead lies above 0.</summary>
+    Better,
+
+    /// <summary>The other design is better.</summary>
+    Worse,
+
+    /// <summary>The whole interval of the lead lies within the margin.</summary>
+    Same,
+
+    /// <summary>The runs are too few for any other standing.</summary>
+    Unconfirmed,
+}
+
+/// <summary>The order of designs that were measured in paired replications. It alone decides who wins.</summary>
+internal sealed class Ranking
+{
+    /// <summary>The lead, in percent or percentage points, up to which two designs count as equal.</summary>
+    public const double DefaultMargin = 1;
+
+    private readonly RankingScale _scale;
+    private readonly double _margin;
+
+    /// <param name="comparisons">
+    /// The number of comparisons whose intervals must hold together with 95 % confidence (Bonferroni). By default, the
+    /// best design is compared with each other one.
+    /// </param>
+    public Ranking(
+        IEnumerable<DesignResult> designs, RankingScale scale, int? comparisons = null, double margin = DefaultMargin)
+    {
+        (_scale, _margin) = (scale, margin);
+        Designs = [.. designs.OrderBy(design => scale.IsLessBetter ? design.Mean : -design.Mean)];
+        Comparisons = Math.Max(1, comparisons ?? Designs.Length - 1);
+    }
+
+    /// <summary>The designs, the best mean first. Equal means keep the given order.</summary>
+    public ImmutableArray<DesignResult> Designs { get; }
+
+    public int Comparisons { get; }
+
+    public int Replications => Designs[0].Values.Count;
+
+    /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
+    public string? Winner => Tiers is [[var only], ..] ? only.Id : null;
+
+    /// <summary>The designs in groups, the best first. A group's first design beats all later groups.</summary>
+    public ImmutableArray<DesignResult[]> Tiers
+    {
+        get
+        {
+            var tiers = ImmutableArray.CreateBuilder<DesignResult[]>();
+            for (var rest = Designs.ToArray(); rest.Length > 0; rest = [.. rest.Except(tiers[^1])])
+            {
+                tiers.Add([.. rest.Where((design, index) => index == 0 || !IsBetter(rest[0].Id, design.Id))]);
+            }
+
+            return tiers.DrainToImmutable();
+        }
+    }
+
+    public DesignResult Find(string id) => Designs.First(design => design.Id == id);
+
+    public DesignResult FindBestOther(string id) => Designs.First(design => design.Id != id);
+
+    /// <summary>Returns the ranking by the first replications only.</summary>
+    public Ranking Take(int replications) =>
+        new(Designs.Select(design => design.Only(number => number < replications)), _scale, Comparisons, _margin);
+
+    public bool IsBetter(string id, string otherId) => Compare(id, otherId) == Standing.Better;
+
+    /// <summary>Returns whether the runs show that the first of some designs is equal to each other one.</summary>
+    public bool AreSame(IReadOnlyList<DesignResult> designs) =>
+        designs.Skip(1).All(other => Compare(designs[0].Id, other.Id) == Standing.Same);
+
+    public Standing Compare(string id, string otherId)
+    {
+        var lead = ComputeLead(id, otherId);
+        var estimate = EstimateLead(id, otherId);
+
+        // Shares are discrete, so a few equal leads can be chance. Other values repeat only if nothing is random.
+        var isChance = _scale.IsShare && estimate.Mean != 0 && CompareValues(id, otherId).Difference.Low is null;
+        return estimate switch
+        {
+            _ when isChance => Standing.Unconfirmed,
+            { Low: > 0 } when lead > _margin => Standing.Better,
+            { High: < 0 } when lead < -_margin => Standing.Worse,
+            _ when estimate.Low >= -_margin && estimate.High <= _margin => Standing.Same,
+            _ => Standing.Unconfirmed,
+        };
+    }
+
+    /// <summary>Computes the lead of a design over the best other design.</summary>
+    public double ComputeLead(string id) => ComputeLead(id, FindBestOther(id).Id);
+
+    /// <summary>Computes the lead of one design over another from their means; negative for the worse one.</summary>
+    public double ComputeLead(string id, string otherId) => ConvertToLead(Find(id).Mean, Find(otherId).Mean);
+
+    /// <summary>Estimates the lead from the replications that both designs finished.</summary>
+    public Estimate EstimateLead(string id, string otherId)
+    {
+        var (own, other) = (Find(id).Values, Find(otherId).Values);
+        var leads = own.Keys.Where(other.ContainsKey).Order().Select(run => ConvertToLead(own[run], other[run]));
+        return Estimate.OfMean([.. leads], level: 1 - ((1 - Estimate.Level) / Comparisons));
+    }
+
+    /// <summary>Estimates one design's value minus another's, in the unit of the metric.</summary>
+    public PairedComparison CompareValues(string id, string otherId) =>
+        PairedComparison.Compute(Find(id).Values, Find(otherId).Values, Comparisons);
+
+    private double ConvertToLead(double own, double other)
+    {
+        var advantage = _scale.IsLessBetter ? other - own : own - other;
+        var whole = _scale.IsShare || advantage == 0 ? 1 : Math.Max(Math.Abs(own), Math.Abs(other));
+        return 100 * advantage / whole;
+    }
+}

@@ -1,0 +1,37 @@
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>Lists, ranges and counts in words.</summary>
+internal static class Phrases
+{
+    /// <summary>Returns "a", "a and b" or "a, b and c".</summary>
+    public static string Join(IEnumerable<string> items, string conjunction = "and") =>
+        items.ToArray() is [.. { Length: > 0 } others, var last]
+            ? $"{string.Join(", ", others)} {conjunction} {last}"
+            : string.Concat(items);
+
+    /// <summary>Joins the first distinct names, and counts the others.</summary>
+    public static string JoinFirst(IEnumerable<string> names, int limit = 3)
+    {
+        string[] all = [.. names.Distinct()];
+        return Join(all.Length > limit ? [.. all[..limit], $"{all.Length - limit} more"] : all);
+    }
+
+    /// <summary>Returns "2" or "2 to 5.5".</summary>
+    public static string FormatRange(IEnumerable<double> values)
+    {
+        string[] texts = [.. values.Order().Select(value => value.ToString("0.#", CultureInfo.InvariantCulture))];
+        return texts[0] == texts[^1] ? texts[0] : $"{texts[0]} to {texts[^1]}";
+    }
+
+    /// <summary>Returns the range of some counts followed by a noun, which is plural unless all counts are 1.</summary>
+    public static string Count(IEnumerable<int> counts, string noun)
+    {
+        var range = FormatRange(counts.Select(count => (double)count));
+        return range == "1" ? $"1 {noun}" : $"{range} {noun}s";
+    }
+
+    /// <summary>Returns the clause that follows two means whose standing is unconfirmed.</summary>
+    public static string DescribeDoubt(int replications, string claim = "the difference") => replications == 1
+        ? $"one replication cannot confirm {claim}"
+        : $"{replications} replications are too few to confirm {claim}";
+}

@@ -1,0 +1,141 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
+using static TwoLayerChainSim.Experiments.Reports.Phrases;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences of an answer that say what was simulated, and what the command added to it.</summary>
+/// <remarks>A number that varies between runs is given as a range.</remarks>
+internal static class SetupText
+{
+    /// <summary>Returns the sentence "Simulated: ..."; empty if no run finished.</summary>
+    public static string Describe(ImmutableArray<ObservedPoint> points)
+    {
+        if (points.IsEmpty)
+        {
+            return string.Empty;
+        }
+
+        var environments = Join(points.Select(point => point.Settings.Environment).Distinct());
+        var size = DescribeSize([.. points.Select(point => point.Run.Scenario)]);
+        var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
+        var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
+        string[] clauses = [activity, $"{environments} with {size}", .. DescribeAttackers(points)];
+        return $"Simulated: {string.Join("; ", clauses)}.";
+    }
+
+    /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>
+    /// <param name="others">Further phrases, which only the command knows.</param>
+    public static string DescribeAdditions(ImmutableArray<ObservedPoint> points, IEnumerable<string> others)
+    {
+        ObservedPoint[] ListSetBy(string setting, string key) =>
+            [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
+        var clauses = new List<string>();
+        ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
+        if (filtered is [var first, ..])
+        {
+            var check = first.Run.Scenario["aggregation.check"].Value.Text;
+            var designs = JoinFirst(filtered.Select(point => point.Label));
+            clauses.Add($"the update filter '{check}' to {designs} (off with compare.defence=own)");
+        }
+
+        if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.Trains))
+        {
+            clauses.Add("non-IID data (off with compare.partition=iid)");
+        }
+
+        if (ListSetBy("compare.edge", "environment") is [var moved, ..])
+        {
+            clauses.Add($"the environment {moved.Settings.Environment} (off with compare.edge=none)");
+        }
+
+        clauses.AddRange(others);
+        return clauses.Count == 0 || points.IsEmpty ? string.Empty : $"Added: {string.Join("; ", clauses)}.";
+    }
+
+    /// <summary>Names the size at which a comparison is timed, if it is not the scenario's own.</summary>
+    public static string[] DescribeTimedSize(ResolvedScenario scenario, ResolvedScenario timed) =>
+        timed.Settings.World.DevicesPerMec is var devices && devices != scenario.Settings.World.DevicesPerMec
+            ? [$"timing at {Count([devices], "device")} per node (set compare.delay-devices)"]
+            : [];
+
+    /// <summary>Returns the nodes, devices and tasks that take part, such as "3 MEC nodes × 10 devices".</summary>
+    public static string DescribeSize(params ResolvedScenario[] scenarios)
+    {
+        var worlds = scenarios.Select(scenario => scenario.Settings.World).ToArray();
+        var nodes = Count(worlds.Select(world => world.MecNodes), "MEC node");
+        var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
+        var tasks = Count(worlds.Select(world => world.Tasks), "task");
+        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : string.Empty;
+        if (worlds.Any(world => world.DeviceList is not null))
+        {
+            var total = Count(worlds.Select(world => world.DeviceCount), "device");
+            var cellSizes = scenarios.SelectMany(scenario =>
+                DeviceFile.CountDevicesByCell(scenario).DefaultIfEmpty(scenario.Settings.World.DevicesPerMec));
+            var range = FormatRange(cellSizes.Select(size => (double)size));
+
+            // If each replication draws other sites, the cell sizes vary. They were counted in replication 0 only.
+            var scope = worlds.Any(DeviceFile.VariesByReplication) ? " in replication 0" : string.Empty;
+            return $"{nodes} and {total} ({range} per node{scope}){inTasks}";
+        }
+
+        if (worlds.Any(world => world.Load.Tasks > 0))
+        {
+            return $"{nodes} and {tasks} of {Count(worlds.Select(world => world.CellsPerTask), "cell")} × {devices}";
+        }
+
+        var cells = worlds.Select(world => (double)world.Tasks * world.CellsPerTask);
+        return worlds.All(world => world.Tasks * world.CellsPerTask == world.MecNodes)
+            ? $"{nodes} × {devices}{inTasks}"
+            : $"{FormatRange(cells)} of {nodes} × {devices}{inTasks}";
+    }
+
+    /// <summary>Returns false for a scheme that is never attacked, or that has a check of its own.</summary>
+    private static bool HasCommonCheck(ObservedPoint point)
+    {
+        var (world, schemes) = (point.Settings.World, point.Settings.Schemes);
+        var without = world with { Aggregation = world.Aggregation with { Check = QualityCheck.None } };
+        return !point.Scheme.IgnoresAttacks
+            && point.Scheme.Check(world, schemes) != point.Scheme.Check(without, schemes);
+    }
+
+    private static string DescribeData(ObservedPoint point)
+    {
+        if (point.ProgramLoadsOwnData)
+        {
+            return "the program's own data";
+        }
+
+        return point.Settings.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
+    }
+
+    /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>
+    private static IEnumerable<string> DescribeAttackers(ImmutableArray<ObservedPoint> points)
+    {
+        // A reference scheme that is never attacked would extend every range to zero.
+        points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
+        if (points.Any(point => point.HasAttackingDevices))
+        {
+            string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
+            var knowledge = scopes.Length > 0 ? $" that know {string.Join(" or ", scopes)}" : string.Empty;
+            var percent = FormatRange(points.SelectMany(point => point.MaliciousPercentages));
+            yield return $"{percent} % malicious devices{knowledge}";
+        }
+
+        if (points.Any(point => point.MalfunctioningNodes > 0))
+        {
+            yield return Count(points.Select(point => point.MalfunctioningNodes), "malfunctioning MEC node");
+        }
+
+        // Nodes that corrupt are already counted among the malfunctioning ones.
+        var attacks = points.Select(point => point.Attacks).ToArray();
+        if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
+        {
+            yield return Count(attacks.Select(attack => attack.MaliciousMecNodes), "malicious MEC node");
+        }
+    }
+}

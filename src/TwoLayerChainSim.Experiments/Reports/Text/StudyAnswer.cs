@@ -1,0 +1,138 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The one result of a study, which is rendered short, with details, as JSON and as a page.</summary>
+/// <remarks>A command states its verdict. <see cref="Complete"/> adds what every answer must say.</remarks>
+/// <param name="Verdict">One or two sentences with the number that matters.</param>
+/// <param name="Table">A small table that supports the verdict; null for the study's first table.</param>
+internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
+{
+    /// <summary>The maximum number of caveats on the first screen. The others are only counted.</summary>
+    public const int MaxCaveats = 3;
+
+    /// <summary>The id of the finding that says what was simulated. A command may supply its own.</summary>
+    public const string SetupId = "setup";
+
+    public const string BackdoorId = "backdoor";
+
+    /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
+    private const int MaxOpeningLength = 300;
+
+    /// <summary>The ids of the most serious caveats, in order.</summary>
+    private static readonly string[] UrgentIds =
+        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId];
+
+    public static StudyAnswer None { get; } = new(string.Empty);
+
+    /// <summary>Sentences that follow the verdict, with less emphasis.</summary>
+    public IReadOnlyList<string> Explanation { get; init; } = [];
+
+    /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
+    public string? FigureId { get; init; }
+
+    /// <summary>All statements besides the verdict, in reading order.</summary>
+    public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
+
+    /// <summary>Phrases for the conditions that the command chose, each with the setting that changes it.</summary>
+    public IReadOnlyList<string> Additions { get; init; } = [];
+
+    /// <summary>Intervals and pairwise comparisons. Only the page shows them, collapsed.</summary>
+    public IReadOnlyList<string> Statistics { get; init; } = [];
+
+    /// <summary>True if there is no result, and the text says what to do next. It is never shortened.</summary>
+    public bool IsNotice { get; init; }
+
+    /// <summary>Everything that could make the verdict wrong, the most serious first.</summary>
+    /// <remarks>The first finding of every kind precedes the second of any, so that no kind hides another.</remarks>
+    public IReadOnlyList<StudyFinding> Caveats =>
+    [
+        .. Findings
+            .Where(finding => finding.Importance is Importance.Warning or Importance.Caveat && finding.Text != Verdict)
+            .DistinctBy(finding => finding.Text)
+            .GroupBy(finding => finding.Id)
+            .SelectMany(kind => kind.Index())
+            .OrderBy(entry => entry.Index)
+            .ThenBy(entry => Array.IndexOf(UrgentIds, entry.Item.Id) is >= 0 and var rank ? rank : UrgentIds.Length)
+            .ThenBy(entry => entry.Item.Importance)
+            .Select(entry => entry.Item),
+    ];
+
+    /// <summary>The paragraphs that say what was simulated.</summary>
+    public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
+
+    public IReadOnlyList<string> Details =>
+        [.. ListTexts(Importance.Detail).Where(text => text != Verdict && !Explanation.Contains(text))];
+
+    /// <summary>All statements in the order of the long form.</summary>
+    public IEnumerable<string> Sentences =>
+        ((string[])[Verdict, .. Explanation, .. Caveats.Select(caveat => caveat.Text), .. Setup, .. Details])
+            .Where(text => text.Length > 0);
+
+    /// <summary>Creates an answer from plain sentences. Those that do not fit its opening are details.</summary>
+    public static StudyAnswer FromSentences(IReadOnlyList<string> sentences)
+    {
+        var length = 0;
+        var opening = Math.Max(1, sentences.TakeWhile(text => (length += text.Length) <= MaxOpeningLength).Count());
+        return new StudyAnswer(sentences.ElementAtOrDefault(0) ?? string.Empty)
+        {
+            Explanation = [.. sentences.Take(opening).Skip(1)],
+            Findings = [.. StudyFinding.From("answer", Importance.Detail, sentences.Skip(opening))],
+        };
+    }
+
+    public StudyAnswer With(params IEnumerable<StudyFinding> findings) =>
+        this with { Findings = [.. Findings, .. findings] };
+
+    /// <summary>Applies the rules that hold for every command (docs/results.md), and fills the missing parts.</summary>
+    /// <param name="points">The points on which the verdict rests.</param>
+    /// <param name="tables">The study's rounded tables, the most important first.</param>
+    public StudyAnswer Complete(ImmutableArray<ObservedPoint> points, IEnumerable<ResultTable> tables)
+    {
+        var hasOwnSetup = Findings.Any(finding => finding.Id == SetupId);
+        var answer = this with
+        {
+            Table = Table ?? tables.FirstOrDefault(HasValues),
+            Findings =
+            [
+                .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
+                .. Findings,
+                .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
+                .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points, Additions)),
+                .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
+                .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
+            ],
+        };
+
+        // A study without a verdict answers with the reason why it has none.
+        answer = Verdict.Length > 0 ? answer : answer with
+        {
+            Verdict = answer.Caveats is [var reason, ..] ? reason.Text : "No run measured what was asked.",
+            IsNotice = points.IsEmpty && answer.Table is null,
+        };
+        return answer.With(StudyFinding.From("glossary", Importance.Detail, Glossary.Define(answer.Sentences)));
+    }
+
+    /// <summary>Returns a copy of a table with only its first rows, and a title that says so.</summary>
+    public static ResultTable LimitRows(ResultTable table, int maxRows)
+    {
+        if (table.Rows.Length <= maxRows)
+        {
+            return table;
+        }
+
+        var note = $"first {maxRows} of {table.Rows.Length} rows";
+        return table with
+        {
+            Title = table.Title.Length > 0 ? $"{table.Title} ({note})" : $"The {note}",
+            Rows = table.Rows[..maxRows],
+        };
+    }
+
+    /// <summary>Returns whether a table has any value outside the columns that name its rows.</summary>
+    private static bool HasValues(ResultTable table) =>
+        table.Rows.Any(row => row.Skip(table.KeyColumns).Any(cell => cell.ToString().Length > 0));
+
+    private IEnumerable<string> ListTexts(Importance importance) =>
+        Findings.Where(finding => finding.Importance == importance).Select(finding => finding.Text);
+}

@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The caveats on committees with more faulty members than their protocol tolerates.</summary>
+/// <remarks>They follow from the settings, because a run may survive such faults by luck.</remarks>
+internal static class ToleranceText
+{
+    /// <summary>The probability of too many colluding devices below which it is not mentioned.</summary>
+    private const double NegligibleRisk = 0.01;
+
+    /// <summary>Returns at most one sentence each for MEC nodes, devices and colluders, about the worst case.</summary>
+    public static IEnumerable<string> DescribeExcesses(IEnumerable<ObservedPoint> points) =>
+        from point in points
+        where !point.Scheme.IgnoresAttacks
+        from committee in point.Scheme.Committees
+        from excess in FindExcesses(point, committee)
+        group (point.Label, Excess: excess) by excess.Kind into kind
+        let worst = kind.MaxBy(entry => entry.Excess.Size).Excess
+        let designs = kind.Where(entry => entry.Excess == worst).Select(entry => entry.Label)
+        select $"No guarantee for {Phrases.JoinFirst(designs)}: {worst.Text}.";
+
+    private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
+    {
+        var entry = ConsensusCatalog.Find(point.Run.Scenario[committee.Consensus].Value.Text);
+        var (world, attacks) = (point.Settings.World, point.Attacks);
+        var plan = new EpisodePlan(world, point.Settings.Schemes, ParameterCount: 0, SamplesPerDevice: 0);
+        var members = committee.Sizes(plan).Members;
+        if (entry.Committee is not { } protocol || members == 0)
+        {
+            yield break;
+        }
+
+        var ofNodes = !committee.Members.Contains(FaultTarget.Devices);
+        FaultSpec[] faults = [.. world.Faults.Faults.Where(fault => Hits(fault, committee.Layer, ofNodes))];
+        var maliciousNodes = ofNodes ? attacks.MaliciousMecNodes : 0;
+        var malfunctioning = ofNodes && point.MalfunctioningNodes > 0;
+        var faulty = Math.Min(
+            members,
+            maliciousNodes + (malfunctioning ? attacks.MalfunctioningMecNodes : 0) + CountVictims(faults, members));
+        var byzantineBound = entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(members) : 0;
+        var areByzantine = maliciousNodes > 0 || faults.Any(fault => fault.Kind.Lies);
+        var bound = areByzantine ? byzantineBound : protocol.Faults(members);
+        var noun = ofNodes ? "MEC node" : "validator";
+        var subject = $"{entry.Name} among {Phrases.Count([members], noun)} tolerates";
+        if (faulty > bound)
+        {
+            var isCertain = ofNodes && members == world.MecNodes && faults.Length == 0;
+            var verb = !isCertain ? "can be" : faulty == 1 ? "is" : "are";
+            yield return new Excess(noun, faulty - bound, $"{subject} f = {bound}, but {faulty} {verb} faulty");
+        }
+
+        if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)
+        {
+            var sample = (Math.Min(protocol.Voters(members), counts.Devices), byzantineBound);
+            var risk = HypergeometricLaw.SomeHasMore(counts.Devices, counts.MaliciousDevices, [sample]);
+            if (risk >= NegligibleRisk)
+            {
+                var excess = members == counts.Devices
+                    ? $"{counts.MaliciousDevices} collude"
+                    : FormattableString.Invariant($"{100 * risk:0} % of random committees have more attackers");
+                yield return new Excess("colluders", risk, $"{subject} f = {byzantineBound}, but {excess}");
+            }
+        }
+    }
+
+    private static bool Hits(FaultSpec fault, ChainLayers layer, bool ofNodes) =>
+        fault.Layers.HasFlag(layer) && fault.On switch
+        {
+            FaultTarget.MecNodes => ofNodes,
+            FaultTarget.Devices => !ofNodes && !fault.Kind.LastsEpisodes,
+            FaultTarget.Validators or FaultTarget.BestReputed or FaultTarget.Leaders => true,
+            _ => false,
+        };
+
+    /// <summary>Returns the largest number of members that the faults can hit at the same time.</summary>
+    private static int CountVictims(FaultSpec[] faults, int members) => faults
+        .Select(latest => faults
+            .Where(fault => fault.Includes(latest.FirstEpisode) && fault.Window.Contains(latest.Window.Start))
+            .Select(fault => fault.Select).ToArray())
+        .Select(active => active.SelectMany(victims => victims.Nodes).Distinct().Count()
+            + active.Sum(victims => victims.Count + Rounding.Nearest(victims.Fraction * members)))
+        .DefaultIfEmpty()
+        .Max();
+
+    /// <param name="Size">The measure by which excesses of one kind are compared.</param>
+    private sealed record Excess(string Kind, double Size, string Text);
+}

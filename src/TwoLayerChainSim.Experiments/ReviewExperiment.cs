@@ -1,0 +1,56 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The command <c>compare --assumptions</c>: the alternative settings that change the winner.</summary>
+/// <remarks>
+/// With <c>--part</c>, each machine measures the baseline and then searches its share of the alternatives completely.
+/// The command <c>collect</c> repeats the whole search, and finds every run in the merged journals.
+/// </remarks>
+/// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
+internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(Comparison.AddOwnSize(scenario))
+{
+    private ImmutableArray<RankingQuestion> _questions = RankingQuestion.Create(Comparison.AddOwnSize(scenario));
+    private ImmutableArray<AssumptionReview> _reviews = [];
+
+    public override IReadOnlyList<PlannedRun> Runs => [.. _questions.SelectMany(question => question.BaselineRuns)];
+
+    public override bool IsSearch => true;
+
+    public override ResultTable DryRunTable =>
+        ListWork([.. _questions.SelectMany(question => question.PlanScreening())], titlePrefix: string.Empty);
+
+    public override Preparation Prepare(StudyRunner runner)
+    {
+        // The alternatives to the size of the model depend on what a training program reports.
+        _questions = RankingQuestion.Create(runner.Introduce(Scenario));
+        return base.Prepare(runner);
+    }
+
+    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
+        (StudyFacts.FormatConfig(recorded, "# Run with compare --assumptions\n", runs: null), recorded.Configuration);
+
+    public override bool Run(StudyRunner runner, Preparation prepared)
+    {
+        _reviews = [.. _questions.Select(question => Search(question, runner))];
+        return true;
+    }
+
+    public override StudyAnalysis Analyse(StudyResults results) =>
+        new((_, _) => new AssumptionAnswer(_reviews, Legend).Build(Scenario))
+        {
+            BuildTables = content => content.Tables,
+        };
+
+    private static AssumptionReview Search(RankingQuestion question, StudyRunner runner)
+    {
+        var part = runner.Part;
+        var alternatives = question.ListAlternatives().Where((_, index) => index % part.Count == part.Number - 1);
+        MeasureProbes measure = new ProbeSet(question, runner).Measure;
+        return CrossoverSearch.AddCrossovers(AssumptionSearch.Run(question, [.. alternatives], measure), measure);
+    }
+}

@@ -1,0 +1,50 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The command <c>run</c>: the replications of one scheme, episode by episode.</summary>
+internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scenario)
+{
+    public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
+
+    public override bool ExpectsVerdicts => true;
+
+    public override StudyAnalysis Analyse(StudyResults results)
+    {
+        var schemeMetrics = SchemeCatalog.Find(Scenario.Settings.Scheme).Metrics?.Shown ?? [];
+        var means = new RunMeans(
+        [
+            .. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All,
+            FaultTimeline.Lost,
+        ]);
+        return new StudyAnalysis((table, summary) => ComparisonReport.BuildPlain(table, summary)
+            .Conclude(() => RunAnswer.Build(table, Scenario.Settings, means)))
+        {
+            Means = means,
+            HasPlayer = true,
+            BuildTables = _ => BuildTables(means, results.Ledgers),
+        };
+    }
+
+    private OutcomeTables BuildTables(RunMeans means, LedgerVerdicts ledgers)
+    {
+        var settings = Scenario.Settings;
+        var tables =
+            OutcomeTables.BuildEpisodeTables(settings.Scheme, means, hasIncentive: settings.Incentive != "none");
+        if (settings.Replications == 1)
+        {
+            tables = tables.Append(exact: ledgers.Table, rounded: ledgers.Failed);
+        }
+
+        var setUp = OutcomeTables.BuildRunTable("setup", "Once, before the first episode", Metrics.SetUp, means);
+        var load =
+            OutcomeTables.BuildRunTable("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, means);
+        return tables
+            .Append(exact: setUp, rounded: setUp)
+            .Append(exact: load, rounded: OutcomeTables.WithBottleneck(load, means));
+    }
+}

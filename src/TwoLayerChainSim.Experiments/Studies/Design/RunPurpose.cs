@@ -1,0 +1,31 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The part of a comparison to which a run belongs.</summary>
+/// <param name="Label">The text in the column <see cref="Column"/>; empty for a study without parts.</param>
+internal sealed record RunPurpose(string Label)
+{
+    public const string Column = "study";
+
+    private const string AsidePrefix = "if-";
+
+    public static RunPurpose Accuracy { get; } = new("accuracy");
+
+    public static RunPurpose Delay { get; } = new("delay");
+
+    /// <summary>The time that malfunctioning MEC nodes cost.</summary>
+    public static RunPurpose Malfunctions { get; } = new("malfunctions");
+
+    /// <summary>Accuracy under the conditions of Feng et al. 2022. No id of a what-if has a dot.</summary>
+    public static RunPurpose PaperAccuracy { get; } = new($"{AsidePrefix}feng2022.fig5a");
+
+    /// <summary>True for runs under other conditions than the user's, on which the verdict does not rest.</summary>
+    public bool IsAside => Label.StartsWith(AsidePrefix, StringComparison.Ordinal);
+
+    public static RunPurpose OfWhatIf(string id) => new(AsidePrefix + id);
+
+    public static RunPurpose Of(RunKey run) => new(run.GetSweptValue(Column));
+
+    public static RunPurpose Of(SummaryRow row) => new(row.GetSweptValue(Column));
+}

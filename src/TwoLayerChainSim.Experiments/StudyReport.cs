@@ -1,0 +1,134 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments;
+
+/// <summary>The report of a study whose runs have ended: its command's analysis, and what every answer says.</summary>
+/// <remarks>It keeps no training data, so that their memory is free for the tables and figures.</remarks>
+internal sealed class StudyReport(
+    Experiment experiment, ResolvedScenario scenario, Preparation prepared, ResultFolder folder, bool isInterrupted)
+{
+    private const string OtherBuildNote =
+        "The runs were made by another build, whose model may differ; config.yaml has their settings. "
+        + "No episode was simulated again to play or explain it.";
+
+    private const string NoCountsNote =
+        "An earlier release made the runs, so attacks and checks were not counted; the setup is that of the scenario.";
+
+    private readonly IReadOnlyList<PlannedRun> _runs = prepared.Runs;
+    private readonly ExperimentFacts _facts = StudyFacts.Collect(scenario, prepared.Runs, prepared.Data);
+    private readonly ReplicationResult[] _ended = [.. folder.Results().Where(result => result.HasEnded)];
+
+    private readonly string[] _loadWarnings =
+        [.. prepared.Factories.Values.Select(factory => factory.HeavyLoadWarning).OfType<string>().Distinct()];
+
+    /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
+    public ExperimentOutcome Publish(int threads)
+    {
+        var ledgers = new LedgerVerdicts(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null);
+        var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
+        var analysis = experiment.Analyse(new StudyResults(folder, _runs, ledgers, canReplay, threads));
+        var points = ObservedPoint.Collect(_runs, _ended, experiment.Legend);
+        StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
+        var facts = analysis.AdjustFacts(_facts with
+        {
+            Verdicts = ledgers.Verdicts,
+            Ledgers = ledgers.Rows,
+            IsInterrupted = isInterrupted,
+            Notes = [.. aboutRuns.Select(finding => finding.Text), .. _facts.Notes],
+        });
+
+        // A search has many scenarios, so only its command can choose one for the map.
+        var optional = new OptionalSections();
+        var map = experiment.IsSearch
+            ? null
+            : optional.TryBuild("the map of the scenario", () => WorldMap.Create(scenario), fallback: null);
+        var player = analysis.HasPlayer && canReplay
+            ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
+            : null;
+        var tables = OutcomeTables.None;
+        var published = Publication.Write(folder, facts, BuildContent, analysis.FindReasons, analysis.Means, Complete);
+        return new ExperimentOutcome
+        {
+            Folder = folder.Path,
+            Answer = published.Answer,
+            Tables = tables.Exact,
+            Digest = tables.Rounded,
+            Failure = analysis.ToleratesFailures
+                ? null
+                : FailedRuns.Summarise(_ended.Select(result => result.Outcome), folder.Results().Count),
+            IsAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false),
+        };
+
+        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary)
+        {
+            var content = analysis.BuildContent(table, summary).WithLegend(experiment.Legend);
+            content = content with { Map = content.Map ?? map, Player = player };
+            return analysis.CoversBackdoors ? content : new BackdoorReport(summary, experiment.Legend).AddTo(content);
+        }
+
+        ReportContent Complete(ReportContent content)
+        {
+            tables = optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), tables);
+            content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
+            var hasCounts = points.All(point => !point.Counts.IsEmpty);
+            var unequalChecks = ReportLimitations.DescribeUnequalChecks(_runs);
+            var answer = content.Answer.With(
+            [
+                .. DescribeProgress(),
+                .. FailedRuns.ListWarnings(_ended, experiment.Legend),
+                .. aboutRuns,
+                .. StudyFinding.From("left-out", Importance.Caveat, content.LeftOut),
+                .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
+                .. ledgers.Verdicts.Select(DescribeLedgers),
+                .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
+            ]);
+            return content with { Answer = answer.Complete(points, tables.Rounded) };
+        }
+    }
+
+    private static StudyFinding DescribeLedgers(Verdict verdict) => verdict.IsAsExpected == false
+        ? new StudyFinding("ledgers", Importance.Caveat, $"Not as expected: {verdict.Evidence}.")
+        : new StudyFinding("ledgers", Importance.Detail, $"{verdict.Evidence}.");
+
+    /// <summary>Lists the ways in which the runs differ from what the scenario asks for.</summary>
+    private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)
+    {
+        // The other runs of a search are trials, which may be invalid on purpose.
+        var planned = _runs.Select(run => run.Key.Point).ToHashSet();
+        ReplicationResult[] atPoints = [.. _ended.Where(result => planned.Contains(result.Run.Point))];
+        return
+        [
+            .. UnusedMechanisms.ListWarnings(points),
+            .. StudyFinding.From("other-build", Importance.Caveat, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
+            .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints)),
+            .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints)),
+            .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
+        ];
+    }
+
+    private IEnumerable<StudyFinding> DescribeProgress()
+    {
+        var finished = _ended.Count(result => result.Outcome.Status != RunStatus.Failed);
+        var resume = $"the same command with --resume --output {folder.Path}";
+        if (isInterrupted)
+        {
+            yield return new StudyFinding("interrupted", Importance.Caveat, experiment.IsSearch
+                ? $"Interrupted: finished runs are saved; {resume} continues."
+                : $"Interrupted: {finished} of {_runs.Count} runs finished and were kept; {resume} does the others.");
+        }
+
+        // A remark is about a single run, so it would mislead in a study with several points.
+        var remarks = _ended.Select(result => (result.Outcome.RemarkPrefix + result.Remark).Trim());
+        if (folder.Plan.SweptKeys.Count == 0 && remarks.FirstOrDefault(remark => remark.Length > 0) is { } first)
+        {
+            yield return new StudyFinding("run-remark", Importance.Detail, first);
+        }
+    }
+
+    private EpisodePlayer? RecordEpisodes() => EpisodeSampler.Record(
+        scenario, experiment.Legend,
+        _runs.Where(run => run.Key.Replication == 0 && folder.Find(run.Key) is { IsFinished: true }));
+}

@@ -1,0 +1,231 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The rules that make a short answer safe to quote, each in the commands that can break it.</summary>
+[Trait("Category", "EndToEnd")]
+public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Run = "run";
+    private const string Compare = "compare";
+    private const string Sweep = "sweep --axis network.cell-radius=200m,400m";
+    private const string Map = "map --x network.cell-radius=200m,400m --y radio.uplink-bandwidth=10MHz,20MHz";
+    private const string Plan = "plan --set plan.vary=[network.cell-radius=400m] --set plan.targets=[delay~p50~<=~1~h]";
+    private const string Why = "why";
+
+    private const string Timed = """
+        scheme: flchain
+        episodes: 2
+        replications: 2
+        learning: {mode: timing-only, model: softmax}
+        network: {mec-nodes: 4, devices-per-mec: 3}
+        attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+        compare: {delay-schemes: [two-layer, flchain], delay-devices: [3], delay-replications: 2}
+        """;
+
+    private const string Trained = """
+        scheme: vanilla-plain
+        episodes: 3
+        replications: 2
+        network: {mec-nodes: 4, devices-per-mec: 5}
+        learning: {model: softmax, samples-per-device: 20, validation-samples: 20, train-samples: 500,
+          test-samples: 100, learning-rate: 0.3}
+        attacks: {malicious-fraction: 0.3, malfunctioning-mec-nodes: 0}
+        compare: {accuracy-schemes: [vanilla-plain, flchain], delay-replications: 0}
+        stress: {schemes: [vanilla-plain], malicious-devices: [0, 30], byzantine-mec-nodes: [0], trials: 1,
+          replications: 1}
+        """;
+
+    public static TheoryData<string> AllCommands => [Run, Compare, Sweep, Map, Plan, Why];
+
+    [Theory]
+    [MemberData(nameof(AllCommands))]
+    public void The_long_form_and_the_json_say_all_that_the_short_answer_says(string command)
+    {
+        string[] attack = ["attacks.malicious-mec-nodes=2"];
+
+        var brief = Ask(command, Timed, attack);
+        var verbose = Ask($"{command} --verbose", Timed, attack);
+        var json = JsonDocument.Parse(Execute($"{command} --format json", Timed, attack)).RootElement;
+
+        var verdict = json.GetProperty("verdict").GetString()!;
+        string[] caveats = [.. json.GetProperty("caveats").EnumerateArray().Select(caveat => caveat.GetString()!)];
+        Assert.NotEmpty(verdict);
+        Assert.All([brief, verbose], text =>
+        {
+            Assert.StartsWith(verdict, text, StringComparison.Ordinal);
+            Assert.Contains($"! {caveats[0][..40]}", text, StringComparison.Ordinal);
+            Assert.Contains(json.GetProperty("setup").GetString()!, text, StringComparison.Ordinal);
+        });
+        Assert.All(caveats, caveat => Assert.Contains(caveat, verbose, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(Compare)]
+    [InlineData("stress")]
+    [InlineData("stress --set stress.suite=v1 --set stress.attacks=[sybils] --set stress.partitions=[iid]")]
+    public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
+    {
+        Assert.Matches(
+            @"Added: the update filter 'reference' to [^;]*Vanilla \(plain\)[^;]*\(off with compare.defence=own\)",
+            Ask(command, Trained));
+        Assert.DoesNotContain("filter '", Ask(command, Trained, "compare.defence=own"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Compare)]
+    [InlineData("compare --assumptions")]
+    public void The_verdict_is_for_the_size_that_the_scenario_sets(string command)
+    {
+        var yaml = Timed.Replace(" delay-devices: [3],", "", StringComparison.Ordinal);
+
+        var answer = Ask(command, yaml, "network.devices-per-mec=1");
+
+        Assert.Matches(@"(Episode: feng2022,|fastest with) 4 MEC nodes × 1 device\b", answer);
+        Assert.DoesNotContain("timing at", answer, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_config_of_a_comparison_at_its_own_size_gives_the_same_answer()
+    {
+        var yaml = Timed.Replace(" delay-devices: [3],", "", StringComparison.Ordinal);
+        var folder = scratch.NewFolder();
+
+        var first = Ask($"compare --output {folder}", yaml);
+        var again = Ask(Compare, File.ReadAllText(Path.Combine(folder, "config.yaml")));
+
+        Assert.Contains("4 MEC nodes × 3 devices", first, StringComparison.Ordinal);
+        Assert.Equal(first.Split("Report:")[0], again.Split("Report:")[0]);
+    }
+
+    [Fact]
+    public void An_accuracy_from_another_deployment_stays_out_of_the_table()
+    {
+        string[] timing = ["compare.delay-replications=2", "compare.delay-schemes=[vanilla-plain, flchain]"];
+
+        var same = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[5]"]);
+        var other = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[2]"]);
+
+        Assert.Matches("Design Episode .*Accuracy ─", same);
+        Assert.Matches("Trained on 4 MEC nodes × 5 devices, .* × 2 devices Design Episode Added by chain ─", other);
+        Assert.Contains("timing at 2 devices per node (set compare.delay-devices)", other, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(AllCommands))]
+    public void Only_the_nodes_with_devices_and_all_tasks_are_counted(string command)
+    {
+        var answer = Ask(
+            command, Timed, "scheme=two-layer", "network.mec-nodes=10", "gmuc.shards=2", "gmuc.shard-mec-nodes=4");
+
+        Assert.Contains("8 of 10 MEC nodes × 3 devices in 2 tasks", answer, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Run)]
+    [InlineData(Compare)]
+    [InlineData(Sweep)]
+    public void The_share_of_attackers_does_not_depend_on_who_was_sampled(string command) => Assert.Contains(
+        "; 30 % malicious devices", Ask(command, Trained, "collection.sample=0.2"), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(Compare, @"takes [\d.]+ s with \w.* and [\d.]+ s with .*; one replication cannot confirm the fastest")]
+    [InlineData(Sweep, @"from [\d.]+ s with .* to [\d.]+ s with .*; one replication cannot confirm the difference")]
+    [InlineData(Sweep + " --verbose", @"delay is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
+    public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
+    {
+        var answer = Ask(command, Timed, "replications=1", "compare.delay-replications=1");
+
+        Assert.Matches(pattern, answer);
+        Assert.DoesNotMatch("significant|less than", answer);
+    }
+
+    [Theory]
+    [InlineData(Compare, "No blockchain is the fastest here by more than 1 %")]
+    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "a difference of less than 1 %")]
+    public void No_difference_is_claimed_if_the_interval_lies_within_the_margin(string command, string expected)
+    {
+        var variants = "compare.variants={A: {scheme: flchain}, B: {scheme: flchain, consensus.processing: 1 us}}";
+        string[] settings = ["replications=8", "compare.delay-replications=8", "consensus.processing=2 us", variants];
+
+        Assert.Contains(expected, Ask(command, Timed, settings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(AllCommands))]
+    public void Faulty_members_beyond_the_bound_get_a_caveat_even_if_the_run_survives(string command)
+    {
+        var beyond = Ask(command, Timed, "network.mec-nodes=3", "attacks.malicious-mec-nodes=1");
+        var within = Ask(command, Timed, "attacks.malicious-mec-nodes=1");
+
+        Assert.Matches("! No guarantee for .*FLchain: pbft among 3 MEC nodes tolerates f = 0, but 1 is faulty", beyond);
+        Assert.DoesNotContain("No guarantee", within, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(2, false)]
+    public void Faults_count_together_only_if_they_overlap(int lastEpisodeOfFirst, bool hasCaveat)
+    {
+        var faults = $"faults=[{{kind: mec-down, nodes: [1], to-episode: {lastEpisodeOfFirst}}}, "
+            + "{kind: double-voting, on: mec-nodes, nodes: [2], from-episode: 3}]";
+
+        var answer = Ask(Run, Timed, "episodes=4", faults);
+
+        Assert.Equal(hasCaveat, answer.Contains("tolerates f = 1, but 2 can be faulty", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_plan_speaks_in_the_users_units_and_mentions_capture_only_with_attackers()
+    {
+        const string Question = "plan: {devices: 8, sites: 4, deadline: 1 min, runs: 150, "
+            + "vary: ['backbone.rate=100Mbit/s,1Gbit/s'], prices: ['backbone.rate=1e-6']}";
+
+        var peaceful = Ask("plan", Question);
+        var attacked = Ask("plan", Question, "attacks.malicious-mec-nodes=1");
+
+        Assert.StartsWith("Use 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
+        Assert.DoesNotMatch("100000000|Assumed:.*bit/s|capture", peaceful);
+        Assert.Contains("Risk of capture", attacked, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(AllCommands))]
+    public void Faults_are_listed_with_their_episodes(string command) => Assert.Contains(
+        "Faults: mec-down in episode 1.",
+        Ask(command, Timed, "compare.delay-episodes=2", "faults=[{kind: mec-down, nodes: [1], to-episode: 1}]"),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_run_with_faults_shows_its_stall_and_the_recovery()
+    {
+        var answer = Ask(
+            Run, Timed, "episodes=4",
+            "faults=[{kind: partition, on: mec-nodes, count: 2, from-episode: 2, to-episode: 2}]");
+
+        Assert.Contains("A chain stalls in episode 2 of at least one replication, and recovers.", answer);
+        Assert.Matches(@" 1 none [\d.]+ s no 2 partition [\d.]+ s yes 3 to 4 none [\d.]+ s no", answer);
+    }
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex WhiteSpace();
+
+    /// <summary>Returns the standard output of a command as one line.</summary>
+    private string Ask(string command, string yaml, params string[] settings) =>
+        WhiteSpace().Replace(Execute(command, yaml, settings), " ");
+
+    /// <param name="command">The words of the command line, with "~" for a space within a word.</param>
+    private string Execute(string command, string yaml, string[] settings)
+    {
+        var file = Path.Combine(scratch.NewFolder(), "rules.yaml");
+        File.WriteAllText(file, yaml);
+        string[] words = [.. command.Split(' ').Select(word => word.Replace('~', ' '))];
+        string[] output = words[0] == Why || words.Contains("--output") ? [] : ["--output", scratch.NewFolder()];
+        var result = InProcessCli.RunAsTyped(
+            [.. words, file, .. output, .. settings.SelectMany(setting => (string[])["--set", setting])]);
+        Assert.True(result.Out.Length > 0, result.Error);
+        return result.Out;
+    }
+}
