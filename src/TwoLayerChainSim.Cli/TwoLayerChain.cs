@@ -17,7 +17,7 @@ public static class TwoLayerChain
     public static async Task<int> RunAsync(string[] args, params IEnumerable<ICatalogueEntry> own)
     {
         OwnEntries.Add(own);
-        if (OwnParts.FindNameError() is { } problem)
+        if (UserExtensions.FindNameError() is { } problem)
         {
             Log.Error(problem);
             return ExitCodes.BadInput;

@@ -50,7 +50,7 @@ internal static class StudyFacts
     public static string FormatConfig(ResolvedScenario scenario, string comments, IEnumerable<PlannedRun>? runs)
     {
         var mayMoveDefaults = runs?.Select(run => run.Scenario).Distinct().Any(scenario.HasOtherDefaultsThan) ?? true;
-        return OwnParts.ConfigComment + comments + scenario.ToYaml(mayMoveDefaults);
+        return UserExtensions.ConfigComment + comments + scenario.ToYaml(mayMoveDefaults);
     }
 
     /// <summary>Collects the title, the data sets, and the notes and limitations that the scenario implies.</summary>

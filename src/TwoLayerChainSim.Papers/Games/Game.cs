@@ -48,7 +48,7 @@ internal sealed record GameResult
     public required ResultTable Table { get; init; }
 
     /// <summary>
-    /// A short table for display; here a digest is a summary, not a hash. Default: <see cref="Table"/>.
+    /// A short table for display. Default: <see cref="Table"/>.
     /// </summary>
     public ResultTable Rounded
     {

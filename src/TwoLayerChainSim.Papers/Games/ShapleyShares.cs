@@ -41,7 +41,6 @@ internal sealed class ShapleyShares() : Game(
         {
             Findings = Summarise(game, shapley),
             Table = table,
-            // The digest is the condensed table for display, not a hash.
             Rounded = ClientGroup.MergeEqualRows(table),
             Figures = [PlotShares(works, shapley)],
         };

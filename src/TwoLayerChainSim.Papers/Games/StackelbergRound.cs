@@ -72,7 +72,6 @@ internal sealed class StackelbergRound() : Game(
         {
             Findings = Summarise(outcome),
             Table = table,
-            // Here the digest is the condensed table for display, not a hash.
             Rounded = ClientGroup.MergeEqualRows(ShortenReasons(table)),
             Figures = [PlotPayments(outcome)],
         };

@@ -14,9 +14,9 @@ internal static class FolderCheck
     {
         var store = new DiskStore();
 
-        // EarlierRun describes the command that wrote the folder. Its property Finished holds the manifest, or null if
+        // EarlierStudy describes the command that wrote the folder. Its property Finished holds the manifest, or null if
         // that command did not finish.
-        if (EarlierRun.Read(folder, store)?.Finished is not { } manifest)
+        if (EarlierStudy.Read(folder, store)?.Finished is not { } manifest)
         {
             throw new ResultFolderException(
                 $"{folder} has no finished results with a {Manifest.FileName}", isBadInput: true);

@@ -94,9 +94,9 @@ internal static class FolderClaim
             return;
         }
 
-        if (EarlierRun.Read(path, store) is not { } earlier)
+        if (EarlierStudy.Read(path, store) is not { } earlier)
         {
-            var contents = EarlierRun.IsOfAnEarlierVersion(path, store)
+            var contents = EarlierStudy.IsOfAnEarlierVersion(path, store)
                 ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
                 : "unrelated files; choose another";
             throw new ResultFolderException($"the output folder {path} holds {contents}", isBadInput: true);
@@ -117,7 +117,7 @@ internal static class FolderClaim
     /// </summary>
     private static void RequireMovable(string path, IResultStore store)
     {
-        if (EarlierRun.Read(path, store) is null && !EarlierRun.IsOfAnEarlierVersion(path, store))
+        if (EarlierStudy.Read(path, store) is null && !EarlierStudy.IsOfAnEarlierVersion(path, store))
         {
             throw new ResultFolderException(
                 $"the output folder {path} holds unrelated files, and --force moves only results; choose another",

@@ -261,7 +261,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(ResultLocation location, Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
-        var start = EarlierRun.Read(Path, _store) is { } earlier
+        var start = EarlierStudy.Read(Path, _store) is { } earlier
             ? Resumption.Decide(earlier, Plan, Path, location.HasMergedParts, objection)
             : new Resumption(Plan, Kept: [], ToolVersion.Build);
         (Plan, Finished, _build) = (start.Plan, start.Finished, start.Build);

@@ -16,7 +16,7 @@ internal sealed record Resumption(ResultPlan Plan, IReadOnlyList<KeptRun> Kept, 
     /// </param>
     /// <exception cref="ResultFolderException">The settings or the builds differ.</exception>
     public static Resumption Decide(
-        EarlierRun earlier, ResultPlan plan, string folder, bool hasMergedParts,
+        EarlierStudy earlier, ResultPlan plan, string folder, bool hasMergedParts,
         Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
         var refusal = $"--resume cannot continue {folder}";

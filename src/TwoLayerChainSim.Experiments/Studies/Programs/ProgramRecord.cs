@@ -153,7 +153,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         try
         {
             return location is { Resume: true, Output: { } folder }
-                ? EarlierRun.Read(folder, new DiskStore())?.Basis
+                ? EarlierStudy.Read(folder, new DiskStore())?.Basis
                 : null;
         }
         catch (Exception exception) when (FolderClaim.IsDiskError(exception))

@@ -25,7 +25,7 @@ internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int 
 }
 
 /// <summary>The folder that one machine wrote for its part (<c>--part k/n</c>) of a study.</summary>
-internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journal)
+internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Journal)
 {
     private static readonly DiskStore Store = new();
 
@@ -107,7 +107,7 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierRun Journ
             throw new InputException($"{file} lacks the command or the number of the part; copy the part again");
         }
 
-        var journal = EarlierRun.Read(folder, Store) ?? throw new InputException($"{folder} has no runs");
+        var journal = EarlierStudy.Read(folder, Store) ?? throw new InputException($"{folder} has no runs");
         return new PartFolder(folder, note, journal);
     }
 

@@ -5,11 +5,10 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The state in which an earlier command left a result folder: finished, or with a journal of runs.</summary>
-/// <remarks>"Run" in the type's name means that whole command; elsewhere, a run is one simulation.</remarks>
 /// <param name="Basis">The version and settings of that command as one text; see <see cref="ResultBasis"/>.</param>
 /// <param name="Finished">The manifest of a finished folder; null if the folder still has a journal.</param>
 /// <param name="Build">The build of the simulator that made the journal's runs; null if it was not recorded.</param>
-internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? Build = null)
+internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild? Build = null)
 {
     private Func<IReadOnlyList<KeptRun>> _kept = () => [];
 
@@ -17,7 +16,7 @@ internal sealed record EarlierRun(string Basis, Manifest? Finished, ToolBuild? B
     public IReadOnlyList<KeptRun> Kept => _kept();
 
     /// <summary>Reads a folder; returns null if it has neither a readable journal nor a readable manifest.</summary>
-    public static EarlierRun? Read(string folder, IResultStore store)
+    public static EarlierStudy? Read(string folder, IResultStore store)
     {
         var journal = Path.Combine(folder, ReplicationJournal.FileName);
         if (store.GetKind(journal) == EntryKind.File)

@@ -10,8 +10,7 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>
 /// The catalogue entries, such as schemes or metrics, that a user's C# program has added to the simulator.
 /// </summary>
-/// <remarks>These entries are the user's "own parts". They are unrelated to the parts of a study.</remarks>
-internal static class OwnParts
+internal static class UserExtensions
 {
     /// <summary>
     /// The <see cref="AppContext"/> key that holds the source path of a file-based app (<c>dotnet run app.cs</c>).
