@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# A chain between four regions of AWS, as BFT-SMaRt was measured there: metrics decided_* and client_wait of the verb run.
+# A chain between four regions of AWS, as BFT-SMaRt was measured there: metrics decided_* and client_wait of the command run.
 # README.md in this folder has all keys; docs/reproduce.md, real/bft-smart-aws, has what was measured.
 name: bft-smart-aws
 description: When four replicas in four regions decide on a block, and when a client has three replies

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Which defence stops which attack on which data: FLchain with rules of aggregation and checks of updates. For the verb sweep;
+# Which defence stops which attack on which data: FLchain with rules of aggregation and checks of updates. For the command sweep;
 # README.md in this folder has all keys.
 name: defences
 description: Attack x defence x partition, where a defence that wins on one kind of data loses on another

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Which design is fastest: devices per MEC node against MEC nodes, where 6 tasks share the MEC nodes. For the verb map; docs/map.md
+# Which design is fastest: devices per MEC node against MEC nodes, where 6 tasks share the MEC nodes. For the command map; docs/map.md
 # says what came out. Keys that are not written here have the defaults of README.md in this folder.
 name: map-cells
 description: Which design is fastest, by devices per MEC node and MEC nodes

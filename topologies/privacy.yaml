@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# What a promise of privacy costs in accuracy, and which schemes it hurts most. For the verb sweep; README.md in this folder has all keys.
+# What a promise of privacy costs in accuracy, and which schemes it hurts most. For the command sweep; README.md in this folder has all keys.
 name: privacy
 description: Accuracy against the epsilon that a device may spend, with and without attackers
 environment: feng2022

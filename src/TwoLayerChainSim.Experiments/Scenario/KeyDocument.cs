@@ -26,8 +26,8 @@ internal static class KeyDocument
         The defaults in the other tables are those of `feng2022`, the default environment.
 
         Files here: [feng2022.yaml](feng2022.yaml), the main job; [faults-example.yaml](faults-example.yaml), faults in phases;
-        [attack-suite.yaml](attack-suite.yaml) and [stress-gmuc.yaml](stress-gmuc.yaml), for the verb stress;
-        games/, for the verb game: [docs/games.md](../docs/games.md).
+        [attack-suite.yaml](attack-suite.yaml) and [stress-gmuc.yaml](stress-gmuc.yaml), for the command stress;
+        games/, for the command game: [docs/games.md](../docs/games.md).
 
         Write a fault as `- {kind: crash, on: mec-nodes, count: 1, from-episode: 2, to-episode: 3}`; see [its fields](#faults).
         The command line can only replace the whole list; `--set faults=[]` turns it off.

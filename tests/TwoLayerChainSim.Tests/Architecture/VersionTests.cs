@@ -51,7 +51,7 @@ public class VersionTests
 
     [Fact]
     public void Each_version_has_a_model_revision_of_its_own() =>
-        Assert.Equal(Releases.Length - 1, ModelRevision.Current);
+        Assert.Equal(ModelRevision.Current, Releases.Length - 1);
 
     private static void AssertLines(string file, string pattern, string expected)
     {

@@ -27,7 +27,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
     /// <remarks>
     /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
-    /// line are added after them.
+    /// line are added after them, unless <c>stress.schemes</c> is empty.
     /// </remarks>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of an existing or a built-in variant.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)

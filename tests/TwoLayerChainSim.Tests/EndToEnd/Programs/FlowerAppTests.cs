@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Tests.Architecture;
-using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 

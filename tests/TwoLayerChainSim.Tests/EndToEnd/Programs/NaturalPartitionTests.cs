@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.Cli;
-
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>A program's data may name the owner of each sample, as LEAF's data name their writers.</summary>

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 

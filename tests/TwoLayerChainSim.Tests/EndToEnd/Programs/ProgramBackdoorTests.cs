@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.Cli;
-
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Programs that run and measure their own attack, or face the built-in backdoor.</summary>

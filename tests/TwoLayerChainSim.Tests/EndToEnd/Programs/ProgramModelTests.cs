@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.Cli;
-
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>The ways in which ordinary Python code stores, changes and returns a model.</summary>

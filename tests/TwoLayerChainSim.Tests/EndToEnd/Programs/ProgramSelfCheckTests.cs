@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.Cli;
-
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>The check of a learning program before a study.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Numerics;
-using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Model.Ledger;
 
