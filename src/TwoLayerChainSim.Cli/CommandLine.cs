@@ -92,7 +92,6 @@ internal sealed class CommandLine(
         }
     }
 
-    /// <summary>Replaces each run of white space, including line breaks, by one space.</summary>
     private static string ToSingleLine(string message) =>
         string.Join(' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
@@ -109,7 +108,6 @@ internal sealed class CommandLine(
             Log.Error(error);
         }
 
-        // Suggest a known name for each unmatched word, and for each argument that looks like an option.
         var known = command.Subcommands.Select(subcommand => subcommand.Name)
             .Concat(command.Options.Select(option => option.Name))
             .Append(SharedOptions.Quiet.Name)

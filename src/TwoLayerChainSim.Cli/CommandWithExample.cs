@@ -3,7 +3,6 @@ namespace TwoLayerChainSim.Cli;
 /// <summary>A command with an example call, which its help shows and a test executes.</summary>
 internal sealed class CommandWithExample : Command
 {
-    /// <summary>Creates a command without an action; the caller sets the action.</summary>
     /// <param name="example">The arguments of a call that works in the root of the repository.</param>
     /// <param name="argument">The positional argument, or null for none.</param>
     /// <param name="options">The options, in the order in which the help lists them.</param>

@@ -35,13 +35,11 @@ internal static class EngineChoice
             _ => throw new InvariantException($"unknown engine {name}"),
         };
 
-        // LadderCalendar is the built-in calendar.
         return usesSimSharp ? () => new SimSharpCalendar() : () => new LadderCalendar();
     }
 
     private static bool IsDominatedByEvents(IReadOnlyList<PlannedRun> runs)
     {
-        // A run's Size is an estimate of its number of events and of its total computing time.
         var events = runs.Sum(run => run.Size.Events);
         var secondsForEvents = new WorkEstimate(events).Seconds;
         var totalSeconds = runs.Sum(run => run.Size.Seconds);

@@ -10,9 +10,6 @@ internal static class ScenarioSource
     /// <summary>
     /// The scenario keys that the option <c>--quick</c> lowers to shorten a study, with their maxima.
     /// </summary>
-    /// <remarks>
-    /// Each key counts repetitions. A trial of the command <c>stress</c> simulates one decision of a committee.
-    /// </remarks>
     private static readonly (string Key, int Maximum)[] QuickLimits =
         [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 
@@ -23,10 +20,7 @@ internal static class ScenarioSource
     /// Makes <see cref="Read"/> return the given scenario for this parsed command line, whatever its file and options
     /// say.
     /// </summary>
-    /// <remarks>
-    /// The command <c>collect</c> joins the results of a study that was split over several machines. It uses this
-    /// method to analyse them with the scenario that those machines stored.
-    /// </remarks>
+    /// <remarks>The command <c>collect</c> uses it to analyse the parts with the scenario that they stored.</remarks>
     public static void Substitute(ParseResult parsed, ResolvedScenario scenario) => Substitutes.Add(parsed, scenario);
 
     /// <summary>Returns whether the command <c>collect</c> repeats this command line.</summary>
@@ -44,7 +38,7 @@ internal static class ScenarioSource
             return new ScenarioReadResult(substitute, []);
         }
 
-        // Drop an option's override if the command forces the same key. The option may use a former name of the key.
+        // The option may use a former name of the key.
         bool IsForced(string key) => forced.Any(fromCommand => fromCommand.Key == ScenarioKeys.GetCurrentName(key));
         var overrides = SharedOptions.GetOverrides(parsed)
             .Where(fromOption => !IsForced(fromOption.Key))
@@ -55,7 +49,6 @@ internal static class ScenarioSource
             : ScenarioReader.ReadFile(file, overrides);
         if (parsed.GetValue(SharedOptions.Variant) is { Length: > 0 } variants && result.Scenario is not null)
         {
-            // The variants given with --variant replace those of the file.
             result = VariantReader.Replace(result.Scenario, variants);
         }
 

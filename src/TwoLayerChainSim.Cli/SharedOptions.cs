@@ -49,11 +49,7 @@ internal static class SharedOptions
         HelpName = "\"NAME: key=value, ...\"",
     };
 
-    /// <summary>
-    /// The option that shortens a study. It caps the replications at 2 for runs that train, at 5 for each point of a
-    /// delay figure, and at 1 for each point of <c>stress</c>. It also caps the trials (simulated committees) of each
-    /// point of <c>stress</c> at 50.
-    /// </summary>
+    /// <summary>The option that shortens a study by capping its replications and trials.</summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
         Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
@@ -118,10 +114,6 @@ internal static class SharedOptions
         CreateChoiceOption("--progress", "Progress on standard error", "auto", "live", "plain", "off");
 
     /// <summary>The options of the command <c>map</c>, each with the scenario key that it sets.</summary>
-    /// <remarks>
-    /// The command shows which competitor wins at each point of a grid. <c>--between</c> names a key whose values are
-    /// the competitors, such as two schemes.
-    /// </remarks>
     public static ImmutableArray<(Option<string?> Option, string Key)> MapOptions { get; } =
     [
         (CreateTextOption("--x", "Horizontal axis: values of any key (key map.x)", "key=a,b,c"), "map.x"),
@@ -210,7 +202,6 @@ internal static class SharedOptions
             Threads = GetThreadCount(parsed),
             Calendar = EngineChoice.GetCalendarFactory(parsed.GetValue(Engine), runs),
 
-            // With --part: this machine's share of the runs, and the arguments that all parts have in common.
             Share = part is null ? null : (part, GetPortableArguments(parsed)),
             Location = new()
             {
@@ -222,7 +213,6 @@ internal static class SharedOptions
         };
     }
 
-    /// <summary>Returns the value of <c>--threads</c>, or the number of processors if the option is absent.</summary>
     public static int GetThreadCount(ParseResult parsed) =>
         (int?)parsed.GetValue(Threads) ?? Environment.ProcessorCount;
 
@@ -314,7 +304,6 @@ internal static class SharedOptions
         return option;
     }
 
-    /// <summary>Adds words to an option's shell completions, and returns the option.</summary>
     private static Option<T> WithCompletions<T>(Option<T> option, IEnumerable<string> words)
     {
         option.CompletionSources.Add([.. words]);

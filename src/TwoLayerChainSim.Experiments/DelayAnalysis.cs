@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments;
 
 /// <summary>
 /// The analysis of the largest delay gap between two compared schemes. It simulates one episode of each scheme again
-/// and compares their critical paths, the chains of steps that determine the delay.
+/// and compares their critical paths.
 /// </summary>
 /// <param name="runs">The planned runs of the comparison.</param>
 /// <param name="folder">The result folder, which holds all of these runs.</param>
@@ -48,7 +48,6 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         var fastPath =
             new Explainer(fastRun.Scenario, replication).FindCriticalPath(episode, task, CancellationToken.None);
 
-        // The path is null if the recorded causes do not reach back to the start of the episode.
         if (slow.Path is not { } slowPath)
         {
             return [];

@@ -28,7 +28,6 @@ internal static class EpisodeSampler
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
                 var label = legend.Label(run.Key.Scheme);
 
-                // Record episode number 1. A null task selects the task in which that episode takes longest.
                 recordings.Add(explainer.Record(label, number: 1, task: null, MaxEvents, CancellationToken.None));
             }
         }

@@ -19,14 +19,11 @@ internal static class StudyFacts
         "Cells do not interfere with each other.",
         "Signatures and hashes cost no computing time beyond the processing time of consensus messages.",
 
-        // "Messages pass" means that such a node still relays messages.
         "A malfunctioning MEC node spoils the updates and models that pass through it and withholds its votes; "
             + "messages pass.",
         "Faults of links hit consensus messages only; all other transfers between nodes are reliable.",
         "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022.",
 
-        // The runs for the delay figure are timing-only. They have no real updates to check, so a random draw with
-        // the key attacks.detected decides whether a quality check finds a bad update.
         "Runs behind the figure of delay do not train: how often a check finds bad updates is drawn there "
             + "(attacks.detected).",
     ];
@@ -39,8 +36,6 @@ internal static class StudyFacts
     {
         var withData = data is [var dataSet] ? dataSet.RecordIn(scenario) : scenario;
 
-        // Add the hashes of all files and training programs that the runs read. The key input-files lists these hashes.
-        // FindItem looks up the entry of a run's training program in that list.
         return InputFileRecord.In(withData, runs.Select(run => run.Scenario), ProgramRecord.FindItem);
     }
 
@@ -62,8 +57,6 @@ internal static class StudyFacts
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
             Notes =
                 [
-                    // The users' training programs, the scenario's simplifications, and a caveat if the compared
-                    // schemes have different quality checks.
                     .. LearningPrograms.Describe(runs), .. ListNotes(scenario.Settings),
                     .. ReportLimitations.DescribeUnequalChecks(runs),
                 ],
@@ -74,7 +67,6 @@ internal static class StudyFacts
     {
         if (settings.World.Radio.Fading == FadingMode.Ergodic)
         {
-            // The ergodic rate is the mean rate over the fading; no random channel gain is drawn for a transfer.
             yield return "Radio transfers use the ergodic rate of the fading channel instead of its gains.";
         }
 

@@ -30,7 +30,6 @@ internal static class UserExtensions
                 return string.Empty;
             }
 
-            // The line reads "# With <entry names> of <program file>, SHA-256 <hash>".
             var names = string.Join(", ", OwnEntries.Added.Select(entry => entry.Name));
             var hash = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(ProgramPath)));
             return $"# With {names} of {Path.GetFileName(ProgramPath)}, SHA-256 {hash}\n";
@@ -53,8 +52,6 @@ internal static class UserExtensions
         }
 
         // Each catalogue lists its built-in entries and the added ones, so a clash appears as a repeated name.
-        // The processes that a user adds to the simulated world have no catalogue. OwnEntries.After, called without
-        // built-in entries, lists them.
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,

@@ -10,18 +10,14 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>campaign</c>, which checks consensus protocols in many scenarios with randomly drawn faults.
 /// </summary>
 /// <remarks>
-/// The classes whose names start with "Swarm" draw and run the scenarios (swarm testing). A drawn scenario is stored as
-/// a record, which <c>campaign replay FILE</c> runs again. With <c>--twins</c>, <see cref="TwinsAction"/> runs instead.
-/// A verdict is "unexpected" if the scenario's faults cannot explain it, which indicates a bug.
+/// A verdict is "unexpected" if the scenario's faults cannot explain it, which indicates a bug. With <c>--twins</c>,
+/// <see cref="TwinsAction"/> runs instead.
 /// </remarks>
 internal sealed class CampaignCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const long MaximumScenarios = 1_000_000_000_000;
 
-    /// <summary>
-    /// The number of cases per protocol that <c>--twins</c> tests. Each case, called a schedule, fixes the leader and
-    /// the network partition of every view.
-    /// </summary>
+    /// <summary>The number of schedules per protocol that <c>--twins</c> tests.</summary>
     private const long TwinsScheduleCount = 1_502_936;
 
     /// <summary>
@@ -39,7 +35,6 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
     private readonly Option<long?> _seed = SharedOptions.CreateIntegerOption(
         "--seed", "Seed of the campaign (default: 1)", minimum: 0, maximum: long.MaxValue);
 
-    // "All committees" in the help text means all protocols in which a committee votes, unlike proof of work.
     private readonly Option<string[]> _protocols = new("--protocol")
     {
         Description = "Protocols to draw from (default: all committees)",
@@ -48,7 +43,6 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
         DefaultValueFactory = _ => [.. SwarmGenerator.AllProtocols],
     };
 
-    // A twin is a second copy of a replica with the same identity. The two copies together act as a Byzantine replica.
     private readonly Option<bool> _twins = new("--twins")
     {
         Description = "Instead, try all schedules of 4 replicas with one twin over 4 views: 1,502,936 per protocol",
@@ -150,7 +144,6 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
             ["unexpected"] = report.Unexpected,
             ["unknown_share"] = report.UnknownShare,
 
-            // A checksum of all simulated events: equal options must give an equal hash.
             ["trace_hash"] = report.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             ["generator_version"] = SwarmGenerator.Version,
             ["tables"] = TableWriter.ToJson(tables),

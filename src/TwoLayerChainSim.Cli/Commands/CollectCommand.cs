@@ -87,8 +87,6 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
         var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
         var file = fileArgument is null ? null : resume.GetValue(fileArgument);
 
-        // Read the scenario again on this machine. Recover returns it if its settings equal those that the part stored.
-        // Otherwise Recover builds the scenario from the stored settings.
         var localScenario = ScenarioSource.Read(file, resume, movedData).Scenario;
         return PartScenario.Recover(part, localScenario, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
     }

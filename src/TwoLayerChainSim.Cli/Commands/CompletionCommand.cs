@@ -8,9 +8,9 @@ internal sealed class CompletionCommand(Terminal terminal) : ICliCommand
 {
     /// <summary>The script for each shell. The first line of a script shows how to load it.</summary>
     /// <remarks>
-    /// Every script does three things. It takes the typed command line without the program name. It calls this program
-    /// with that text and the System.CommandLine directive <c>[suggest:n]</c>, where n is the cursor position in the
-    /// text. Then it offers the printed lines as candidates, or file names if there are none.
+    /// Every script passes the typed command line, without the program name, to the System.CommandLine directive
+    /// <c>[suggest:n]</c>, where n is the cursor position. It offers the printed lines, or file names if there are
+    /// none.
     /// </remarks>
     private static readonly Dictionary<string, string> Scripts = new()
     {

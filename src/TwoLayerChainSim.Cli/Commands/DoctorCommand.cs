@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>doctor [DIR]</c>, which checks that this machine can write results and PNG figures. Given a result
-/// folder, it instead verifies the folder's files against its manifest, the list of these files and their checksums.
+/// folder, it instead verifies the folder's files against its manifest.
 /// </summary>
 internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
 {

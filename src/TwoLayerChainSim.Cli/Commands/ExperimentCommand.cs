@@ -7,9 +7,6 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
     public abstract Command Create();
 
     /// <summary>Creates a command with the options that all experiment commands share.</summary>
-    /// <param name="example">The arguments of the example call that the help shows.</param>
-    /// <param name="extraOptions">The options specific to this command.</param>
-    /// <param name="createExperiment">The function that builds the experiment from the scenario and options.</param>
     /// <param name="file">The argument for the scenario file, or null for the usual, required argument.</param>
     protected Command Create(
         string name,

@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>map FILE --x key=a,b --y key=a,b</c>, which finds the best of several designs for each combination of
-/// two settings. The designs are usually schemes or variants.
+/// two settings.
 /// </summary>
 internal sealed class MapCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)

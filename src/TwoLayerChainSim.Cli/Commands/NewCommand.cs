@@ -9,7 +9,6 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </remarks>
 internal sealed class NewCommand(Terminal terminal) : ICliCommand
 {
-    /// <summary>The name of the scheme that the C# example defines.</summary>
     private const string ExampleScheme = "peer-fl";
 
     private static readonly Option<bool> Python =
@@ -52,8 +51,6 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
 
     private int CopyBuiltInScenario(string from, string? name)
     {
-        // First compare the argument with each scenario's full name, which may include a folder, and with its FileName,
-        // a path such as topologies/feng2022.yaml. If neither matches, compare it with the name without the folder.
         var shipped = ShippedScenario.All.FirstOrDefault(scenario => scenario.Name == from || scenario.FileName == from)
             ?? ShippedScenario.All.FirstOrDefault(scenario => Path.GetFileName(scenario.Name) == from);
         if (shipped is null)
@@ -66,7 +63,6 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
 
         name ??= Path.GetFileName(shipped.Name);
 
-        // CopyNamed returns the scenario's text with the new name filled in.
         return ValidateName(name)
             ? Save([($"{name}.yaml", shipped.CopyNamed(name))], $"twolayerchain {shipped.Command} {name}.yaml")
             : ExitCodes.BadInput;
@@ -75,7 +71,6 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     /// <summary>Returns whether the name is a valid study name, and prints the errors if it is not.</summary>
     private static bool ValidateName(string name)
     {
-        // The name is valid if the scenario reader accepts the template text with that name in it.
         var read = ScenarioReader.ReadText(ScenarioTemplate.Write(name), $"{name}.yaml");
         ScenarioSource.PrintDiagnostics(read.Scenario is null ? read.Diagnostics : []);
         return read.Scenario is not null;
@@ -92,7 +87,6 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         // The C# example is a program of its own that includes the simulator, so it replaces "twolayerchain".
         var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
 
-        // The command line of the Python example, as a YAML list.
         var learningProgram = python ? $"[python, {name}.py]" : null;
         var extraScheme = csharp ? ExampleScheme : null;
         List<(string File, string Text)> files =

@@ -73,7 +73,6 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
 
         terminal.WriteOutcome(outcome, parsed);
 
-        // If everything ran but a result is not the expected one, the exit code is NotMet.
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
     }
 
@@ -149,7 +148,6 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
 
         var before = File.ReadAllText(ReproductionPage.FileName);
 
-        // Replace swaps the page's generated section. It returns null if the page has no such section.
         if (ReproductionPage.Replace(before, ReproductionPage.Section(runs, settings)) is { } after && after != before)
         {
             File.WriteAllText(ReproductionPage.FileName, after);

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>show-config FILE</c>, which prints the effective value and the origin of every scenario key. It also
-/// prints the config hash, a SHA-256 hash that identifies these values.
+/// The command <c>show-config FILE</c>, which prints the effective value and the origin of every scenario key, and the
+/// config hash.
 /// </summary>
 internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
 {
@@ -48,8 +48,6 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
     /// </summary>
     private static ResultTable ToTable(ResolvedScenario scenario)
     {
-        // A scenario may read its backbone network from a separate file. The remarks say, for each key that describes
-        // the backbone too, whether that file or the key takes precedence.
         var remarks = BackboneFile.DescribeOverriddenKeys(scenario);
         var rows = scenario.Values.SelectMany(resolved => resolved.Value.Faults.Length > 0
             ? CreateFaultRows(resolved)
@@ -61,13 +59,11 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
     {
         var key = resolved.Key;
 
-        // A quantity is a number with a unit, such as "20 ms". It is shown in YAML form and again in SI units.
         var isQuantity = key.Kind == KeyKind.Quantity;
         var text = key.IsList || isQuantity ? resolved.Value.Yaml : resolved.Value.Text;
         var siText = isQuantity ? resolved.Value.SiText(key) : null;
 
-        // An environment is a named preset whose values replace the defaults. Its values, like the defaults, cite a
-        // source; a value that the user set does not.
+        // An environment's values, like the defaults, cite a source; a value that the user set does not.
         var origin = resolved.Environment is null ? $"{resolved.Origin}" : "environment";
         var source = resolved.Origin == ValueOrigin.Default ? resolved.Environment?.Source ?? key.Source : "";
         return [key.Path, text, siText, remark is null ? origin : $"{origin}; {remark}", source];
@@ -81,7 +77,6 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
         {
             var key = FormattableString.Invariant($"{resolved.Key.Path}[{index}]");
 
-            // Items holds the same faults as text in SI units.
             var siText = resolved.Value.Items[index];
             return ImmutableArray.Create<ResultCell>(key, fault.Yaml, siText, fault.Origin.ToString(), "");
         });

@@ -1,8 +1,7 @@
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>sweep FILE --axis key=a,b,c</c>, which runs a scenario for every combination of the given values. An
-/// axis is a scenario key with a list of values.
+/// The command <c>sweep FILE --axis key=a,b,c</c>, which runs a scenario for every combination of the given values.
 /// </summary>
 internal sealed class SweepCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)

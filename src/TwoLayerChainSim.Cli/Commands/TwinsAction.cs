@@ -35,7 +35,6 @@ internal sealed class TwinsAction(Terminal terminal, Interruption interruption)
             TwinsReport report;
             using (var reporter = ProgressReporter.Create(terminal, parsed))
             {
-                // The number of schedules that will run, rounded up.
                 var total = (TwinsSpace.EnumerateSchedules(Views).Count + samplingInterval - 1) / samplingInterval;
                 var committeeProtocol = ConsensusCatalog.FindCommittee(protocol);
                 report = new TwinsCampaign(committeeProtocol).Run(
@@ -43,8 +42,6 @@ internal sealed class TwinsAction(Terminal terminal, Interruption interruption)
                     new CountedProgress(reporter, total, unit: $"schedules of {protocol}"), interruption.Token);
             }
 
-            // Broken counts the schedules with a safety violation. AllDecided and SomeDecided count those in which all,
-            // or only some, of the correct replicas decided a block. Events counts the simulator's events.
             violations += report.Broken;
             schedules += report.Schedules;
             rows.Add([protocol, report.Schedules, report.AllDecided, report.SomeDecided, report.Broken, report.Events]);

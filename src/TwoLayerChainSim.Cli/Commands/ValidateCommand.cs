@@ -24,8 +24,6 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
     {
         var read = ScenarioSource.Read(file, parsed);
 
-        // The dry run prepares, without running, the study of the command "run" and of each other command for which the
-        // scenario sets a key. Its result holds the errors and warnings of both reading and preparing.
         var result = DryRun.Check(read);
         var table = CreateDiagnosticsTable(result);
         var document = new JsonObject
@@ -58,7 +56,6 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
-            // "Keys written" counts the keys that the user set, in the file or with options.
             var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
             var defaults = scenario.Values.Length - written;
             terminal.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");

@@ -9,7 +9,6 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// The command <c>why FILE</c>, which shows the critical path of an episode and the changes that would have shortened
 /// it. It can also write a Perfetto trace and an HTML page that animates the episode.
 /// </summary>
-/// <remarks>Each scheme or variant to explain is called a subject. Several subjects can be shown together.</remarks>
 internal sealed class WhyCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
     private const int LineWidth = 80;
@@ -68,14 +67,13 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         ScenarioSource.PrintCorrections(scenario, subjects.Select(subject => subject.Scenario));
         var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
 
-        // Tell the user about any external training program that the scenarios name.
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
         var explainers = Array.ConvertAll(subjects, subject => Explainer.Create(subject.Scenario));
         var explanations = new List<Explanation>();
         foreach (var (subject, explainer) in subjects.Zip(explainers))
         {
-            // The first subject explains the requested episode, or else its longest. The others explain the episode
-            // with the same number. (Explanation.Episode is the episode's result; its Episode is the number.)
+            // The first subject explains the requested episode, or else its longest. The others explain the same
+            // episode.
             var episodeNumber =
                 explanations.Count > 0 ? explanations[0].Episode.Episode : (int?)parsed.GetValue(Episode);
             var explanation =
@@ -92,7 +90,6 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
         if (playerPath is not null)
         {
-            // Simulate each explained episode again, and record its events for the animation.
             var recordings = explanations.Select((explanation, i) => explainers[i].Record(
                 subjects[i].Label,
                 explanation.Episode.Episode,
@@ -174,10 +171,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         });
     }
 
-    /// <summary>
-    /// Wraps the lines of an explanation. Each line has a prefix with a time (its margin) and a text (its words).
-    /// Continuation lines get spaces in place of the prefix.
-    /// </summary>
+    /// <summary>Wraps the lines of an explanation. Continuation lines get spaces in place of the time.</summary>
     private static IEnumerable<string> WrapLines(Explanation explanation)
     {
         foreach (var line in ExplanationText.CreateLines(explanation))
@@ -201,7 +195,6 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private void WriteTrace(string path, CausalTrace trace)
     {
-        // A span is one timed activity in the trace. The trace drops spans when there are too many.
         if (trace.LeftOut > 0)
         {
             Log.Note(string.Create(

@@ -54,8 +54,7 @@ internal sealed class Interruption(
     private void OnSignal(PosixSignalContext context, int exitCode)
     {
         // GNU timeout and some batch systems send the same signal twice; the repeat must not abort the shutdown. But
-        // SIGTERM after SIGINT, or SIGINT after SIGTERM, ends the process at once. Setting context.Cancel suppresses
-        // the signal's default action, which is to end the process.
+        // SIGTERM after SIGINT, or SIGINT after SIGTERM, ends the process at once.
         var earlierExitCode = Interlocked.CompareExchange(ref _exitCode, exitCode, comparand: 0);
         var isFirstSignal = earlierExitCode == 0;
         context.Cancel = isFirstSignal || earlierExitCode == exitCode;

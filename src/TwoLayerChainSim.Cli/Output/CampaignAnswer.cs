@@ -6,9 +6,8 @@ namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The short answer of the command <c>campaign</c>: whether any consensus protocol failed.</summary>
 /// <remarks>
-/// Here a scenario is one consensus simulation with random faults. A protocol fails a scenario if it ends worse than
-/// the injected faults can explain. A stall or a safety violation under more faults than the protocol tolerates is
-/// expected, and is no failure.
+/// A protocol fails a scenario if it ends worse than the injected faults can explain. A stall or a safety violation
+/// under more faults than the protocol tolerates is expected, and is no failure.
 /// </remarks>
 internal static class CampaignAnswer
 {
@@ -19,8 +18,6 @@ internal static class CampaignAnswer
     private static readonly SwarmVerdict[] ExpectedProblems =
         [SwarmVerdict.StalledAsExpected, SwarmVerdict.BrokenAsExpected];
 
-    /// <summary>Builds the answer.</summary>
-    /// <param name="isInterrupted">True if the user stopped the campaign before its end.</param>
     public static StudyAnswer Build(CampaignReport report, ulong seed, bool isInterrupted)
     {
         string[] failed =
@@ -43,7 +40,6 @@ internal static class CampaignAnswer
             report.Verdicts.OrderByDescending(entry => Count(entry.Value, Failures)));
         StudyFinding[] caveats = [.. StudyFinding.From("coverage", Importance.Caveat, ListGaps(report, isInterrupted))];
 
-        // The hash is a checksum of all simulated events. Repeating the campaign must give the same hash.
         var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
         return new StudyAnswer(verdict, table)
             .With([.. caveats, new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)]);
@@ -63,7 +59,6 @@ internal static class CampaignAnswer
             yield return $"{percent} % of the scenarios tested nothing, because no replica decided.";
         }
 
-        // A probe is a rare situation in which bugs are likely, such as two faulty leaders in a row.
         var missedProbes = report.Probes.Count(probe => probe.Count == 0);
         if (missedProbes > 0)
         {

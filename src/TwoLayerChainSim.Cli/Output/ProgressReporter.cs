@@ -177,7 +177,6 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         {
             var timeSpent = _clock.GetElapsedTime(_workStart!.Value);
 
-            // The values total and done are doubles, so this is not an integer division.
             var remainingToDoneRatio = Math.Max(0, (total / done) - 1);
             var timeLeft = timeSpent * remainingToDoneRatio;
             left = $"about {FormatDuration(timeLeft)} left";

@@ -37,7 +37,6 @@ internal static class TextTable
 
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
 
-        // The title precedes the first block, and an empty line precedes each further block.
         return SplitIntoBlocks(columns, table.KeyColumns, width)
             .SelectMany((block, index) => (index == 0 ? title : [""]).Concat(Render(CreateGrid(block), width)));
     }
@@ -170,7 +169,6 @@ internal static class RoundedNumbers
         ];
     }
 
-    /// <summary>Returns the number of decimals for a column, by the rule in the summary of this class.</summary>
     private static int CountDecimals(double largest, double[] magnitudes)
     {
         var wanted = largest > 0

@@ -199,10 +199,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         KeyColumns = 3,
     };
 
-    /// <summary>
-    /// Draws a tornado chart, in which each setting has a bar that spans the leads under its alternatives. Returns null
-    /// if no bar is longer than the margin of the ranking.
-    /// </summary>
+    /// <summary>Draws a tornado chart; null if no bar is longer than the margin of the ranking.</summary>
     private Figure? DrawTornado(AssumptionReview review)
     {
         if (review.Baseline.Ranking is not { } baseline)
@@ -216,7 +213,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var visible = review.Tried.GroupBy(result => result.Alternative.Key).Select(CreateBar)
             .Where(bar => bar.Length > Ranking.DefaultMargin);
 
-        // Keep the settings that reverse the ranking, fill up with the longest other bars, and sort all by length.
         var kept = visible.OrderByDescending(bar => reversingKeys.Contains(bar.Setting))
             .ThenByDescending(bar => bar.Length)
             .Take(MaxBars);

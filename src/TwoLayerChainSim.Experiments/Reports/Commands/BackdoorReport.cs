@@ -48,11 +48,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
 
     private static string FormatNumber(double value) => EstimateText.Significant(value, digits: 3);
 
-    /// <summary>
-    /// Returns the name of a row's panel: its swept values and its task, joined by ", ". A panel is a group of rows
-    /// that one chart can show.
-    /// </summary>
-    /// <remarks><c>xKey</c> is null because the x axis shows episodes, not a swept key.</remarks>
+    /// <summary>Returns a row's swept values and its task, joined by ", ".</summary>
     private static string GetPanel(SummaryRow row) => FigureRows.GetPanel(xKey: null, row.Swept, row.Task);
 
     /// <summary>Returns the last row with a value for each point and task, the highest value first.</summary>
@@ -68,7 +64,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
     /// <param name="rows">At least one row, the highest value first.</param>
     private string List(SummaryRow[] rows, Func<double, string> format)
     {
-        // A panel's name lists swept values and a task. Omit the labels that all rows have in common.
+        // Omit the labels that all rows have in common.
         var commonLabels = rows.Select(row => GetPanel(row).Split(", ").AsEnumerable())
             .Aggregate((common, labels) => common.Intersect(labels).ToArray());
         string Describe(SummaryRow row)

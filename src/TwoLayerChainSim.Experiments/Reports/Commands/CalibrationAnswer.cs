@@ -8,10 +8,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The report of the command <c>calibrate</c>: the fitted constants and how well they predict the held-out rows.
 /// </summary>
-/// <remarks>
-/// A row is one measurement of a real system, from a line of the user's file. The constants are scenario settings that
-/// were tuned to match the "fitted" rows. The other rows were held out, to test how well the result predicts.
-/// </remarks>
 /// <param name="rows">Each measured row with its simulated value. The error is NaN if no value was simulated.</param>
 /// <param name="tolerance">The largest relative error that passes.</param>
 internal sealed class CalibrationAnswer(
@@ -52,9 +48,7 @@ internal sealed class CalibrationAnswer(
 
     /// <summary>Builds the figures, findings and tables.</summary>
     /// <param name="remarks">The fit's notes for the user.</param>
-    /// <param name="trial">
-    /// The fit simulates several sets of values, called trials. This is the number of the trial with the final values.
-    /// </param>
+    /// <param name="trial">The number of the fit's trial that has the final values.</param>
     public ReportContent Content(ResolvedScenario scenario, IEnumerable<string> remarks, int trial) => new(
         [
             .. rows.Where(prediction => !double.IsNaN(prediction.Error))
@@ -141,7 +135,7 @@ internal sealed class CalibrationAnswer(
     /// <summary>Plots simulated against measured values for rows that have the same unit.</summary>
     private static Figure BuildFigure(IEnumerable<PredictedRow> rows, int index)
     {
-        // Both axes use the unit in which the file gives the first row. InOwnUnit converts from SI to that unit.
+        // Both axes use the unit in which the file gives the first row.
         var first = rows.First().Row;
         var points = rows
             .Select(prediction => (
@@ -166,7 +160,6 @@ internal sealed class CalibrationAnswer(
         }
     }
 
-    /// <summary>Returns the text of the column "use": whether the row was used for the fit or held out.</summary>
     private static string DescribeUse(PredictedRow prediction) => prediction.Row.IsFitted ? "fitted" : "held out";
 
     private static string FormatRowCount(PredictedRow[] predictions) =>
@@ -178,7 +171,7 @@ internal sealed class CalibrationAnswer(
 
     private static string FormatPercent(double share) => FormattableString.Invariant($"{share * 100:0.###} %");
 
-    /// <summary>Formats a value in the unit that the file uses for the row. The unit "1" means dimensionless.</summary>
+    /// <summary>Formats a value in the unit that the file uses for the row.</summary>
     /// <remarks>It shows three significant digits if the measured value is below 10, or else one decimal.</remarks>
     private static string WithUnit(MeasuredRow row, double value) =>
         row.InOwnUnit(value).ToString(row.InOwnUnit(row.Value) < 10 ? "G3" : "0.0", CultureInfo.InvariantCulture)

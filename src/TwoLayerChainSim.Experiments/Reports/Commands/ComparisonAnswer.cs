@@ -67,7 +67,7 @@ internal sealed class ComparisonAnswer(
         var isPaid = incentive != NoIncentive.Entry.Name && incentive != PlainDeadline.Entry.Name;
         var isCommon = runs.All(run => run.Scenario.Settings.Incentive == incentive);
 
-        // Share is the fraction of devices that can meet the plain deadline. The value 1 switches the baseline off.
+        // A share of 1 switches the baseline off.
         var hasBaseline = settings.Incentives.PlainDeadline.Share < 1;
         return isPaid && isCommon && hasBaseline
             ? $"These runs have no unpaid baseline. Run compare with --incentive none,{incentive} to see what the "

@@ -26,7 +26,6 @@ internal sealed class ComparisonCharts(
         .Select(run => run.Scenario.Settings)
         .FirstOrDefault();
 
-    /// <summary>The name of each design's scheme, by the design's id.</summary>
     private readonly Dictionary<string, string> _schemeOfDesign = runs
         .DistinctBy(run => run.Key.Scheme)
         .ToDictionary(run => run.Key.Scheme, run => run.Scenario.Settings.Scheme);
@@ -51,8 +50,7 @@ internal sealed class ComparisonCharts(
             optional.TryBuild("accuracy under the paper's conditions", () => DrawPaperAccuracy(fullSummary), []);
 
         // There may be two groups of delay figures: the first counts only the delays that the paper states, and the
-        // last counts every delay. Select the last group. Its figures are recognised by having the same Words (the
-        // phrases that the report uses for a figure) as the last figure.
+        // last counts every delay. The figures of a group have the same Words.
         Figure[] completeDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
         var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(completeDelays, table), []);
 
@@ -152,13 +150,11 @@ internal sealed class ComparisonCharts(
     /// </summary>
     private Figure NoteStandIn(Figure figure)
     {
-        // Parameters and Operations override the model's size for delays. At 0, the trained model's size is used.
         if (_training?.World.Learning is not { Parameters: > 0 } learning)
         {
             return figure;
         }
 
-        // Remove both overrides to get the size of the model that is really trained.
         var trainedCount = (learning with { Parameters = 0, Operations = 0 }).SizeOfModel().ParameterCount;
         var kind = trainedCount < learning.Parameters && learning.Program.IsNone ? "smaller" : "different";
         var size = learning.Parameters.ToString("N0", CultureInfo.InvariantCulture);

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The main reason why one scheme's episode takes longer than another's, in words.</summary>
-/// <remarks>A critical path is the chain of steps whose durations add up to the delay of an episode.</remarks>
 internal static class DelayReason
 {
     /// <summary>
@@ -16,24 +15,22 @@ internal static class DelayReason
     /// <returns>A phrase that completes "mainly because of", without the final full stop.</returns>
     public static string Describe(Explanation slow, CriticalPath slowPath, CriticalPath? fastPath)
     {
-        // Cause.What is a step's text template, such as "device {0} trained". Steps with one template form a kind.
+        // Steps with the same text template form a kind.
         var steps = slowPath.Segments
             .GroupBy(segment => segment.Cause.What)
             .MaxBy(kind => SumSeconds(slowPath, kind.Key) - SumSeconds(fastPath, kind.Key))!
             .ToArray();
         var cause = steps[0].Cause;
 
-        // Common kinds have a noun for use in sentences. Other kinds are quoted by example.
         var name = CauseKind.Find(cause)?.Noun ?? $"steps such as '{slow.Names.Describe(cause)}'";
         var stepTime = new SimDuration(steps.Sum(step => step.Time.Nanoseconds));
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";
 
-        // A saving is the time gained when the episode is simulated again with one change. Only a change that removes a
-        // fault, or speeds up the resource that these steps use, addresses the reason given above.
+        // Only a change that removes a fault, or speeds up the resource that these steps use, addresses the reason
+        // given above.
         bool IsRelevant(Saving saving)
         {
-            // A change either speeds up a resource or removes a fault. In the second case, it names no resource.
             var removesFault = saving.Resource.What is null;
             return removesFault || saving.Resource.What == cause.Resource.What;
         }
@@ -45,7 +42,6 @@ internal static class DelayReason
             return reason;
         }
 
-        // For example: "If no MEC node malfunctioned, it would take 1.20 s".
         var condition = char.ToUpperInvariant(remedy.Condition[0]) + remedy.Condition[1..];
         return $"{reason}. {condition}, it would take {Format(total - remedy.Time)}";
     }

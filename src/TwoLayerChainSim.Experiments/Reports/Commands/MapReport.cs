@@ -80,13 +80,11 @@ internal sealed class MapReport
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
 
-        // X gives the grid's columns and CurveAxis its rows. Y describes the number that is shown in each cell.
         X = new(_study.X.Key, _study.X.Key, GetUnit(_study.X.Key)) { Names = _x.Places },
         CurveAxis = new(_study.Y.Key, _study.Y.Key, GetUnit(_study.Y.Key)) { Names = _y.Places },
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
 
-        // A curve holds the cells that one rival wins in one row of the grid. Its Place is the row, and the x value of
-        // each of its points is the column. Both count from 1. Censored counts the replications without a value.
+        // Rows and columns count from 1.
         Curves =
         [
             .. _victories.GroupBy(victory => (victory.Best.Name, victory.Cell.Row)).Select(row => new Curve(
@@ -185,7 +183,6 @@ internal sealed class MapReport
             return "";
         }
 
-        // Keep the cells that have the most frequent runner-up.
         var cells = won.GroupBy(victory => victory.Next.Name).MaxBy(sameRunnerUp => sameRunnerUp.Count())!.ToArray();
         var stageMetrics = MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0);
         var (stage, seconds) = stageMetrics

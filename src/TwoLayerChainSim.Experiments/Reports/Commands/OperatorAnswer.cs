@@ -22,7 +22,6 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
-            // A candidate is open while its runs are inconclusive.
             var isAnyOpen = state.Candidates.Any(candidate => candidate.Verdict == PlanVerdict.Open);
             var deadline = $"your {DeadlineText} deadline";
             var targets = study.Scenario.Settings.Plan.Targets.Length > 1
@@ -87,7 +86,6 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
-            // These are extra runs of the chosen candidate, without a change, made if it misses the deadline.
             var unchanged = state.Advice.Unchanged;
             List<DeadlineOption> options = [];
             if (OutageWords is null)

@@ -4,11 +4,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The answer of a comparison of incentives, as sentences.</summary>
-/// <remarks>
-/// An option is a scheme with an incentive. A figure stores it as a <see cref="Curve"/> that has one entry in
-/// <c>Points</c> for each quantity. The Pareto front consists of the options that no other option dominates in the
-/// objectives, such as delay and accuracy.
-/// </remarks>
+/// <remarks>An option is a scheme with an incentive, stored as a <see cref="Curve"/>.</remarks>
 internal static class ParetoAnswer
 {
     /// <summary>
@@ -88,7 +84,6 @@ internal static class ParetoAnswer
                     let unit = axis.Unit == "1" ? "" : $" {axis.Unit}"
                     select $"{axis.Column} {EstimateText.FormatDifference(comparison.Difference)}{unit}";
 
-                // SchemeStyle has the labels of incentives as well as of schemes.
                 var against = baseline.Incentive == "none" ? "no incentive" : SchemeStyle.Get(baseline.Incentive).Label;
                 yield return $"{SchemeStyle.Get(other.Incentive).Label} against {against} in "
                     + $"{legend.Label(scheme.Key)}: "

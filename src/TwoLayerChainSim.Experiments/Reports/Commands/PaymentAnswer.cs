@@ -9,10 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The verdict of a comparison of incentives: how payments change time, energy and accuracy in one scheme. The
 /// incentives are compared with a plain deadline, which drops late devices and pays nothing.
 /// </summary>
-/// <remarks>
-/// The input is a figure of <see cref="ParetoFigures"/>. Each of its curves is one option, a scheme with an incentive,
-/// and holds one mean for each of the figure's quantities.
-/// </remarks>
+/// <remarks>The input is a figure of <see cref="ParetoFigures"/>.</remarks>
 internal sealed class PaymentAnswer
 {
     private readonly Figure _figure;
@@ -109,7 +106,6 @@ internal sealed class PaymentAnswer
         ? $"about the same {noun}"
         : FormattableString.Invariant($"{Math.Abs(change):0.##}{unit} {(change > 0 ? "more" : "less")} {noun}");
 
-    // SchemeStyle has the labels of incentives as well as of schemes.
     private static string GetLabel(Curve option) => SchemeStyle.Get(option.Incentive).Label;
 
     private Curve? FindOption(IncentiveEntry incentive) =>

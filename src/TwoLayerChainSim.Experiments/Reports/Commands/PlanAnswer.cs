@@ -136,8 +136,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             var cheaper = state.Candidates.TakeWhile(candidate => candidate != _answer);
             PlanCandidate[] refused = [.. cheaper.Where(candidate => candidate.Verdict == PlanVerdict.Refused)];
 
-            // Prefer the candidate that the sensitivity analysis used. Otherwise the closest candidate is the one
-            // whose worst target has the highest ratio of mean score to required mean.
+            // The closest candidate is the one whose worst target has the highest ratio of mean score to required mean.
             var closest = refused.Contains(state.Varied)
                 ? state.Varied
                 : refused.MaxBy(candidate => candidate.Trial!.Bets.Min(bet => bet.Mean / bet.RequiredMean));
@@ -205,7 +204,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     {
         var sections = new OptionalSections();
 
-        // The figures show only the runs of the search, not those of the sensitivity analysis.
         var searchRuns = new MetricTable(
             [.. table.SweptKeys.Where(key => key != PlanVariation.Column)],
             table.Rows.Where(row => row.Run.GetSweptValue(PlanVariation.Column).Length == 0));
@@ -218,7 +216,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             figures = [DeadlineFigure.Build(options, deadline: study.Targets[0]), .. figures];
         }
 
-        // The map shows the best candidate, with the outage if one was simulated.
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         return new(figures, Decision.With(Findings))
         {
@@ -245,7 +242,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     {
         if (state.Outage is { } outage)
         {
-            // The results, then the delay during the outage. The first target is the user's deadline.
+            // The first target is the user's deadline.
             yield return $"{DescribeResults(best)}; with {outage.Variation.Words}, {Number(outage.Seconds)} s "
                 + $"({outage.Samples.Length} runs)"
                 + (outage.Seconds > study.Targets[0].LimitSeconds

@@ -7,12 +7,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The tables of the command <c>plan</c>: plan.csv, assumptions.csv, changes.csv and their displayed forms.
 /// </summary>
-/// <remarks>
-/// A candidate is one configuration, and its samples are its finished runs. Each run gets a score of at most 1 for each
-/// of the user's targets; a target is met if the mean score reaches <see cref="PlanTarget.Least"/>. A station is a
-/// shared resource, such as a chain. <c>Measured</c>, <c>Names</c> and <c>Percent</c> come from
-/// <see cref="PlanWords"/>. In a CSV table, a column has a name, a type, a description and a function for its cells.
-/// </remarks>
 internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
@@ -36,11 +30,9 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             .. state.Candidates[0].Choices.Select(
                 (choice, i) => new Column<PlanCandidate>(choice.Key, candidate => candidate.Choices[i].Value)),
 
-            // The price is shown only if the candidates' prices differ.
             .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
                 ? (Column<PlanCandidate>[])[new("price", candidate => candidate.Price)] : [],
 
-            // A candidate that is left out was excluded without a run. Reason says why a candidate was rejected.
             new("verdict", candidate => candidate.Verdict switch
             {
                 PlanVerdict.Dearer => "more expensive",
@@ -48,8 +40,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                 _ => candidate.Reason.Length > 0 ? candidate.Reason : FormatVerdict(candidate),
             }),
 
-            // Two columns per target: the measured value, and the 95 % interval of the mean score. For a target on a
-            // delay percentile, the score is the share of episodes that finish in time.
+            // For a target on a delay percentile, the score is the share of episodes that finish in time.
             .. targets.SelectMany(target => (Column<PlanCandidate>[])
             [
                 new(target.Name, candidate => candidate.Samples.Count == 0 ? "" : Measured(target, candidate)),
@@ -58,7 +49,6 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                     : ""),
             ]),
 
-            // KeyChoice.Word spells an enum member in lower case with hyphens.
             new("busiest", candidate => candidate.Busiest is { } busy
                 ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}"
                 : ""),
@@ -177,8 +167,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             ColumnName(target) + unit, "number", $"Measured over all runs: {target.Name} {target.Unit}".TrimEnd() + ".",
             candidate => candidate.Samples.Count == 0 ? ResultCell.Missing : target.Measure(candidate.Samples));
 
-        // Trial.Bets holds the candidate's sequential statistical tests, one per target. A mean delay above twice its
-        // limit gives a negative mean score, which is written as 0.
+        // A mean delay above twice its limit gives a negative mean score, which is written as 0.
         yield return new(
             ColumnName(target) + "_score", "number",
             FormattableString.Invariant($"Mean score for '{target.Text}'; {target.Least} is needed."),

@@ -44,15 +44,11 @@ internal static class PlanWords
         $"{Number(target.Measure(candidate.Samples))} {target.Unit}".TrimEnd();
 
     /// <summary>Describes a candidate's result for a target, such as "90 % of episodes finish within 3.44 s".</summary>
-    /// <remarks>For a target on a delay percentile, <c>Least</c> is the share of episodes, such as 0.9.</remarks>
     public static string Achieved(PlanTarget target, PlanCandidate candidate) => target.IsQuantile
         ? Invariant($"{target.Least:0.# %} of episodes finish within {Measured(target, candidate)}")
         : $"the {(target.IsMean ? "mean delay" : target.Name)} is {Measured(target, candidate)}";
 
-    /// <summary>
-    /// Describes how many Byzantine validators a shard tolerates, and the risk of capture: the probability that some
-    /// shard has more of them than it tolerates.
-    /// </summary>
+    /// <summary>Describes how many Byzantine validators a shard tolerates, and the risk of capture.</summary>
     public static string Safety(ChainSafety safety)
     {
         var tolerance = safety.Byzantine switch
@@ -79,7 +75,6 @@ internal static class PlanWords
         StationKind.Cell => "uplinks of cells",
         StationKind.Chain => "chains",
 
-        // For example "processors of MEC nodes". KeyChoice.Word spells the enum member in lower case.
         _ => $"{KeyChoice.Word($"{kind}")}s of MEC nodes",
     };
 

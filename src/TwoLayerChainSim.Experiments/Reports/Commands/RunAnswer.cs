@@ -20,7 +20,6 @@ internal static class RunAnswer
             return null;
         }
 
-        // A metric with a stage name measures one part of the delay. Stages that take no time are omitted.
         var total = delays.Average();
         (string Name, double Seconds)[] stages =
         [
@@ -75,8 +74,6 @@ internal static class RunAnswer
 
         var sentences = new List<string>();
 
-        // The devices are split into thirds by processor speed. Each number is the share of one third's devices whose
-        // updates were aggregated.
         var usedSharesBySpeed = CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray();
         if (usedSharesBySpeed is [double slowest, double middle, double fastest])
         {

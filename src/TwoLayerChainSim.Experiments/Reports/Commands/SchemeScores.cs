@@ -5,16 +5,11 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>A scheme's accuracy, episode delay and time to a target accuracy, all from the same runs.</summary>
-/// <param name="Panel">
-/// The conditions under which the schemes are compared, as text: the values of the keys that the study varies, and the
-/// learning task. It is empty if nothing varies. Each panel gets a figure of its own.
-/// </param>
+/// <param name="Panel">The values of the swept keys and the task, as text; empty if nothing varies.</param>
 /// <param name="Accuracy">The accuracy after the last episode.</param>
 /// <param name="Delay">The median delay of all episodes, in seconds.</param>
 /// <param name="Target">The target accuracy.</param>
-/// <param name="Times">
-/// The simulated times at which runs reached the target, and the durations of the runs that never did (censored runs).
-/// </param>
+/// <param name="Times">The simulated times at which runs reached the target, and the censored runs' durations.</param>
 internal sealed record SchemeScore(
     string Scheme, string Panel, Estimate Accuracy, double? Delay, double Target, TargetTimes Times)
 {
@@ -46,8 +41,6 @@ internal static class SchemeScores
         var delays = GroupBySeries(table.GetRows(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
         var scores = new List<SchemeScore>();
 
-        // A scenario may set several target accuracies, numbered from 1. Each has its own metrics: the accuracy to
-        // reach (Value), the time until it is reached (Time), and a flag for runs that never reach it.
         for (var targetNumber = 1; table.GetRows(AccuracyTarget.Create(targetNumber).Time).Any(); targetNumber++)
         {
             var target = AccuracyTarget.Create(targetNumber);
@@ -138,8 +131,6 @@ internal static class SchemeScores
             // All targets measure time in the same way, so the first target's metric stands for all of them.
             var timeMetric = AccuracyTarget.Create(position: 1).Time;
 
-            // FigureRows only names the figure here: it adds the panel to the file name and the title if there are
-            // several panels. XKey is null because no varied key is on the x axis.
             var naming = new FigureRows(timeMetric, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
@@ -151,13 +142,11 @@ internal static class SchemeScores
                         + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
 
-                // The unit "1" marks a dimensionless axis.
                 X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
                 Y = FigureAxis.Of(timeMetric, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
 
-                // One series of bars per target accuracy. The schemes stand at x = 1, 2 and so on.
                 Curves =
                 [
                     .. panel.GroupBy(score => score.Target).Select((target, i) => CurveChart.Curve(

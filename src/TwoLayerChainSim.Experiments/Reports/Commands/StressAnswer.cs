@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The answer of the command <c>stress</c>: the share of attackers that each design withstands.</summary>
 /// <remarks>
-/// A shard is a random subset of the MEC nodes. It can therefore fail with a number of Byzantine nodes that one
-/// committee of all MEC nodes (the GMUC) tolerates, so the answer reports its trials at that number.
+/// A shard can fail with a number of Byzantine nodes that the GMUC tolerates, so the answer reports its trials at that
+/// number.
 /// </remarks>
 internal static class StressAnswer
 {
@@ -149,10 +149,6 @@ internal static class StressAnswer
     /// <summary>
     /// Formats the simulated failure probability with its confidence interval, and a closed form for comparison.
     /// </summary>
-    /// <remarks>
-    /// The closed form is the hypergeometric probability that a random committee has enough Byzantine members to fail.
-    /// For equivocation it is only an upper bound, because the leader must be Byzantine too.
-    /// </remarks>
     private static string FormatProbability(FailurePoint point)
     {
         var (_, mean, _, low, high) = point.Probability;

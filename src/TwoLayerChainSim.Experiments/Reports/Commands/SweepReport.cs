@@ -170,7 +170,6 @@ internal sealed class SweepReport(
     {
         var points = curves.SelectMany(curve => curve.Points).ToArray();
 
-        // An axis is logarithmic if its values span a wide range.
         var isLogarithmicX = IsNumeric && Ticks.AreWide(points.Select(point => point.X));
         var isLogarithmicY = IsNumeric && !metric.IsShare && Ticks.AreWide(points.Select(point => point.Y));
         var figure = CurveChart.Create(
@@ -202,11 +201,10 @@ internal sealed class SweepReport(
         const int lineStyles = 3;
         var line = (CurveLine)(index / colors % lineStyles);
 
-        // Create the curve without points, to get its id and style. The points are added below.
         var curve = CurveChart.Curve(
             DescribeCurve(runs, withUnits: false), index % colors, line, Array.Empty<(double, double)>());
 
-        // Curve.Scheme is the curve's id in files. With variants it is built from the raw values, not from the label.
+        // With variants, the curve's id in files is built from the raw values, not from the label.
         var otherValues = axes.Skip(1).Select(axis => GetValue(runs[0].Key, axis));
         return curve with
         {
@@ -257,7 +255,6 @@ internal sealed class SweepReport(
     /// <summary>
     /// Describes the change of a curve between its ends; null if it has one point or no paired values.
     /// </summary>
-    /// <remarks>A replication has the same random numbers at both ends, so the comparison is paired.</remarks>
     /// <param name="comparisons">The number of curves, whose intervals must hold together with 95 % confidence.</param>
     private string? DescribeChange(Metric metric, SweptRun[] runs, int comparisons)
     {

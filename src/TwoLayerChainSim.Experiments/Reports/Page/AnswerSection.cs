@@ -8,7 +8,6 @@ internal static class AnswerSection
     /// <summary>The maximum number of table rows that leave room for the caveats on the first screen.</summary>
     private const int MaxRows = 8;
 
-    /// <summary>Appends the section.</summary>
     /// <param name="figure">The figure beside the answer; null if the report has none.</param>
     public static void Add(Html html, StudyAnswer answer, Figure? figure)
     {

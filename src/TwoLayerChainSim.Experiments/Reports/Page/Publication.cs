@@ -13,8 +13,8 @@ internal delegate IEnumerable<StudyFinding> ReasonFinder(MetricTable table, IRea
 
 /// <summary>The writer of a result folder's tables, figures and report, for finished and interrupted studies.</summary>
 /// <remarks>
-/// The process may stop at any point without loss, because the journal keeps all runs until the manifest is written.
-/// The manifest lists the folder's files and is written last. Equal results give equal bytes, except in timing.json.
+/// The process may stop at any point without loss, because the journal keeps all runs until the manifest is written,
+/// which comes last. Equal results give equal bytes, except in timing.json.
 /// </remarks>
 internal static class Publication
 {
@@ -121,7 +121,6 @@ internal static class Publication
             var rowCount = 0;
             var rows = folder.Rows((run, numbers) => means?.Add(run, numbers));
 
-            // The rows are enumerated once: Tee writes each row to metrics.csv and passes it on to the summary.
             var writtenRows = Csv.Tee(stream, columns, rows, count => rowCount = count);
             summary = TableDescription.Write(
                 folder,

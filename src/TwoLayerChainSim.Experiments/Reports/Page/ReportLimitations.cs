@@ -52,7 +52,6 @@ internal static class ReportLimitations
     /// <summary>Returns notes about small samples and missing values in the rows of summary.csv.</summary>
     public static IEnumerable<string> List(IReadOnlyList<SummaryRow> summary)
     {
-        // The metric Completed is 1 for a finished run and 0 for any other, so its mean is the share that finished.
         int[] counts = [.. summary.Where(row => row.Metric != Metrics.Completed).Select(row => row.Estimate.Count)];
         if (counts.Any(IsSingle))
         {

@@ -4,18 +4,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The script of the report page. It adds buttons to each figure that hide curves and save the figure as PNG.
 /// </summary>
 /// <remarks>
-/// <para>
-/// The first half of the script adds the PNG button. The button draws the figure's SVG file on a canvas at four times
-/// its size. The figure's first download link points to that file.
-/// </para>
-/// <para>
-/// The second half adds one toggle button per curve if a figure has at least two curves. The SVG elements of the curves
-/// (<c>parts</c>) carry their curve's name in the attribute <c>data-curve</c>.
-/// </para>
-/// <para>
 /// The page is fully readable without the script. The script avoids less-than signs (hence <c>2 &gt; names.length</c>)
-/// and ampersands, so that the page is also well-formed XML.
-/// </para>
+/// and ampersands, so that the page is also well-formed XML. It relies on a figure's first download link pointing to
+/// the SVG file, and on the attribute <c>data-curve</c> of the curves' elements.
 /// </remarks>
 internal static class ReportScript
 {

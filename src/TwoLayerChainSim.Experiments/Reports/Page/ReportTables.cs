@@ -18,7 +18,6 @@ internal static class ReportTables
     {
         IReadOnlyList<Figure> figures = [.. content.Figures.Where(figure => figure.HasSummaryTable)];
 
-        // A row without an episode describes a whole run. The metric Completed only says whether a run finished.
         SummaryRow[] runRows = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
         if (figures.Count == 0 && runRows.Length == 0)
         {
@@ -27,7 +26,6 @@ internal static class ReportTables
 
         html.Add($"<section><h2>Tables</h2>");
 
-        // Digest is no hash here: it holds the command's tables with labels and rounded values.
         foreach (var table in content.Tables.Rounded)
         {
             AddTable(html, table.Title, table);
@@ -45,10 +43,6 @@ internal static class ReportTables
     }
 
     /// <summary>Builds the table of a figure's values.</summary>
-    /// <remarks>
-    /// <c>Winners</c> is a grid that shows the best scheme or variant at each point. <c>Cells</c> is a heat map, and
-    /// <c>Panels</c> is a set of scatter plots. <c>hasCounts</c> adds a column with the number of replications.
-    /// </remarks>
     private static ResultTable BuildFigureTable(Figure figure) => figure.Form switch
     {
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
@@ -67,7 +61,6 @@ internal static class ReportTables
     {
         AddTable(html, figure.Title, BuildFigureTable(figure));
 
-        // Censored counts the replications that gave no value. The table marks the affected means with a dagger (†).
         var missing = figure.Curves.SelectMany(curve => curve.Points).Sum(point => point.Censored);
         if (missing > 0)
         {
@@ -108,10 +101,6 @@ internal static class ReportTables
     }
 
     /// <summary>Builds the table of the metrics that describe whole runs.</summary>
-    /// <remarks>
-    /// "Swept keys" are the keys that the study varies. "Half width" is that of the confidence interval, and "sd" is
-    /// the standard deviation. "n" counts the replications that gave a value, and "planned" counts all replications.
-    /// </remarks>
     private static ResultTable BuildRunTable(IReadOnlyList<SummaryRow> rows) => ResultTable.Of<SummaryRow>(
         "runs",
         "summary.csv without its rows of single episodes",

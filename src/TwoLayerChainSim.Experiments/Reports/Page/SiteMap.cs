@@ -23,10 +23,6 @@ internal interface IReportMap
 /// A map that shows sites, their shards, the backbone links and outages. It shows devices only if the scenario lists
 /// them in a file. It is used for large worlds, for worlds with outages, and for sites at real geographic positions.
 /// </summary>
-/// <remarks>
-/// A site is a base station with its MEC node. When a site is down, each of its devices is taken over by the best site
-/// in reach, or cut off if there is none.
-/// </remarks>
 internal sealed class SiteMap : IReportMap
 {
     private const int MaxShownDevices = 2000;
@@ -35,7 +31,6 @@ internal sealed class SiteMap : IReportMap
     private const double Height = 320;
     private const double Margin = 14;
 
-    // The markers of the three states of a site.
     private static readonly PlotStyle UpStyle =
         new("site", SchemeStyle.Black, Dash: "", Marker.Circle, IsOpen: false);
     private static readonly PlotStyle TakenOverStyle =
@@ -115,7 +110,6 @@ internal sealed class SiteMap : IReportMap
         var width = Figure.PointsOf(Figure.TwoColumns);
         var top = 3.5 * FigureText.Size; // Leaves room for the legend above the map.
 
-        // The positions of the backbone nodes on the plane, for drawing their links. An unknown position is null.
         var nodes = ShowsLinks ? SiteLayout.Project(graph) : [];
         var area = Area.Around(
             [
@@ -143,7 +137,6 @@ internal sealed class SiteMap : IReportMap
             }
         }
 
-        // Join each drawn device to its site.
         foreach (var device in ShownDevices)
         {
             Join(device.Position, _sites[device.Cell].Cell.BaseStation, SchemeStyle.Grid);
@@ -237,8 +230,7 @@ internal sealed class SiteMap : IReportMap
     {
         var options = _world.Options;
 
-        // Load.Tasks is the number of tasks that share the MEC nodes. The special value 0 gives each shard its own task
-        // and its own MEC nodes.
+        // With 0 tasks, each shard has its own task and its own MEC nodes.
         var tasksShareNodes = options.Load.Tasks != 0;
         if (!tasksShareNodes)
         {

@@ -51,7 +51,6 @@ internal sealed class WorldMap : IReportMap
         var radius = world.Options.Placement.CellRadiusMetres;
         _corner = new Position(stations.Min(at => at.XMetres) - radius, stations.Max(at => at.YMetres) + radius);
 
-        // Use the largest scale at which all cells fit into both the width and the height.
         _scale = Math.Min(
             (_width - (2 * Margin)) / (stations.Max(at => at.XMetres) + radius - _corner.XMetres),
             Height / (_corner.YMetres - stations.Min(at => at.YMetres) + radius));
@@ -65,7 +64,6 @@ internal sealed class WorldMap : IReportMap
             : "devices talk through their base station.");
 
     /// <summary>True if several tasks share each MEC node, so that a node has no single shard to colour by.</summary>
-    /// <remarks><c>Load.Tasks</c> is the number of such tasks; 0 gives each shard its own task and nodes.</remarks>
     private bool HasSharedNodes => _world.Options.Load.Tasks > 0;
 
     /// <summary>Returns the map of a scenario; null if it would have too many elements to read.</summary>
@@ -78,7 +76,6 @@ internal sealed class WorldMap : IReportMap
         var options = scenario.Settings.World;
         var isLarge = options.DeviceCount > MaxElements;
 
-        // An outage is a fault of MEC nodes that lasts whole episodes.
         var hasOutages =
             options.Faults.Faults.Any(fault => fault is { Kind.LastsEpisodes: true, On: FaultTarget.MecNodes });
         if (isLarge && !hasOutages && options.BackboneFile is null)
@@ -194,7 +191,6 @@ internal sealed class WorldMap : IReportMap
             x += 24 + FigureText.Width(text);
         }
 
-        // The scale bar is as long as the radius of a cell.
         var radius = _world.Options.Placement.CellRadiusMetres;
         canvas.Line(x, FigureText.Size, x + (radius * _scale), FigureText.Size, SchemeStyle.Black);
         canvas.CentredText(

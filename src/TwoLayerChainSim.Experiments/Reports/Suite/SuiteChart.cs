@@ -5,12 +5,8 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The chart of the attack suite: a matrix with one row per design (a scheme or variant) and one column per attack.
+/// The chart of the attack suite: the breaking points, with a row per design and a column per attack.
 /// </summary>
-/// <remarks>
-/// Each matrix cell shows a breaking point: the smallest share of attackers at which the attack breaks the design.
-/// A design is broken if its model is inaccurate or has a backdoor, or if its chain stalls or is unsafe.
-/// </remarks>
 internal static class SuiteChart
 {
     public const string Id = "breaking-points";
@@ -50,7 +46,6 @@ internal static class SuiteChart
                 + SuiteWords.DescribeThresholds(suite.Settings),
             WidthMillimetres = Figure.TwoColumns,
 
-            // The matrix is drawn in place of curves. The unit "1" means dimensionless.
             X = new FigureAxis("attack", "Attack", "1"),
             Y = new FigureAxis("breaks_at", "Smallest share of attackers that breaks the design", "%"),
             Curves = [],
@@ -61,7 +56,6 @@ internal static class SuiteChart
 
     private static MatrixCell BuildCell(BreakingPoint point)
     {
-        // Worst is the replication that broke at the smallest share. IsDisputed means that the replications disagree.
         var (symbol, color) = Styles[point.Worst.Outcome];
         var text = point.Worst.IsBroken ? $"{point.Worst.Percent} {symbol}" : symbol;
         return new MatrixCell(point.IsDisputed ? text + DisputedMark : text, color);

@@ -5,10 +5,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The CSV tables of the attack suite.</summary>
-/// <remarks>
-/// A breaking point is the smallest share of attackers with which an attack breaks a design. Its <c>Cell</c> is no
-/// radio cell, but a combination of a design, a partition of the data and an attack.
-/// </remarks>
 internal static class SuiteTables
 {
     /// <summary>Builds breaking-points.csv. Its measurements are those of the worst replication.</summary>
@@ -78,8 +74,8 @@ internal sealed record DesignBaseline(string Design, string Partition, double? A
     /// <summary>Returns the baseline of each design and partition.</summary>
     public static ImmutableArray<DesignBaseline> Collect(IEnumerable<BreakingPoint> points) =>
     [
-        // A precondition is a setting that an attack needs. It also changes the attack-free run, so the baseline of
-        // such an attack is used only if there is no other.
+        // An attack's precondition also changes the attack-free run, so the baseline of such an attack is used only if
+        // there is no other.
         .. from point in points
            group point by (point.Cell.Design, point.Cell.Partition) into cells
            let runs = cells.OrderBy(cell => cell.Cell.Attack.Precondition is not null).First().Replications

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The wording that the chart, the tables and the answer of the attack suite share.</summary>
-/// <remarks>The attack suite is a fixed list of attacks that the command <c>stress</c> runs against schemes.</remarks>
 internal static class SuiteWords
 {
     public static string GetName(AttackOutcome outcome) => outcome.ToString().ToLowerInvariant();
@@ -14,9 +13,6 @@ internal static class SuiteWords
         partition == "iid" ? "IID data" : $"Non-IID: {partition}";
 
     /// <summary>Returns the definitions of the four ways to break a scheme, with the scenario's thresholds.</summary>
-    /// <remarks>
-    /// "Success" is the success rate of a backdoor. A ledger was "captured" if attackers got their own block decided.
-    /// </remarks>
     public static string DescribeThresholds(StressSettings stress) => string.Create(
         CultureInfo.InvariantCulture,
         $"Inaccurate: the worst of the last {RunHealth.LastEpisodes} episodes loses over {stress.MaxAccuracyLoss} of "

@@ -72,8 +72,8 @@ internal static class AttackText
     }
 
     /// <summary>
-    /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing (returning
-    /// under a new identity), skipped training and malicious MEC nodes. Returns null if no point has any.
+    /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing, skipped
+    /// training and malicious MEC nodes. Returns null if no point has any.
     /// </summary>
     private static string? DescribeOtherAttacks(ImmutableArray<ObservedPoint> points)
     {

@@ -15,16 +15,12 @@ internal static class CurveTable
     {
         List<Column<Curve>> columns =
         [
-            // The first column has the curves' labels. Its header is the title of the axis along which the curves
-            // differ or, if there is none, of the x axis, whose values head the other columns.
             new Column<Curve>((figure.CurveAxis ?? figure.X).TitleWithUnit, curve => curve.Style.Label),
 
-            // A long x axis gets columns only for an evenly spaced selection of its positions.
             .. figure.PositionsOfTable.Select(x => new Column<Curve>(figure.X.TextOf(x), curve => FormatAt(curve, x))),
         ];
         if (hasCounts)
         {
-            // The header "n" stands for the number of replications.
             columns.Add(new Column<Curve>("n", FormatCounts));
         }
 
@@ -38,7 +34,6 @@ internal static class CurveTable
             return Missing;
         }
 
-        // Censored counts the replications that gave no value.
         return EstimateText.FormatForTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty);
     }
 

@@ -76,7 +76,6 @@ internal static class EstimateText
             + $"{FormatSigned(high, decimals)}{family})";
     }
 
-    /// <summary>Formats a value with its unit, which is left out if it is "1".</summary>
     public static string WithUnit(double value, string unit, int digits = 3) =>
         Significant(value, digits) + (unit == "1" ? string.Empty : $" {unit}");
 

@@ -80,10 +80,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         }
     }
 
-    /// <summary>
-    /// For an informed attack, which is computed from other devices' updates: whose updates the attackers know, in
-    /// words. Null for any other attack.
-    /// </summary>
+    /// <summary>Whose updates the attackers of an informed attack know, in words; null for any other attack.</summary>
     public string? KnownScope
     {
         get

@@ -110,16 +110,12 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
     /// <summary>Builds the table of one figure, in a layout that suits the figure's form.</summary>
     private static ResultTable BuildRounded(Figure figure) => figure.Form switch
     {
-        // Scatter plots (Panels) and stacked bars (Stacks). Their tables omit the column that counts replications.
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Stacks => CurveTable.Build(
             figure, $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}", hasCounts: false),
 
-        // A grid that shows the best scheme or variant at each position.
         FigureForm.Winners => FigureTable.BuildWinnerTable(figure),
 
-        // A heat map: each curve is a row, and its Place is the row's value on the vertical axis. An axis without Names
-        // is numeric, so a column's heading is the axis title and the number.
         FigureForm.Cells => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}",
@@ -131,7 +127,6 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             ],
             figure.Curves),
 
-        // Lines and bars: one row per x value and one column per curve.
         _ => ResultTable.Of(
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}",
@@ -152,7 +147,6 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             new("task", row => row.Task),
             new("episode", row => row.Episode),
 
-            // A column's name ends with the metric's unit. The unit "1" means dimensionless and is left out.
             .. metrics.Select(metric => new Column<(string Task, int Episode)>(
                 metric.Unit == "1" ? metric.Name : $"{metric.Name}_{metric.Unit}",
                 row => means.GetMean(row.Task, row.Episode, metric))),

@@ -5,10 +5,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 internal sealed record MapAxis(string Name, ImmutableArray<string> Places);
 
-/// <summary>
-/// The description in words of a region of a winner map. A winner map is a grid over two settings that shows the winner
-/// of a comparison at each combination of their values. In this file, a cell is a grid cell, not a radio cell.
-/// </summary>
+/// <summary>The description in words of a region of a winner map, which is a grid over two settings.</summary>
 internal static class Region
 {
     /// <summary>
@@ -60,7 +57,6 @@ internal static class Region
         {
             var placesText = DescribePlaces(line, places);
 
-            // Extend the last band if this line follows it directly and has the same places.
             if (bands is [.., var last] && last.PlacesText == placesText && last.Lines[^1] == line.Key - 1)
             {
                 last.Lines.Add(line.Key);
@@ -84,7 +80,6 @@ internal static class Region
     /// </summary>
     private static string DescribePlaces(IEnumerable<int> places, MapAxis axis)
     {
-        // Merge consecutive indices into spans.
         var spans = new List<(int First, int Last)>();
         foreach (var place in places.Order())
         {

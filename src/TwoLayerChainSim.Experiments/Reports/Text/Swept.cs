@@ -6,9 +6,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>Helpers that read and label the values of a study's axes.</summary>
-/// <remarks>
-/// An axis is a scenario key that the study varies (sweeps), or several keys that vary together, written <c>a+b</c>.
-/// </remarks>
+/// <remarks>An axis of several keys that vary together is written <c>a+b</c>.</remarks>
 internal static class Swept
 {
     public const string Scheme = "scheme";
@@ -42,7 +40,6 @@ internal static class Swept
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
     public static string GetUnit(string axis)
     {
-        // The index is negative if the axis is not a single scenario key.
         var keyIndex = ScenarioKeys.IndexOf(axis);
         return keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
     }

@@ -106,7 +106,6 @@ internal static class UnusedMechanisms
             return null;
         }
 
-        // In an on-off attack, a device acts honestly until its reputation reaches StrikeReputation.
         return point.Attacks.StrikeReputation > 0
             ? "no malicious device computed an update after reaching attacks.strike-reputation"
             : "no malicious device computed an update";

@@ -40,7 +40,6 @@ internal static class CurveChart
             X = x,
             Y = y,
 
-            // The caption of the figure's table continues with this text after the name of the quantity.
             EstimateWords = "with the half width of the 95 % confidence interval where it is random",
             Curves = [.. curves.Where(curve => curve.Points.Count > 0)],
         };
@@ -67,7 +66,6 @@ internal static class CurveChart
     }
 
     /// <summary>Creates a curve of means with confidence intervals.</summary>
-    /// <remarks><c>Censored</c> counts a point's replications that gave no value. These curves have none.</remarks>
     public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>
         new(ToSlug(label), [.. points.Select(point => new CurvePoint(point.X, point.Y, Censored: 0))])
         {

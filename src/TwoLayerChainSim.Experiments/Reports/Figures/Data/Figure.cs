@@ -3,10 +3,6 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The chart type of a figure.</summary>
-/// <remarks>
-/// Here a cell is a rectangle of a grid, not a radio cell. A design is one of the compared alternatives, such as a
-/// scheme or a variant.
-/// </remarks>
 public enum FigureForm
 {
     /// <summary>Lines with markers and confidence bands.</summary>

@@ -6,9 +6,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The selection of result rows that one figure shows: one metric, one x axis and one panel.</summary>
 /// <remarks>The rows come from metrics.csv (single runs) or summary.csv (means over runs).</remarks>
-/// <param name="XKey">
-/// The swept key (a scenario key that the study varies) on the x axis; null if the x axis is the episode.
-/// </param>
+/// <param name="XKey">The swept key on the x axis; null if the x axis is the episode.</param>
 /// <param name="Panel">
 /// The values of the other swept keys and the task, e.g. <c>network.mec-nodes = 3, task digits</c>; empty if nothing
 /// else varies. Each such combination gets a figure of its own.
@@ -57,7 +55,6 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 
     private static IReadOnlyList<Curve> BuildCurves(IEnumerable<SummaryRow> rows, string? xKey)
     {
-        // Rank is a scheme's fixed position in legends and tables.
         var schemes = rows.GroupBy(row => row.Scheme)
             .OrderBy(scheme => SchemeStyle.Rank(scheme.Key))
             .ThenBy(scheme => scheme.Key, StringComparer.Ordinal);
@@ -66,7 +63,6 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
             .. schemes.Select(scheme => new Curve(scheme.Key, [.. scheme.Select(ToPoint).OrderBy(point => point.X)])),
         ];
 
-        // Censored is the number of replications that have no value.
         CurvePoint ToPoint(SummaryRow row) =>
             new(GetX(xKey, row.Swept, row.Episode)!.Value, row.Estimate, row.Censored);
     }
@@ -85,8 +81,7 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
     }
 
     /// <summary>
-    /// Returns the text that identifies a row's panel. It leaves out the key on the x axis, and the purpose column,
-    /// which only says whether a run serves to measure accuracy or delay, for example.
+    /// Returns the text that identifies a row's panel, without the key on the x axis and the purpose.
     /// </summary>
     internal static string GetPanel(string? xKey, IReadOnlyList<SweptValue> swept, string task)
     {

@@ -5,9 +5,6 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The labels, plot styles and order of the designs that a study compares.</summary>
-/// <remarks>
-/// The designs are the scenario's variants (named sets of changed settings) or, if it has none, the schemes.
-/// </remarks>
 internal sealed class Legend(ImmutableArray<Variant> variants)
 {
     /// <summary>Dash patterns: alternating lengths of dashes and gaps in points. The empty one is solid.</summary>

@@ -28,8 +28,6 @@ internal static class SchemeStyle
         //   -closed-form: its exact formula
         //   -bound:       an upper bound on it
         //   -captured:    the probability that the Byzantine members get their own value decided
-        // The third argument of a style is its dash pattern: the lengths of dashes and gaps in typographic points.
-        // An empty pattern is a solid line. IsOpen is true for a marker that is only outlined.
         ("shard", new("Random shard", PlotStyle.Blue, Dash: "", Marker.Circle, IsOpen: false)),
         ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
         ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),

@@ -3,10 +3,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>
-/// One value of the setting <c>delays</c>, with the words that figures use for it. The setting selects which activities
-/// take simulated time: only those that the paper by Feng et al. states, or all.
-/// </summary>
+/// <summary>One value of the setting <c>delays</c>, with the words that figures use for it.</summary>
 /// <param name="Value">The value of the setting.</param>
 /// <param name="IdSuffix">The suffix of the figure's file name.</param>
 /// <param name="Name">The phrase for titles and sentences.</param>
@@ -14,12 +11,6 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 internal sealed record DelayModel(string Value, string IdSuffix, string Name, string Explanation);
 
 /// <summary>The accuracy and delay figures of the command <c>compare</c> (Feng et al. 2022, Fig. 5a and 5b).</summary>
-/// <remarks>
-/// The figures are built from the rows of summary.csv. The rows are grouped into panels, and each panel gets its own
-/// figure. The rows of a panel have the same task and the same value of every swept key, except the key on the x axis.
-/// The unit "1" marks a dimensionless axis. <c>FigureWords</c> holds the phrases with which the report compares the
-/// curves of a figure.
-/// </remarks>
 internal static class ComparisonFigures
 {
     public const string DevicesPerMec = "network.devices-per-mec";
@@ -27,7 +18,6 @@ internal static class ComparisonFigures
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =
     [
-        // In the explanation, "they" are Feng et al., and "a band without limit" is unlimited radio bandwidth.
         new(Value: "stated", IdSuffix: "", Name: "as Feng et al. count time",
             "Only what they state takes time: propagation, storing a block, and sending in a band without limit."),
         new(Value: "all", IdSuffix: "-edge", Name: "with all delays", "Radio, links and processors take time."),
@@ -61,7 +51,6 @@ internal static class ComparisonFigures
         var figures = new List<Figure>();
         foreach (var model in edge is null ? DelayModels : NameByEnvironment(edge))
         {
-            // A panel's text lists its swept keys as "key = value".
             var setting = $"delays = {model.Value}";
             var matching = panels.Where(panel => panel.Rows.Panel.Contains(setting, StringComparison.Ordinal));
             figures.AddRange(BuildDelay([.. matching], model));
@@ -81,7 +70,6 @@ internal static class ComparisonFigures
         {
             Name = "under the paper's conditions",
 
-            // "Again": after deciding a block, FLchain also sends the resulting model to every MEC node.
             Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
                 + "and FLchain sends the decided model again.",
         },
@@ -93,7 +81,6 @@ internal static class ComparisonFigures
     private static IEnumerable<Figure> BuildDelay(
         IReadOnlyList<(FigureRows Rows, IReadOnlyList<Curve> Curves)> panels, DelayModel? model)
     {
-        // A format string; {0} is replaced later by the number of devices.
         var position =
             model is null ? "with {0} devices per MEC node" : $"with {{0}} devices per MEC node {model.Name}";
         var figures = BuildPerPanel(

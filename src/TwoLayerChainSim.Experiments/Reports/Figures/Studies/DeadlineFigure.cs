@@ -63,7 +63,6 @@ internal static class DeadlineFigure
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Stacks,
 
-            // The unit "1" marks an axis without a unit.
             X = new FigureAxis("option", "Option", Unit: "1") { Names = [.. options.Select(option => option.Label)] },
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
             Curves = curves,

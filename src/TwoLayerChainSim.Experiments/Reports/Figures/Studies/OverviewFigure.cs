@@ -12,7 +12,6 @@ internal static class OverviewFigure
     /// <summary>The file name of the figure.</summary>
     public const string Id = "overview";
 
-    /// <summary>Combines four figures.</summary>
     /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>
     /// <param name="paperDelay">The episode delay under the paper's conditions.</param>
     /// <param name="accuracyByTime">The accuracy over simulated time in the measured environment.</param>
@@ -26,7 +25,6 @@ internal static class OverviewFigure
     {
         var environment = measured.Environment;
 
-        // A defence is the quality check of updates. The schemes all use one check, each use their own, or use none.
         var defence = measured.Compare.Defence switch
         {
             CompareDefence.Same => "same defence",
@@ -37,7 +35,6 @@ internal static class OverviewFigure
         var isAddedTime = delay.Y.Column == TimeFigures.AddedDelayColumn;
         Figure[] subplots =
         [
-            // The titles call a scheme a "design".
             paperAccuracy with { Title = "(a) Paper's conditions: each design's own defence" },
             paperDelay with { Title = "(b) Paper's conditions: episode delay" },
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },

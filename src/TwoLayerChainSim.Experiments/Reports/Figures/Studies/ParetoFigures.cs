@@ -9,8 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures that weigh delay, accuracy, energy and payment against each other when devices are paid.
 /// </summary>
 /// <remarks>
-/// Each design (a scheme with an incentive) is one marker of a scatter plot. It is stored as a <see cref="Curve"/>
-/// whose i-th point holds the design's value of the i-th of <see cref="Figure.Quantities"/>.
+/// Each design (a scheme with an incentive) is one marker of a scatter plot, stored as a <see cref="Curve"/>.
 /// </remarks>
 internal static class ParetoFigures
 {
@@ -96,7 +95,6 @@ internal static class ParetoFigures
             .ThenBy(design => design.Key.Incentive, StringComparer.Ordinal)
             .ToArray();
 
-        // Keep the quantities for which every design has a value.
         var measured = Quantities
             .Where(quantity => Array.TrueForAll(designs, design => FindEstimate(design, quantity.Metric) is not null))
             .ToArray();
@@ -120,7 +118,6 @@ internal static class ParetoFigures
             Title =
                 "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {rows[0].Task}"),
 
-            // A "ring" is a circle drawn around a marker that is Pareto-optimal in its panel.
             Description =
                 "Each point is a scheme under an incentive: mean over the replications with a cross of 95 % confidence "
                     + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "
@@ -130,7 +127,6 @@ internal static class ParetoFigures
             Form = FigureForm.Panels,
 
             // These three axes describe the figure's table, not the plots: a column per quantity, a row per design.
-            // Their third argument, the unit "1", means dimensionless.
             X = new("quantity", "Quantity", "1") { Names = [.. axes.Select(axis => axis.TitleWithUnit)] },
             Y = new("mean", "Mean", "1"),
             CurveAxis = new("point", "Scheme, incentive", "1"),
@@ -140,8 +136,6 @@ internal static class ParetoFigures
                 .. designs.Select(design => new Curve(
                     design.Key.Scheme,
                     [
-                        // X is the quantity's column, from 1. Censored counts replications without a value; this
-                        // figure does not report them.
                         .. measured.Select((quantity, i) =>
                             new CurvePoint(X: i + 1, FindEstimate(design, quantity.Metric)!.Value, Censored: 0)),
                     ])

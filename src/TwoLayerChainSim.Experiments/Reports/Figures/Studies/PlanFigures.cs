@@ -9,13 +9,9 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures of the command <c>plan</c>: delay and throughput of the candidate deployments, utilisation of their
 /// stations, and the probability that Byzantine nodes capture a chain.
 /// </summary>
-/// <remarks>
-/// A station is a shared resource, such as a chain or a cell's uplink. A chain is captured if it has more Byzantine
-/// members than it tolerates. The knee is the first x value beyond which the delay improves only a little.
-/// </remarks>
 internal static class PlanFigures
 {
-    /// <summary>Maximum ratio of the delay at the knee to the minimum delay.</summary>
+    /// <summary>Maximum ratio of the delay at the knee, where it levels off, to the minimum delay.</summary>
     private const double KneeRatio = 1.1;
 
     /// <summary>Builds the figures, the most important first.</summary>
@@ -30,7 +26,6 @@ internal static class PlanFigures
     {
         string[] keys = [.. axes.OrderByDescending(axis => axis.Values.Length).Select(axis => axis.Key)];
 
-        // A target on a delay percentile names its metric in Shown. DelayOfMost is the 95th percentile.
         Metric[] targetMetrics = [.. targets.Select(target => target.Shown).OfType<Metric>().Distinct()];
         var delays = targetMetrics.Append(LoadMetrics.DelayOfMost).DistinctBy(metric => metric.Name);
         var speedFigures = DrawSweep(table.Rows, [.. delays, LoadMetrics.Throughput]);
@@ -42,9 +37,7 @@ internal static class PlanFigures
             return DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);
         }
 
-        // The planner leaves out some candidates without a run, for example because their chains are unsafe. A formula
-        // still gives their capture probabilities, so add these as rows. There is one capture metric each for 1, 2, 3
-        // and 4 Byzantine nodes.
+        // The planner leaves out some candidates without a run, but a formula still gives their capture probabilities.
         var leftOutCaptures =
             from candidate in candidates
             where candidate.Verdict == PlanVerdict.LeftOut
@@ -75,7 +68,6 @@ internal static class PlanFigures
             }),
         ];
 
-        // Draws metrics against the searched keys, as the command "sweep" does. Unmeasured metrics get no figure.
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
         {
             var report =
@@ -96,8 +88,7 @@ internal static class PlanFigures
             return target.LimitSeconds;
         }
 
-        // The argument of EpisodesPerSecond is the number of tasks. A throughput target does not depend on it, so 1
-        // serves for all candidates.
+        // A throughput target does not depend on the number of tasks, so 1 serves for all candidates.
         var isThroughputTarget = target.Name == "throughput";
         return isThroughputTarget && metric == LoadMetrics.Throughput.Name ? target.EpisodesPerSecond(1) : null;
     }
@@ -110,13 +101,10 @@ internal static class PlanFigures
     {
         var x = PlanWords.Axis(figure.X.Column);
 
-        // The title of a delay percentile derives from its metric's name and starts with "Load delay"; shorten that.
-        // Its caption starts with the metric's definition.
         var (y, meaning) = LoadMetrics.DelayNamed(figure.Y.Column) is { } delay
             ? (figure.Y.Title.Replace("Load delay", "Delay", StringComparison.Ordinal), $"{delay.Meaning} ")
             : (figure.Y.Title, "");
 
-        // FigureForm.Cells is a heat map.
         return figure.Form == FigureForm.Cells ? figure : figure with
         {
             Title = $"{y} by {x.ToLowerInvariant()}",
@@ -141,7 +129,6 @@ internal static class PlanFigures
             yield break;
         }
 
-        // The unit "1" marks a dimensionless number.
         var y = new FigureAxis(id, yTitle, Unit: "1") { Lowest = 0, Highest = 1 };
         yield return figures.Any(figure => figure.Curves.Count > 1)
             ? highest with { Y = y, Title = $"{title}: {getLabel(figures.IndexOf(highest)).ToLowerInvariant()}" }
@@ -154,7 +141,6 @@ internal static class PlanFigures
                 Y = y,
                 Curves =
                 [
-                    // Each curve gets its own colour, and the three line styles alternate.
                     .. figures.Select((figure, i) => CurveChart.Curve(
                         getLabel(i), color: i, (CurveLine)(i % 3),
                         figure.Curves[0].Points.Select(point => (point.X, point.Estimate)))),

@@ -9,15 +9,14 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <summary>
 /// Stacked bar charts that split each scheme's episode delay into stages, such as training and upload.
 /// </summary>
-/// <remarks>A design is a scheme, or a variant: a scheme with changed settings and a name of its own.</remarks>
 internal static class StageFigures
 {
     /// <summary>Minimum share of some scheme's delay for a stage to be shown.</summary>
     private const double MinimumShare = 0.001;
 
     /// <summary>
-    /// The metrics that measure a stage, in the order of an episode. Other metrics have an empty <c>Stage</c> name. A
-    /// stage's index determines its colour in every figure.
+    /// The metrics that measure a stage, in the order of an episode. A stage's index determines its colour in every
+    /// figure.
     /// </summary>
     private static readonly Metric<EpisodeReport>[] AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
@@ -57,7 +56,6 @@ internal static class StageFigures
             var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
             var chart = BuildChart(delay, designs, [.. labelled.Where(stage => IsVisible(stage, totals))]);
 
-            // The CSV file also has each stage's share of the delay.
             var shares = chart with
             {
                 Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
@@ -70,7 +68,6 @@ internal static class StageFigures
         }
     }
 
-    /// <summary>Builds the stacked chart. An axis with the unit "1" has no unit.</summary>
     private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
     {
         Id = $"{delay.Id}-stages",
@@ -89,8 +86,6 @@ internal static class StageFigures
     /// </summary>
     private static IEnumerable<Curve> BuildStages(Figure delay, Curve[] designs, IReadOnlyList<SummaryRow> summary)
     {
-        // The property Rows identifies the result rows that the delay figure shows. Its XKey is the swept key on the x
-        // axis, and its Panel names the values of the other swept keys. The stages use the same values.
         var rows = delay.Rows!;
         var x = delay.Positions[^1];
         foreach (var (index, metric) in AllStages.Index())
@@ -153,7 +148,6 @@ internal static class StageFigures
         Points = [.. stage.Points.Zip(totals, (point, total) => CreateExactPoint(point.X, point.Y / total))],
     };
 
-    /// <summary>Creates a point without a confidence interval and without missing (censored) replications.</summary>
     private static CurvePoint CreateExactPoint(double x, double y) =>
         new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);
 

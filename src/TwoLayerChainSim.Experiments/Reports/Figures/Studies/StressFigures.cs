@@ -9,15 +9,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The figures of the command <c>stress</c>: failure probability of consensus and accuracy under attack, as curves and
 /// as heat maps.
 /// </summary>
-/// <remarks>
-/// A committee fails if it makes no progress, is captured (its Byzantine members get their value decided), or diverges
-/// (correct members decide differently). The closed form is the hypergeometric probability that a committee has enough
-/// Byzantine members to fail. In a heat map, each curve is a row, and its <c>Place</c> is the row's position on the
-/// vertical <c>CurveAxis</c>. The figure's <c>Y</c> is then the quantity that the colours show.
-/// </remarks>
 internal static class StressFigures
 {
-    // An axis has a CSV column name, a title and a unit. The unit "1" means dimensionless.
     private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Byzantine MEC nodes", "1");
     private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
 
@@ -32,10 +25,7 @@ internal static class StressFigures
         .. BuildFailureMap(results),
     ];
 
-    /// <summary>
-    /// Returns the sort key of a misbehaviour: its position in the catalogue. Results name a misbehaviour by its
-    /// entry's <c>Verb</c>, such as "silent".
-    /// </summary>
+    /// <summary>Returns the sort key of a misbehaviour: its position in the catalogue.</summary>
     internal static int GetRank(string misbehaviour) =>
         MisbehaviourCatalog.OfTrials.ToList().FindIndex(entry => entry.Verb == misbehaviour);
 
@@ -65,8 +55,7 @@ internal static class StressFigures
             EstimateWords = "share [exact 95 % confidence interval]",
             Curves =
             [
-                // The committee "shard" is a random subset of the MEC nodes, and "gmuc" consists of all of them. The
-                // descending order puts "shard" first.
+                // The descending order puts "shard" before "gmuc".
                 .. misbehaviour.GroupBy(point => point.Committee)
                     .OrderByDescending(curve => curve.Key, StringComparer.Ordinal)
                     .SelectMany(curve => BuildCommitteeCurves(curve.Key, [.. curve], IsBound(misbehaviour.Key))),
@@ -78,7 +67,6 @@ internal static class StressFigures
     /// </summary>
     private static IEnumerable<Curve> BuildCommitteeCurves(string committee, FailurePoint[] points, bool isBound)
     {
-        // A curve's name selects its label and style in SchemeStyle.
         yield return new Curve(committee, ToPoints(point => point.Probability));
 
         // The closed form is computed, not sampled, so it has no count and no confidence interval.
@@ -90,7 +78,6 @@ internal static class StressFigures
             yield return new Curve(committee + "-captured", ToPoints(point => point.CaptureProbability));
         }
 
-        // Censored is the number of replications that gave no value.
         CurvePoint[] ToPoints(Func<FailurePoint, Estimate> getEstimate) =>
         [
             .. points.OrderBy(point => point.ByzantineMecNodes)
@@ -138,8 +125,7 @@ internal static class StressFigures
     /// Builds one figure per misbehaviour for targeted attacks, with a curve per targeted group of nodes.
     /// </summary>
     /// <remarks>
-    /// In a targeted (aimed) attack, the attacker controls some nodes of a chosen group. The x axis is their number
-    /// (<see cref="StressPlan.Taken"/>), and the labels call them the "chosen ones".
+    /// The x axis is the number of nodes that the attacker controls (<see cref="StressPlan.Taken"/>).
     /// </remarks>
     internal static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
         .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))

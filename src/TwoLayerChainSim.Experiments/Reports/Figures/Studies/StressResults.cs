@@ -5,10 +5,6 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The trial outcomes of one kind of committee at one point of the <c>stress</c> sweep.</summary>
-/// <remarks>
-/// A trial simulates one decision of a committee. It fails if the committee makes no progress, is captured (its
-/// Byzantine members get their value decided), or diverges. The base record holds these counts.
-/// </remarks>
 /// <param name="Committee">
 /// <c>shard</c>, <c>gmuc</c> (all MEC nodes), or <c>episode</c> (a shard and the local chains of its MEC nodes).
 /// </param>
@@ -36,10 +32,7 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
 /// The final accuracy of the first task for each scheme, number of malfunctioning MEC nodes and share of malicious
 /// devices.
 /// </param>
-/// <param name="Aimed">
-/// The final accuracy under targeted attacks, which take control of nodes of a chosen group. There is one row for each
-/// misbehaviour, targeted group and number of attacked nodes.
-/// </param>
+/// <param name="Aimed">The final accuracy for each misbehaviour, targeted group and number of attacked nodes.</param>
 internal sealed record StressResults(
     IReadOnlyList<FailurePoint> Failures, IReadOnlyList<SummaryRow> Accuracies, IReadOnlyList<SummaryRow> Aimed)
 {
@@ -48,8 +41,7 @@ internal sealed record StressResults(
 
     public static StressResults From(IReadOnlyList<SummaryRow> summary)
     {
-        // Group the rows by the point of the sweep. For committee trials, the scheme column holds the kind of
-        // committee. The column StressPlan.Taken holds the number of nodes that a targeted attack controls.
+        // For committee trials, the scheme column holds the kind of committee.
         var points = summary.GroupBy(row => (
             row.Scheme,
             Misbehaviour: row.GetSweptValue(StressPlan.Misbehaviours),
@@ -58,8 +50,8 @@ internal sealed record StressResults(
             ByzantineNodes: ReadInteger(row, StressPlan.ByzantineMecNodes),
             MaliciousPercent: ReadInteger(row, StressPlan.MaliciousDevices))).ToArray();
 
-        // Points with a trial count are committee trials. A summary row holds the mean of a metric over runs. All
-        // trials of a point form one run, so each mean is that run's value.
+        // Points with a trial count are committee trials. All trials of a point form one run, so each mean is that
+        // run's value.
         var failures =
             from point in points
             where point.Key.Misbehaviour.Length > 0
@@ -74,7 +66,6 @@ internal sealed record StressResults(
                 Captured = (int)means[TrialMetrics.Captured]!.Value,
                 Diverged = (int)means[TrialMetrics.Diverged]!.Value,
 
-                // The exact probability that a randomly drawn committee has enough Byzantine members to fail.
                 ClosedForm = means.GetValueOrDefault(TrialMetrics.ClosedForm),
                 Size = (int?)means.GetValueOrDefault(TrialMetrics.Size),
                 Tolerated = (int?)means.GetValueOrDefault(TrialMetrics.Tolerated),

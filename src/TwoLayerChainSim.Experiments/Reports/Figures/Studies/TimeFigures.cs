@@ -18,12 +18,9 @@ internal static class TimeFigures
     /// <returns>The figure; null if no episode took time.</returns>
     public static Figure? BuildAccuracyByTime(Figure byEpisode, MetricTable table, int panels)
     {
-        // Rows identifies the figure's data. Its Panel is a text that names the task and the other varied settings.
         var rows = byEpisode.Rows!;
 
-        // A comparison has separate runs for accuracy and for delay; the purpose column tells them apart. Take the
-        // episode delays from the accuracy runs of this figure's panel. The x key is null because the x axis shows
-        // episodes, not a setting.
+        // A comparison has separate runs for accuracy and for delay. These delays come from the accuracy runs.
         var delays = table.GetRows(Metrics.Delay)
             .Where(row => RunPurpose.Of(row.Run) == RunPurpose.Accuracy)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
@@ -39,7 +36,6 @@ internal static class TimeFigures
             return null;
         }
 
-        // AreWide is true if the values are positive and the largest is at least 20 times the smallest.
         var isLogarithmic = Ticks.AreWide(curves.SelectMany(curve => curve.Points).Select(point => point.X));
         return new Figure
         {
@@ -113,10 +109,7 @@ internal static class TimeFigures
         static bool HasMean(CurvePoint point) => point.Estimate.Mean is not null;
     }
 
-    /// <summary>
-    /// Returns the <see cref="FigureAxis.LinearLimit"/>: the magnitude up to which the y axis is linear, and beyond
-    /// which it is logarithmic. Returns null if a linear axis is enough.
-    /// </summary>
+    /// <summary>Returns the <see cref="FigureAxis.LinearLimit"/>; null if a linear axis is enough.</summary>
     /// <remarks>
     /// Such an axis keeps small added times readable beside large ones. A plain logarithmic axis would not do, because
     /// an added time can be negative.
