@@ -43,7 +43,6 @@ internal static class DryRun
         return read with { Diagnostics = [.. warnings, .. problems] };
     }
 
-    /// <summary>Returns, for each study that the scenario asks for, a function that plans its runs.</summary>
     private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> ListStudies(ResolvedScenario scenario)
     {
         yield return () => Study.FromScenario(scenario).PlanRuns();

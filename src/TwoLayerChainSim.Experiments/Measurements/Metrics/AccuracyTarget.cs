@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="Time">
 /// The simulated time until the target is reached, or the run's whole duration if it never is.
 /// </param>
-/// <param name="Censored">1 if the run ends before it reaches the target (a censored time); otherwise 0.</param>
+/// <param name="Censored">1 if the run ends before it reaches the target; otherwise 0.</param>
 internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric Censored)
 {
     /// <summary>
@@ -22,7 +22,6 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     {
         var suffix = position == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{position}");
 
-        // Each metric has a name, a unit ("1" for a number without dimension) and a meaning for the data dictionary.
         var value = new Metric($"accuracy_target{suffix}", "1", "The accuracy that a run should reach.")
         {
             IsShare = true,
@@ -101,7 +100,6 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
     {
         get
         {
-            // The indices of the two middle runs, which are equal if the number of runs is odd.
             var low = (Runs - 1) / 2;
             var high = Runs / 2;
             return high < Reached.Length ? (Reached[low] + Reached[high]) / 2 : null;

@@ -19,7 +19,6 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
                 .Select(number => number with { Episode = report.Episode }))
             .ToArray();
 
-        // Only the metrics marked HasMean get a mean, one for each task. Average skips null values.
         var means =
             from number in perEpisode
             where number.Metric is Metric<EpisodeReport> { HasMean: true }

@@ -13,16 +13,13 @@ internal static class MetricCatalog
 
     static MetricCatalog()
     {
-        // The terminal shows the Shown metrics after each episode; the Others appear only in result files.
         var commonMetrics = Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others);
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>()
             .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
 
-        // OwnEntries.After appends the user's entries to the built-in ones that it is given. Here it is given none.
         var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
         EpisodeMetrics = [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct()];
 
-        // Metrics.Completed is the flag, written for every planned run, that says whether the run finished.
         ByName =
             RunMetrics.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);
     }
@@ -91,9 +88,6 @@ internal record TrialReport
 }
 
 /// <summary>The metrics of a <see cref="TrialReport"/>.</summary>
-/// <remarks>
-/// Each has a name, a unit ("1" for a number without dimension), a meaning and a function that reads it.
-/// </remarks>
 internal static class TrialMetrics
 {
     public static readonly Metric<TrialReport> Trials = new(

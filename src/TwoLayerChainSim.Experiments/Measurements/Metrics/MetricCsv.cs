@@ -5,10 +5,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The format of metrics.csv: one measurement per row, with the columns that identify its run.</summary>
 internal static class MetricCsv
 {
-    /// <summary>The number of columns before those of the swept keys: run_id, scenario and scheme.</summary>
     private const int ColumnsBeforeSwept = 3;
 
-    /// <summary>Returns the columns, with one for each key that the study varies (sweeps).</summary>
+    /// <summary>Returns the columns, with one for each key that the study varies.</summary>
     public static IReadOnlyList<Column<MetricRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
         RunColumns.RunId<MetricRow>(row => row.Run),
@@ -46,7 +45,6 @@ internal static class MetricCsv
         {
             if (row.Run != run)
             {
-                // A new run begins. Take returns the rows kept for the previous run and then forgets them.
                 rows.AddRange(last.Take());
                 run = row.Run;
             }
@@ -65,8 +63,6 @@ internal static class MetricCsv
         return new MetricTable(sweptKeys, rows);
     }
 
-    /// <summary>Passes each row to <paramref name="take"/>.</summary>
-    /// <returns>The swept keys.</returns>
     private static string[] Read(Stream text, Action<MetricRow> take)
     {
         using var lines = Csv.Read(text).GetEnumerator();
@@ -87,7 +83,6 @@ internal static class MetricCsv
 
     private static RunKey ReadRun(string[] fields, string[] sweptKeys)
     {
-        // The columns after the swept keys begin with task, replication and seed.
         var afterSwept = ColumnsBeforeSwept + sweptKeys.Length;
         var run = new RunKey(
             scenario: fields[1],

@@ -9,7 +9,6 @@ internal sealed record MetricRow
     /// <summary>Creates a row and checks that reading it back from the CSV file will give the same row.</summary>
     public MetricRow(RunKey run, Measurement measurement)
     {
-        // The episode is null for a value of the whole run. The task is empty for a value of all tasks together.
         var (metric, value, episode, task) = measurement;
         Require.That(
             value is null || double.IsFinite(value.Value),
@@ -34,7 +33,6 @@ internal sealed class MetricTable
     private ILookup<string, MetricRow>? _byMetric;
 
     /// <summary>Sorts the rows and checks that no measurement is listed twice.</summary>
-    /// <param name="sweptKeys">The keys that the study varies; each has a column.</param>
     public MetricTable(IReadOnlyList<string> sweptKeys, IEnumerable<MetricRow> rows)
     {
         SweptKeys = [.. sweptKeys];

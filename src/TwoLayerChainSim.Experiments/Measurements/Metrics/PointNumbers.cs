@@ -3,8 +3,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
-/// The measurements of all replications at one point of a study (one scheme and one set of swept values), from which
-/// the rows of summary.csv are computed.
+/// The measurements of all replications at one point of a study, from which the rows of summary.csv are computed.
 /// </summary>
 /// <remarks>
 /// Each run is stored as a list of labels and an array of values. A label is a measurement without its value: metric,
@@ -16,13 +15,11 @@ internal sealed class PointNumbers(RunKey first)
 {
     private readonly List<(IReadOnlyList<Measurement> Labels, double[] Values)> _runs = [];
 
-    /// <summary>The values of the run that is being added.</summary>
     private readonly List<double> _values = [];
 
     /// <summary>The rows of all runs that record when a target accuracy was reached.</summary>
     private readonly List<MetricRow> _targetRows = [];
 
-    /// <summary>The labels of the previous run.</summary>
     private List<Measurement> _previousLabels = [];
 
     /// <summary>The labels of the current run; null as long as they match those of the previous run.</summary>
@@ -38,7 +35,6 @@ internal sealed class PointNumbers(RunKey first)
             _run = row.Run;
         }
 
-        // A measurement without an episode describes the whole run, as the metrics of a target accuracy do.
         if (row.Measurement.Episode is null && AccuracyTarget.FindByMetric(row.Measurement.Metric.Name) is not null)
         {
             _targetRows.Add(row);
@@ -127,7 +123,6 @@ internal sealed class PointNumbers(RunKey first)
         var cursors = new int[_runs.Count];
         while (true)
         {
-            // Find the smallest label at any cursor.
             Measurement? next = null;
             for (var run = 0; run < cursors.Length; run++)
             {
@@ -146,7 +141,6 @@ internal sealed class PointNumbers(RunKey first)
                 yield break;
             }
 
-            // Collect the label's values and advance the cursors.
             var values = new List<double>(cursors.Length);
             for (var run = 0; run < cursors.Length; run++)
             {

@@ -42,7 +42,6 @@ internal sealed record RunActivity(
         // these labels has no effect.
         var readsLabels = run.World.Options.Learning.ProgramFacts is not { LoadsOwnData: true };
         return new RunActivity(
-            // IsMalicious has one flag for each device.
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
             Attackers: CountDevices(counter => counter.Attackers),
@@ -50,7 +49,6 @@ internal sealed record RunActivity(
             UpdateFalsifiers: CountDevices(counter => counter.UpdateFalsifiers),
             // Each counter holds its largest number in one episode, so the counters are not added up.
             MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
-            // KeyChoice.Word spells a name as in a scenario: in lower case, with hyphens.
             Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],
             Aggregations: counters.Sum(counter => counter.Aggregations));
     }

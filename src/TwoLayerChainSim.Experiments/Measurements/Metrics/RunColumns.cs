@@ -4,9 +4,6 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// The columns that several CSV files of a result folder share. Each factory takes a function that reads the value from
 /// a row.
 /// </summary>
-/// <remarks>
-/// A column has a name, a type and a description for the data dictionary. A swept key is one that the study varies.
-/// </remarks>
 internal static class RunColumns
 {
     /// <summary>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>A key that a study varies (sweeps) and its value in one run, such as <c>episodes = 10</c>.</summary>
+/// <summary>A key that a study varies and its value in one run, such as <c>episodes = 10</c>.</summary>
 /// <param name="Key">The name of the key; it must satisfy <see cref="NameRule.IsName"/>.</param>
 /// <param name="Value">The value without its unit; it must satisfy <see cref="NameRule.IsValue"/>.</param>
 internal readonly record struct SweptValue(string Key, string Value)
@@ -14,7 +14,6 @@ internal readonly record struct SweptValue(string Key, string Value)
     {
         var key = ScenarioKeys.GetCurrentName(old.Key);
 
-        // A swept column need not be a scenario key. Such a column is returned unchanged.
         var isUnknownKey = key == old.Key && !ScenarioKeys.IsKey(key);
         return isUnknownKey ? old : new SweptValue(key, ScenarioKeys.GetCurrentValue(key, old.Value));
     }

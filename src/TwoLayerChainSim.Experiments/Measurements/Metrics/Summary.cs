@@ -24,9 +24,7 @@ internal sealed record SummaryRow(
     public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 }
 
-/// <summary>
-/// The aggregation of metrics.csv into summary.csv. A point is one scheme with one set of swept values.
-/// </summary>
+/// <summary>The aggregation of metrics.csv into summary.csv.</summary>
 internal static class Summary
 {
     /// <summary>Returns one row per (scheme, swept values, task, metric, episode), in table order.</summary>
@@ -66,10 +64,9 @@ internal static class Summary
 /// <summary>The format of summary.csv, which has the statistics of each metric over the replications.</summary>
 internal static class SummaryCsv
 {
-    /// <summary>Returns the columns. Each has a name, a type and a description for the data dictionary.</summary>
+    /// <summary>Returns the columns.</summary>
     public static IReadOnlyList<Column<SummaryRow>> Columns(IReadOnlyList<string> sweptKeys) =>
     [
-        // The first columns identify the point: the scheme, and one column for each swept key.
         .. RunColumns.Point<SummaryRow>(sweptKeys, row => row.Scheme, (row, key) => row.GetSweptValue(key)),
         RunColumns.Task<SummaryRow>(row => row.Task),
         .. RunColumns.Metric<SummaryRow>(row => row.Metric),
@@ -79,7 +76,6 @@ internal static class SummaryCsv
         new("sd", "number", "sample standard deviation, in the unit of the same row; empty for n < 2",
             row => row.Estimate.StandardDeviation),
 
-        // The metric "completed" is 1 for a finished run and 0 otherwise, so its mean gets a binomial interval.
         new("ci95_low", "number",
             "lower end of the 95 % confidence interval (Student t; Clopper-Pearson for 'completed')",
             row => row.Estimate.Low),
@@ -90,8 +86,6 @@ internal static class SummaryCsv
         new("censored", "integer", "replications without a value; above 0 the mean is over the survivors only", row =>
             row.Censored),
 
-        // For a time to a target accuracy, runs that never reach the target count as the longest. The median is empty
-        // if it falls on such a run.
         new("p50", "number",
             "median over the replications, in the unit of the same row; of a time to an accuracy censored ones count "
                 + "as the longest, and it is empty when they are the median", row => row.Median),
@@ -106,7 +100,6 @@ internal static class SummaryCsv
         {
             if (sweptKeys is null)
             {
-                // The first line is the header, in which only the scheme precedes the swept keys.
                 sweptKeys = RunColumns.SweptKeys(cells, before: 1, Columns);
             }
             else
@@ -130,7 +123,6 @@ internal static class SummaryCsv
         // Each row keeps its index, so that the file's order can be restored at the end.
         var kept = new List<(int Index, SummaryRow Row)>();
 
-        // This filter keeps the whole-run rows and each metric's last episode. Take returns them and empties it.
         var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
         var unmatchedTests = fewReplications.ToList();
         SummaryRow? previous = null;
@@ -145,8 +137,7 @@ internal static class SummaryCsv
 
             previous = row;
 
-            // RemoveAll drops the tests that this row satisfies, so each test keeps only its first row. The metric
-            // "completed" does not count, because even failed runs have it.
+            // The metric "completed" does not count, because even failed runs have it.
             var isFirstMatch = row.Metric != Metrics.Completed
                 && unmatchedTests.RemoveAll(test => test(row.Estimate.Count)) > 0;
             var isDrawnByEpisode = row.Metric == Metrics.Accuracy || row.Metric == Metrics.BackdoorSuccess;

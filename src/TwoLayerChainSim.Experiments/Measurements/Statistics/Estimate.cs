@@ -72,7 +72,6 @@ public readonly record struct Estimate(int Count, double? Mean, double? Standard
     /// </summary>
     internal Estimate ClipToRange(Metric metric)
     {
-        // "token" is the unit of money in the incentive mechanisms.
         var canBeNegative = metric.Unit == "token" || metric.Name.StartsWith("payoff", StringComparison.Ordinal);
 
         // If the mean itself is negative, the lower end is kept, so that the interval still contains the mean.

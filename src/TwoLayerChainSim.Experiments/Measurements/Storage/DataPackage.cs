@@ -36,8 +36,6 @@ internal static partial class DataPackage
                 name = metric.Name,
                 unit = metric.Unit,
 
-                // For an episode metric with HasMean, the tables also hold the mean over each run's episodes.
-                // The row with that mean has an empty episode column.
                 description = metric is Metric<EpisodeReport> { HasMean: true }
                     ? $"{metric.Meaning} Rows without episode have the mean over the episodes of a run."
                     : metric.Meaning,

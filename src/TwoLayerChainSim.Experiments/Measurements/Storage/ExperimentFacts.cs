@@ -48,9 +48,7 @@ internal sealed record ExperimentFacts
     /// <summary>The limitations of the simulation model that apply to every study.</summary>
     public IReadOnlyList<string> Limitations { get; init; } = [];
 
-    /// <summary>
-    /// Whether the user stopped the study. Finished runs are kept, and the others count as censored (without a value).
-    /// </summary>
+    /// <summary>Whether the user stopped the study. Finished runs are kept, and the others count as censored.</summary>
     public bool IsInterrupted { get; init; }
 }
 

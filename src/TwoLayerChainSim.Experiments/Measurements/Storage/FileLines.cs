@@ -28,7 +28,6 @@ internal static class FileLines
                 continue;
             }
 
-            // Move the unfinished line to the front, grow the buffer if the line fills it, and read more.
             buffer.AsSpan(begin, filled - begin).CopyTo(buffer);
             bufferOffset += begin;
             filled -= begin;

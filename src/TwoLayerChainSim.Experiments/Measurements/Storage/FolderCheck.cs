@@ -14,8 +14,6 @@ internal static class FolderCheck
     {
         var store = new DiskStore();
 
-        // EarlierStudy describes the command that wrote the folder. Its property Finished holds the manifest, or null if
-        // that command did not finish.
         if (EarlierStudy.Read(folder, store)?.Finished is not { } manifest)
         {
             throw new ResultFolderException(
@@ -24,7 +22,6 @@ internal static class FolderCheck
 
         files = manifest.Files.Count;
 
-        // An input item is a file's hash, a space and its name.
         var problems = ReadInputItems(folder, store)
             .Where(item => InputFiles.IsChanged(folder, item))
             .Select(item => $"{item.Split(' ', 2)[1]}, which the runs read, was changed")
@@ -60,7 +57,6 @@ internal static class FolderCheck
             .OfType<ListNode>();
         var items = lists.SelectMany(list => list.Items).OfType<TextNode>().Select(item => item.Value);
 
-        // An item without a space is malformed: it does not have both a hash and a name.
         return items.Where(item => item.Contains(' '));
     }
 

@@ -146,7 +146,6 @@ internal static class FolderClaim
             : real;
     }
 
-    /// <summary>Returns whether the folder is empty, apart from the lock and a half-written first journal.</summary>
     private static bool IsFree(string path, IResultStore store) =>
         store.ListEntries(path).All(name => name is ResultFolder.LockName or TemporaryJournal);
 

@@ -14,8 +14,7 @@ internal static class LedgerCsv
             primaryKey: ["run_id", "ledger"]);
     }
 
-    /// <summary>Returns the columns. Each has a name, a type and a description for the data dictionary.</summary>
-    /// <param name="sweptKeys">The keys that the study varies; each has a column.</param>
+    /// <summary>Returns the columns.</summary>
     private static Column<LedgerRow>[] ListColumns(IReadOnlyList<string> sweptKeys) =>
     [
         RunColumns.RunId<LedgerRow>(row => row.Run),
@@ -28,7 +27,6 @@ internal static class LedgerCsv
         new("verdict", "string", "safe-and-live, outvoted, no-progress or diverged",
             row => KeyChoice.Word(row.Verdict.Kind.ToString())),
 
-        // For a ledger that ended in a stall, the simulated time of its last progress; otherwise empty.
         new("no_progress_since_s", "number", "instant of the last progress in s; empty unless there was none since",
             row => row.Verdict.NoProgressSince?.TotalSeconds),
         new("diverged_at", "integer", "height at which safety failed; empty when it did not",

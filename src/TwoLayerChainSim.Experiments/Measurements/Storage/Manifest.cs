@@ -44,7 +44,7 @@ internal sealed record Manifest
     /// <summary>Number of runs whose numbers are in metrics.csv.</summary>
     public required int UsedRuns { get; init; }
 
-    /// <summary>The censored runs: planned runs without measurements, because they failed or did not finish.</summary>
+    /// <summary>The planned runs without measurements.</summary>
     public required IReadOnlyList<CensoredRun> CensoredRuns { get; init; }
 
     /// <summary>The outcomes of the claims that the study tested, the most important first.</summary>

@@ -12,7 +12,7 @@ internal sealed record KeptRun(ReplicationResult Result, long Start, int Length)
 
 /// <summary>
 /// The format of journal.ndjson, which keeps finished runs so that a study can be resumed. The journal is needed until
-/// manifest.json, the last file of a complete result folder, is written.
+/// manifest.json is written.
 /// </summary>
 /// <remarks>
 /// Each line is a JSON object: first a <see cref="JournalHead"/>, then one <see cref="JournalLine"/> per run. A line
@@ -23,9 +23,7 @@ internal static class ReplicationJournal
     /// <summary>Name of the file in the result folder; it exists while runs are missing.</summary>
     public const string FileName = "journal.ndjson";
 
-    /// <summary>
-    /// Encodes the first line, including its line feed. <see cref="JournalHead"/> explains the arguments.
-    /// </summary>
+    /// <summary>Encodes the first line, including its line feed.</summary>
     public static byte[] EncodeHead(string basis, ToolBuild? build) => Encode(new JournalHead(basis, build));
 
     /// <summary>Encodes the line of one run, including its line feed.</summary>
@@ -157,9 +155,6 @@ internal sealed record JournalHead([property: JsonRequired] string Basis, ToolBu
 /// <summary>
 /// The stored form of a <see cref="ReplicationResult"/> and its <see cref="RunKey"/>, which document the members.
 /// </summary>
-/// <param name="Configuration">The first digits of a hash of the settings. The run's id begins with them.</param>
-/// <param name="Captured">The number of blocks whose content a malicious coalition chose.</param>
-/// <param name="Delays">The duration of each episode in seconds, if the command keeps them.</param>
 internal sealed record JournalLine(
     string Configuration, string Scenario, string Scheme, IReadOnlyList<SweptValue> Swept, int Replication, ulong Seed,
     string? CensoredBecause, IReadOnlyList<JournalValue> Values,

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The result of one planned run: its measurements, or the reason why it has none.</summary>
-/// <remarks>A run without measurements is called censored. It failed, reached a limit, or was not finished.</remarks>
 internal sealed record ReplicationResult
 {
     private Func<IReadOnlyList<Measurement>> _readMeasurements;

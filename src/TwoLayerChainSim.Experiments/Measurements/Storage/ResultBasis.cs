@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
 /// The basis of a result: a text with everything that determines its numbers. It has one line with the tool's version,
-/// one with the keys that the command varies (sweeps), and then config.yaml. <c>--resume</c> compares the stored basis
-/// with the current one.
+/// one with the keys that the command varies, and then config.yaml. <c>--resume</c> compares the stored basis with the
+/// current one.
 /// </summary>
 internal static class ResultBasis
 {
@@ -14,7 +14,6 @@ internal static class ResultBasis
     /// <summary>The label of the second line. A "verb" is a command of the program.</summary>
     private const string SweptKeysKey = "keys that the verb sweeps";
 
-    /// <summary>The value shown in messages for an entry that one of the two texts lacks.</summary>
     private const string Absent = "absent";
 
     private const string OldMetricComment = "# Drawn";
@@ -132,7 +131,6 @@ internal static class ResultBasis
             }
             else if (line.StartsWith('-'))
             {
-                // The items of a list together are the value of its key.
                 entries[section] = entries.GetValueOrDefault(section) + line;
             }
             else if (line.Split(": ", 2) is [var name, var value] && name.Length > 0)

@@ -21,7 +21,6 @@ internal sealed class ResultFolder : IDisposable
     private readonly IDisposable _lock; // The lock file, which keeps other processes out.
     private readonly Lock _gate = new();
 
-    /// <summary>The result of each run; null for a planned run that has not ended.</summary>
     private readonly Dictionary<RunKey, ReplicationResult?> _results;
     private readonly SortedDictionary<string, WrittenFile> _files = new(StringComparer.Ordinal);
     private readonly TimeProvider _clock;
@@ -48,10 +47,7 @@ internal sealed class ResultFolder : IDisposable
     public string Path { get; }
 
     /// <summary>The name, configuration and intended runs of the study.</summary>
-    /// <remarks>
-    /// A build is one compiled version of the simulator. If another build made all runs of a resumed folder, the plan
-    /// has that build's config.yaml.
-    /// </remarks>
+    /// <remarks>If another build made all runs of a resumed folder, the plan has that build's config.yaml.</remarks>
     public ResultPlan Plan { get; private set; }
 
     /// <summary>
@@ -164,10 +160,7 @@ internal sealed class ResultFolder : IDisposable
             return rows;
         });
 
-    /// <summary>
-    /// Returns the rows that reports need. These are the rows that describe a whole run, and the rows with the final
-    /// value of each metric and task. See <see cref="LastRows{TRow}"/>.
-    /// </summary>
+    /// <summary>Returns the rows that reports need. See <see cref="LastRows{TRow}"/>.</summary>
     public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
 
     /// <summary>
@@ -254,11 +247,9 @@ internal sealed class ResultFolder : IDisposable
         }
     }
 
-    /// <summary>Returns a result that reads its measurements from its line of the journal on demand.</summary>
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadMeasurements(journal, start, length)));
 
-    /// <summary>Starts the journal, with the finished runs of an earlier command if the folder has any.</summary>
     private void Begin(ResultLocation location, Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {
         var start = EarlierStudy.Read(Path, _store) is { } earlier

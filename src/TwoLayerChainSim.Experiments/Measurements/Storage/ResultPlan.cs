@@ -9,15 +9,13 @@ internal sealed record ResultPlan
     /// <param name="scenario">The name of the scenario.</param>
     /// <param name="configYaml">The text of config.yaml. Running it again gives identical result files.</param>
     /// <param name="sweptKeys">
-    /// The keys that the study varies (sweeps), in the scenario's order. Each becomes a column of the tables, so it
-    /// must not have the name of another column.
+    /// The keys that the study varies, in the scenario's order. Each becomes a column of the tables, so it must not
+    /// have the name of another column.
     /// </param>
     public ResultPlan(string scenario, string configYaml, IReadOnlyList<string> sweptKeys, IReadOnlyList<RunKey> runs)
     {
         NameRule.RequireName(scenario, "scenario");
 
-        // The list has the fixed columns of metrics.csv and summary.csv, and one column for each swept key. A swept key
-        // whose name occurs more than once in the list therefore clashes with another column.
         Column[] columns = [.. MetricCsv.Columns(sweptKeys), .. SummaryCsv.Columns(sweptKeys: [])];
         foreach (var key in sweptKeys)
         {

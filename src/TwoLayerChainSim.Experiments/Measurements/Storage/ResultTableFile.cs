@@ -4,8 +4,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal static class ResultTableFile
 {
     /// <summary>
-    /// Writes the table as CSV, without rounding, and returns its description for the data dictionary,
-    /// datapackage.json.
+    /// Writes the table as CSV, without rounding, and returns its description for the data dictionary.
     /// </summary>
     /// <param name="path">Path of the file, relative to the folder.</param>
     public static TableDescription WriteTo(this ResultTable table, ResultFolder folder, string path)

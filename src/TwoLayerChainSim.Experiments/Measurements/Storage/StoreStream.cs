@@ -6,7 +6,6 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// A write-only stream that stores a new file in chunks and hashes it on the way, so the file may be larger than
 /// memory.
 /// </summary>
-/// <param name="store">The file operations, which tests can replace.</param>
 internal sealed class StoreStream(IResultStore store, string path) : Stream
 {
     private const int ChunkBytes = 1 << 20;

@@ -32,7 +32,6 @@ internal enum SlowerWhen
 
 /// <summary>The declaration of the plausible alternatives to one setting.</summary>
 /// <remarks>A choice or a Boolean without <see cref="Values"/> has all its other values as alternatives.</remarks>
-/// <param name="Key">The scenario key.</param>
 /// <param name="Reason">The reason why the alternatives are plausible.</param>
 internal sealed record Assumption(string Key, string Reason)
 {

@@ -3,10 +3,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The settings that a review of assumptions varies. All others are in <see cref="FixedSettings"/>.</summary>
-/// <remarks>
-/// An <c>Assumption</c> declares plausible alternative values for one scenario key, and the reason why they are
-/// plausible. The ranges are this project's estimates of how much deployments differ; they are not measured.
-/// </remarks>
+/// <remarks>The ranges are this project's estimates of how much deployments differ; they are not measured.</remarks>
 internal static class AssumptionCatalog
 {
     public static ImmutableArray<Assumption> All { get; } =

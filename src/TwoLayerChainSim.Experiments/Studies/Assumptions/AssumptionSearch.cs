@@ -2,11 +2,10 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-/// <summary>The search for the alternatives that change which design (scheme or variant) wins.</summary>
+/// <summary>The search for the alternatives that change which design wins.</summary>
 /// <remarks>
-/// The baseline is the comparison with the scenario's own settings. Each alternative value of a setting is first
-/// screened in one replication, with the baseline's random numbers. An alternative that might change the conclusion is
-/// then confirmed with more replications.
+/// Each alternative value of a setting is first screened in one replication, with the baseline's random numbers. An
+/// alternative that might change the conclusion is then confirmed with more replications.
 /// </remarks>
 internal sealed class AssumptionSearch
 {
@@ -65,7 +64,6 @@ internal sealed class AssumptionSearch
         {
             Confirm(EarlyReplications);
 
-            // An alternative is settled if the winner stays, or if its measurement failed and gave no ranking.
             doubtful.RemoveAll(index => results[index].Ranking is not { } ranking || ranking.Winner == _best);
         }
 

@@ -9,16 +9,6 @@ using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The alternatives to the settings of consensus and of the individual schemes.</summary>
-/// <remarks>
-/// Each line names a scenario key and says why its alternatives are plausible. See <see cref="AssumptionCatalog"/>.
-/// <list type="bullet">
-/// <item><c>Scale</c> multiplies the scenario's value by a low and by a high factor.</item>
-/// <item><c>Choose</c> lists the alternatives. Without a list, they are all other words that the key accepts.</item>
-/// <item><c>AsCost</c> marks a key whose higher values make episodes longer.</item>
-/// <item><c>WithAccuracy</c> marks a key that changes both delay and accuracy.</item>
-/// <item><c>RestrictToAccuracy</c> and <c>Affects.Accuracy</c> mark keys that change only accuracy.</item>
-/// </list>
-/// </remarks>
 internal static class ChainAssumptions
 {
     private const string DesignChoice = "an implementation may choose otherwise";
@@ -32,7 +22,6 @@ internal static class ChainAssumptions
         Scale("consensus.processing", 0.1, 10, "from batched to slow signature checks").AsCost(),
         Scale("consensus.device-processing", 0.3, 10, "from a new phone to a sensor"),
 
-        // The time to relay a message is a multiple of consensus.processing.
         Choose("consensus.relay-processing", "a relay may or may not verify messages", "0", "1"),
         Choose("consensus.entry-processing", "members may check each entry of a block", "0 s", "1 ms"),
         Choose("consensus.workers", "servers differ in their number of cores", "1", "4"),
@@ -79,7 +68,6 @@ internal static class ChainAssumptions
         Scale("two-layer.mec-cpu", 0.25, 10, "from a small server to one with an accelerator"),
         Choose("two-layer.quality-check", "other published checks", "reference", "roni", "cosine").WithAccuracy(),
 
-        // Capped is the form of the two-layer scheme in which only the devices with the best reputation vote.
         .. RestrictToSchemes(
             [TwoLayerScheme.Entry, TwoLayerScheme.Capped],
             [

@@ -12,9 +12,8 @@ internal sealed record Crossover(double Number, bool IsAbove);
 
 /// <summary>The search for the value at which a numeric setting changes the winner of a comparison.</summary>
 /// <remarks>
-/// An alternative is another plausible value of the setting. The search applies if the winner leads at the baseline's
-/// value and is behind at the alternative. A few bisections narrow the interval between the two values. The lead is
-/// then interpolated linearly to 0.
+/// The search applies if the winner leads at the baseline's value and is behind at the alternative. A few bisections
+/// narrow the interval between the two values. The lead is then interpolated linearly to 0.
 /// </remarks>
 internal static class CrossoverSearch
 {
@@ -77,7 +76,6 @@ internal static class CrossoverSearch
             }
         }
 
-        // Interpolate to the value at which the lead is 0.
         var shareOfInterval = ahead.Lead / (ahead.Lead - behind.Lead);
         var number = ahead.Number + (shareOfInterval * (behind.Number - ahead.Number));
         var isAbove = behind.Number > ahead.Number;

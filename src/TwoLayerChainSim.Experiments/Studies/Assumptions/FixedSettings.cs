@@ -10,7 +10,6 @@ internal static class FixedSettings
     /// <summary>The groups. Each reason completes a sentence that starts with "The setting".</summary>
     public static ImmutableArray<(string Reason, string[] Keys)> Groups { get; } =
     [
-        // A "record" here is a stored fact about the input, such as the checksum of the data.
         ("is a label or a record, and changes no result",
         [
             "name", "description", "input-files", "learning.data-name", "learning.data-sha256",
@@ -66,12 +65,10 @@ internal static class FixedSettings
         [
             "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
         ]),
-        // These keys are standard deviations of delays. Each is scaled whenever the mean of its delay is scaled.
         ("scales together with its mean",
         [
             "backbone.delay-deviation", "radio.access-deviation", "d2d.delay-deviation",
         ]),
-        // "Acts like" means that varying the named key has the same kind of effect, so only that key is varied.
         ("acts like radio.noise-density", ["radio.bs-noise-figure", "radio.device-noise-figure"]),
         ("acts like consensus.device-processing", ["devices.consensus-cpu"]),
         ("is set by compare.defence", ["aggregation.check"]),
@@ -81,7 +78,6 @@ internal static class FixedSettings
             "movement.speed-spread", "movement.pause", "movement.memory", "reputation.kappa",
             "reputation.slot-interactions", "reputation.success-probability-min", "reputation.success-probability-max",
         ]),
-        // The review does not rank the schemes by their energy use.
         ("changes energy, which is not ranked", ["devices.energy-coefficient"]),
         ("defines the incentive mechanism under study",
         [

@@ -4,20 +4,12 @@ using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The alternatives to the settings of the learning task, its attackers and its defences.</summary>
-/// <remarks>
-/// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
-/// factor, <c>Shift</c> a difference in decibels, and <c>Choose</c> gives values or, without any, all other choices.
-/// <c>AsCost</c> marks a setting whose higher values make episodes longer. <c>WithAccuracy</c> marks a setting that
-/// changes both delay and accuracy. <c>RestrictToAccuracy</c> marks settings that change accuracy only. See
-/// <see cref="AssumptionCatalog"/>.
-/// </remarks>
 internal static class LearningAssumptions
 {
     private const string Tuning = "within the usual range of tuning";
 
     public static IEnumerable<Assumption> All => [.. Workload, .. Training, .. Attacks, .. Defences];
 
-    /// <summary>The names of the first two aggregation rules: FedAvg and the coordinate-wise median.</summary>
     private static IEnumerable<string> MeanAndMedian => AggregationCatalog.Entries.Take(2).Select(rule => rule.Name);
 
     private static Assumption[] Workload =>
@@ -56,8 +48,6 @@ internal static class LearningAssumptions
         Choose("attacks.malfunctioning-mec-nodes", "servers may be sound or one may be faulty", "0", "1")
             .WithAccuracy(),
 
-        // The next three keys describe the quality check of timing-only runs. They give the share of tampered updates
-        // that it catches, that share before the first global update, and the share of honest updates that it rejects.
         Choose("attacks.detected", "a weaker check", "0.7"),
         Choose("attacks.detected-first", "a check may or may not work on an untrained model", "0", "0.9"),
         Choose("attacks.suspected", "checks reject honest updates when data are skewed", "0", "0.1"),
@@ -78,7 +68,6 @@ internal static class LearningAssumptions
         // The rule affects delay too. With a robust rule, two-layer relays every update instead of each cell's mean.
         Choose("aggregation.rule", "robust rules need every update", [.. MeanAndMedian]).WithAccuracy(),
         .. RestrictToAccuracy(
-            // Mixing replaces each update by the mean of its nearest neighbours before the rule combines them.
             Choose("aggregation.mixing", "mixing helps robust rules on skewed data"),
             Scale("aggregation.assumed-malicious", 0.5, 1.5, "the share of attackers is unknown"),
             Choose("aggregation.reference-threshold", Tuning, "-0.2", "0.1"),

@@ -125,7 +125,6 @@ internal sealed partial class RankingQuestion(
         return assumption.ActsIn(run.Scenario) && !isSetByVariant;
     }
 
-    /// <summary>Plans runs with an alternative, or with none, and labels them in the <see cref="Columns"/>.</summary>
     private IEnumerable<PlannedRun> PlanStudy(Alternative? alternative, IEnumerable<string> designs, int replications)
     {
         var scenario = Comparison.ApplyDefence(Baseline.Changed(alternative?.Changes ?? []));

@@ -35,7 +35,7 @@ internal static class SettingText
         // A data size is a whole number of bits.
         number = dimension == Dimension.DataSize ? Math.Ceiling(number) : number;
 
-        // A unit's size is the SI value of 1 of that unit. The length of t is irrelevant, because t is excluded.
+        // The length of t is irrelevant, because t is excluded.
         var units = dimension.Units.Where(unit => !UnusedUnits.Contains(unit.Symbol))
             .Select(unit => (unit.Symbol, Size: unit.ToSi("1", timeUnitSeconds: 0)))
             .OrderBy(unit => unit.Size).ToArray();

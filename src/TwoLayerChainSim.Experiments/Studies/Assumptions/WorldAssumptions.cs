@@ -5,13 +5,6 @@ using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The alternatives to the settings of the physical world: sites, links, radio and devices.</summary>
-/// <remarks>
-/// Each line names a scenario key and says why its alternatives are plausible. <c>Scale</c> gives a low and a high
-/// factor, <c>Shift</c> a difference in decibels, and <c>Choose</c> gives values or, without any, all other choices.
-/// <c>AsCost</c> says that more is slower, and <c>AsCapacity</c> that less is slower. <c>WithAccuracy</c> marks a
-/// setting that changes accuracy as well as delay. A <c>Companion</c> is a second key that is scaled by the same
-/// factor. See <see cref="AssumptionCatalog"/>.
-/// </remarks>
 internal static class WorldAssumptions
 {
     private const string OtherModel = "another common model";
@@ -75,7 +68,6 @@ internal static class WorldAssumptions
         },
     ];
 
-    /// <summary>The D2D settings. They apply only to the schemes two-layer and two-layer-capped.</summary>
     private static IEnumerable<Assumption> D2d => RestrictToSchemes(
         [TwoLayerScheme.Entry, TwoLayerScheme.Capped],
         Choose("d2d.enabled", "few phones support device-to-device links"),

@@ -25,7 +25,6 @@ internal static class CalibratedScenario
             .Where(value => value.Origin != ValueOrigin.Default && value.Key.Path != InputFiles.Key);
         foreach (var section in written.GroupBy(value => value.Key.Section))
         {
-            // Top-level keys have an empty section name. A key's Leaf is its name without the section.
             yaml.Append(section.Key.Length == 0 ? "" : $"\n{section.Key}:\n");
             foreach (var (key, value, _) in section)
             {
@@ -51,7 +50,6 @@ internal static class CalibratedScenario
                 File.ReadAllBytes(value.Text)).Path),
         KeyKind.Folder when value.Text != "none" => Quote(Path.GetFullPath(value.Text)),
 
-        // A command starts a user's program. Items are its words, and its relative paths start at Folder.
         KeyKind.Command => $"[{string.Join(", ", value.Items.Select(word =>
             Quote(ResolveWord(value.Folder, word))))}]",
         _ => value.Yaml,

@@ -75,7 +75,6 @@ internal sealed class CalibrationTrials(ResolvedScenario scenario, MeasuredFile 
         return (runLevel.Length > 0 ? runLevel : values).Average(measurement => measurement.Value) ?? double.NaN;
     });
 
-    /// <summary>Plans the replications of each distinct setup with the given constants.</summary>
     private Dictionary<string, PlannedRun[]> Plan(
         IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants) =>
         rows.DistinctBy(row => row.Setup).ToDictionary(row => row.Setup, row =>

@@ -15,7 +15,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// </param>
 internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> errors)
 {
-    /// <summary>The maximum number of Gauss-Newton iterations.</summary>
     private const int MaxSteps = 20;
 
     /// <summary>The maximum number of times that one iteration halves its moves to reduce the errors.</summary>
@@ -138,9 +137,6 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         }
     }
 
-    /// <summary>
-    /// Computes the change of the errors when one constant moves by its <see cref="FitConstant.Step"/>.
-    /// </summary>
     private Vector<double> ComputeEffect(ImmutableArray<FitConstant> constants, int index)
     {
         var constant = constants[index];

@@ -6,9 +6,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 
 /// <summary>A diagnosis of calibration errors: random scatter, or a pattern that points to a wrong model.</summary>
 /// <remarks>
-/// A row is one measurement (its member <c>Row</c>) with its simulated value. A row's error is relative, and positive
-/// if the simulated value is too high. The patterns are: most errors have the same sign; the errors follow the value of
-/// a scenario key; or the rows that exceed the tolerance are exactly those with one value of a key.
+/// The patterns are: most errors have the same sign; the errors follow the value of a scenario key; or the rows that
+/// exceed the tolerance are exactly those with one value of a key.
 /// </remarks>
 /// <param name="tolerance">The largest absolute value of an error that passes. A row beyond it "misses".</param>
 internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<PredictedRow> rows, double tolerance)
@@ -19,7 +18,6 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
     /// <summary>The keys whose growth puts more load on the system.</summary>
     private static readonly string[] LoadKeys = ["transactions.rate", "load.tasks", "network.devices-per-mec"];
 
-    /// <summary>The scenario keys that any row sets.</summary>
     private IEnumerable<string> Keys => rows.SelectMany(row => row.Row.Keys).Select(key => key.Key).Distinct();
 
     /// <summary>Describes the pattern of the errors and what the user should check.</summary>
@@ -35,8 +33,7 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
         var trends = numericKeys.Select(key => (Key: key, Correlation: CorrelateWithErrors(key)))
             .Where(trend => Math.Abs(trend.Correlation) >= MinRankCorrelation).ToArray();
 
-        // The simulation "falls behind" if its values drop relative to the measured ones, and "pulls ahead" if they
-        // rise. A group of rows that miss is reported only if no trend explains the errors.
+        // A group of rows that miss is reported only if no trend explains the errors.
         string[] patterns =
         [
             .. DescribeCommonSign(),
@@ -83,7 +80,6 @@ internal sealed class ErrorPattern(ResolvedScenario scenario, IReadOnlyList<Pred
         return pValue < 0.05 ? [$"{majority} of {total} simulated values are too {side}"] : [];
     }
 
-    /// <summary>Returns the rank correlation between a key's value in each row and the row's error.</summary>
     private double CorrelateWithErrors(string key) => Correlation.Spearman(
         rows.Select(row => scenario.With(row.Row.Keys).Scenario![key].Value.Number), rows.Select(row => row.Error));
 

@@ -8,11 +8,10 @@ internal static class MeasuredColumns
 {
     /// <summary>
     /// The minimum length of a heading's last part from which it may match the last part of a key despite one typing
-    /// error. The last part is the text after the last dot, such as <c>mec-nodes</c> in <c>network.mec-nodes</c>.
+    /// error.
     /// </summary>
     private const int MinimumLengthForTypo = 7;
 
-    // The column "fit" marks the rows to which the simulation is fitted.
     private static readonly string[] MeasurementColumns = ["metric", "value", "unit", "fit"];
     private static readonly string[] NoteColumns = ["note", "notes", "comment"];
 

@@ -29,8 +29,7 @@ internal sealed record MeasuredRow(
     /// <summary>Converts a value from the unit of the metric to the unit in which the file gives this row.</summary>
     public double InOwnUnit(double value)
     {
-        // The size of the file's unit is the number 1 converted to SI, such as 0.001 for ms. A file cannot use the
-        // scenario's time unit t, so the length of t does not matter.
+        // A file cannot use the scenario's time unit t, so the length of t does not matter.
         var unitSize = Unit.ToSi("1", timeUnitSeconds: 0);
         return value / unitSize;
     }
@@ -80,7 +79,6 @@ internal sealed partial class MeasuredFile
         var marksFittedRows = rows.Exists(row => row.IsFitted);
         HasMarks = marksFittedRows;
 
-        // If the column "fit" marks no row, fit every second one.
         Rows = marksFittedRows ? [.. rows] : [.. rows.Select((row, index) => row with { IsFitted = index % 2 == 0 })];
     }
 
@@ -157,7 +155,6 @@ internal sealed partial class MeasuredFile
                 continue;
             }
 
-            // The value of a key of the kind Command is the command line of a user's program.
             if (ScenarioKeys.IsKey(name) && ScenarioKeys.Get(name).Kind == KeyKind.Command)
             {
                 throw Error(line, name, "measurements cannot name a program; set it in the scenario");
@@ -223,7 +220,6 @@ internal sealed partial class MeasuredFile
             ]);
     }
 
-    /// <summary>Parses the cell of the column <c>value</c>.</summary>
     private double ReadValue(int line, string text)
     {
         // In a number such as 1,234 it may be unclear whether the comma separates decimals or thousands.
@@ -266,7 +262,6 @@ internal sealed partial class MeasuredFile
     [GeneratedRegex(@"(?<=\A-?0),(?=[0-9])|(?<=\A-?[0-9]+),(?=[0-9])(?![0-9]{3}(?![0-9]))")]
     private static partial Regex DecimalComma();
 
-    /// <summary>Lists the units in which a file may give a metric.</summary>
     private static ImmutableArray<Unit> ListUnits(Metric metric)
     {
         if (metric.Unit == "1")
@@ -274,7 +269,6 @@ internal sealed partial class MeasuredFile
             return [new Unit("1"), new Unit("%", -2)]; // -2 is the power of ten.
         }
 
-        // A metric in an SI unit, such as seconds, accepts all units of that dimension. Any other has only its own.
         return Dimension.FindByQuantity($"1 {metric.Unit}") is { } dimension && dimension.SiUnit == metric.Unit
             ? dimension.Units
             : [new Unit(metric.Unit)];

@@ -75,10 +75,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
     /// <summary>Returns this axis if a study can vary its key, and throws otherwise.</summary>
-    /// <remarks>
-    /// All points of a study have the same seed and the same number of replications. The error message says so, and
-    /// advises the option <c>--seed</c> or <c>--replications</c> instead of an axis.
-    /// </remarks>
+    /// <remarks>All points of a study have the same seed and the same number of replications.</remarks>
     /// <exception cref="InputException">The key is the seed or the replications, which all points share.</exception>
     public Axis RequireVariable() => Key is "seed" or "replications"
         ? throw new InputException(
@@ -116,9 +113,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     internal static Axis FromList(string key, ResolvedScenario scenario, string list) =>
         new(key, scenario[list].Value.Items) { Source = $"{scenario[list].Origin}: {list}" };
 
-    /// <summary>
-    /// The variants (named sets of changed settings) whose ids are the values; empty for an ordinary axis.
-    /// </summary>
+    /// <summary>The variants whose ids are the values; empty for an ordinary axis.</summary>
     public ImmutableArray<Variant> Variants { get; private init; } = [];
 
     /// <summary>

@@ -49,7 +49,6 @@ internal static class Comparison
             return new Study(ApplyDefence(scenario), [schemes, incentives], scenario.Settings.Replications).PlanRuns();
         }
 
-        // Zero delay replications switch the delay study off.
         if (compare.DelayReplications == 0 && !scenario.Trains)
         {
             const string Key = "compare.delay-replications";
@@ -128,7 +127,6 @@ internal static class Comparison
             new("gmuc.shard-mec-nodes", size.ToString(CultureInfo.InvariantCulture), NodesKey),
         ];
 
-        // "stated" counts only the delays that the paper states; "all" counts every simulated delay.
         Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
         return new Study(
             WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
@@ -165,7 +163,6 @@ internal static class Comparison
         const string Key = "compare.paper-episodes";
         var episodes = Math.Min(scenario.Settings.Compare.PaperEpisodes, scenario.Settings.Episodes);
 
-        // Zero episodes switch this figure off.
         if (episodes == 0)
         {
             return [];
@@ -195,7 +192,6 @@ internal static class Comparison
         return (study with { Purpose = RunPurpose.Malfunctions }).PlanRuns();
     }
 
-    /// <summary>Returns the compared designs except the ideal reference, which ignores attacks.</summary>
     private static IEnumerable<string> SelectAttacked(ResolvedScenario scenario, Axis schemes) =>
         schemes.Values.Where(id =>
             !SchemeCatalog.Find(schemes.FindVariant(id) is { } variant
@@ -203,8 +199,8 @@ internal static class Comparison
                 : id).IgnoresAttacks);
 
     /// <summary>
-    /// Plans one panel (chart) of the delay figure: the delay study for one value of the setting <c>delays</c>, which
-    /// is the study's last axis.
+    /// Plans one panel of the delay figure: the delay study for one value of the setting <c>delays</c>, which is the
+    /// study's last axis.
     /// </summary>
     private static ImmutableArray<PlannedRun> PlanDelayPanel(ResolvedScenario scenario, string delays)
     {
@@ -260,16 +256,12 @@ internal static class Comparison
         {
             CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
 
-            // A check that the scenario sets in aggregation.check is kept.
             CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
                 scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
             _ => scenario,
         };
     }
 
-    /// <summary>
-    /// Switches training off, uses the episode count of the delay study, and applies further changes.
-    /// </summary>
     private static ResolvedScenario WithoutTraining(
         ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes)
     {

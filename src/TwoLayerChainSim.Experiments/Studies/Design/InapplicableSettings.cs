@@ -64,10 +64,7 @@ internal static class InapplicableSettings
         }
     }
 
-    /// <summary>
-    /// Warns if the user asks for IID data, but the command <c>compare</c> uses another split. The key
-    /// <c>compare.partition</c> names the split that this command uses in place of IID.
-    /// </summary>
+    /// <summary>Warns if the user asks for IID data, but the command <c>compare</c> uses another split.</summary>
     private static IEnumerable<ScenarioDiagnostic> WarnOfReplacedPartition(
         ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {

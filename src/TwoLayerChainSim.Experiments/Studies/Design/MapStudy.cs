@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
 /// The run plan of the command <c>map</c>, which shows the design that wins at each combination of the values of two
-/// keys. A design is one competitor, such as a scheme or a variant. Every design runs at every combination.
+/// keys. Every design runs at every combination.
 /// </summary>
 internal sealed class MapStudy
 {
@@ -19,7 +19,6 @@ internal sealed class MapStudy
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");
         }
 
-        // Only a map of accuracy needs training.
         var common = scenario.Settings.Map.By == MapGoal.Accuracy
             ? scenario
             : scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario!;
@@ -27,10 +26,8 @@ internal sealed class MapStudy
 
         Axis ParseAxis(string key)
         {
-            // The command-line option for the key map.x is --x, and likewise for the other keys.
             var (_, value, origin) = scenario[key];
 
-            // RequireVariable rejects the keys that a study cannot vary: the seed and the number of replications.
             return value.Text.Length > 0
                 ? Axis.Parse(value.Text, origin, key).RequireVariable()
                 : throw new InputException($"{key}: nothing varies; write --{key.Split('.')[1]} key=a,b,c");

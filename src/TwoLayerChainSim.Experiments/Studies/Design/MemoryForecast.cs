@@ -1,7 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The estimated peak memory of a study, for dry runs and for a warning before a real one.</summary>
-/// <param name="runs">The planned runs.</param>
 /// <param name="threads">The number of runs that execute at once.</param>
 internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
 {

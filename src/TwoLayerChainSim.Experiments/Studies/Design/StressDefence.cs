@@ -16,20 +16,16 @@ internal static class StressDefence
     /// </remarks>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
-        // The override's Option is the origin that messages give for the new value.
         ResolvedScenario SetIfDefault(string key, string check) => scenario[key].Origin == ValueOrigin.Default
             ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey))
             : scenario;
 
         return scenario.Settings.Compare.Defence switch
         {
-            // The other schemes take over the two-layer scheme's check.
             CompareDefence.Same => SetIfDefault(CommonCheck, scenario[TwoLayerCheck].Value.Yaml),
 
-            // The two-layer scheme's check is switched off.
             CompareDefence.None => SetIfDefault(TwoLayerCheck, "none"),
 
-            // Each scheme keeps its own check.
             _ => scenario,
         };
     }

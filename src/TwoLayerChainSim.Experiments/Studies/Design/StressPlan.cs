@@ -8,9 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// The run plan of the command <c>stress</c>: consensus trials with Byzantine members, and training under attack.
 /// </summary>
 /// <remarks>
-/// A trial simulates a single decision of a committee. A targeted attack is a full training run in which the attacker
-/// makes some nodes misbehave in consensus. The <em>target</em> is the group to which these nodes belong. The nodes
-/// that the attacker controls are called <em>taken</em>.
+/// A targeted attack is a full training run in which the attacker makes some nodes misbehave in consensus. The
+/// <em>target</em> is the group to which these nodes belong. The nodes that the attacker controls are called
+/// <em>taken</em>.
 /// </remarks>
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
@@ -47,7 +47,6 @@ internal sealed class StressPlan(ResolvedScenario scenario)
             Axis maliciousDevices = new(MaliciousDevices, ToSingletonLists(_stress.MaliciousDevices));
             return
             [
-                // A shard trial uses one shard drawn at random. A GMUC trial puts all MEC nodes in one committee.
                 .. PlanTrials(TrialCommittees.Shard, misbehaviours, byzantine),
                 .. PlanTrials(TrialCommittees.Gmuc, misbehaviours, byzantine),
 
@@ -72,7 +71,6 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     }
 
     /// <summary>Plans a single run per point, because that run performs all trials of the point.</summary>
-    /// <remarks>Setting <c>Trials</c> makes a run execute consensus trials instead of a scheme.</remarks>
     private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
         new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Create(committee, point.Settings) }
             .PlanRuns();
@@ -92,7 +90,6 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     {
         ImmutableArray<string> nodes = [.. malfunctioning.Select(Format)];
 
-        // The axes set the attack keys, but Column shows their values under the names of the stress section.
         return new Study(
             scenario,
             [
@@ -118,7 +115,6 @@ internal sealed class StressPlan(ResolvedScenario scenario)
                 new(Misbehaviours, ToSingletonLists([misbehaviour])),
                 new(Targets, ToSingletonLists([FaultKeys.Word(target)])),
 
-                // One axis changes three keys together; the plus signs separate the keys, and their values.
                 new(
                     "faults+attacks.malfunctioning-mec-nodes+attacks.malicious-fraction",
                     [.. _stress.Taken.Select(taken => FormatAttack(target, misbehaviour, taken))])
@@ -142,7 +138,6 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
 
-        // The stress section names a misbehaviour by its verb, while a fault list uses its catalogue name.
         var kind = MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == misbehaviour).Name;
         var targetsDevices = target == FaultTarget.MaliciousDevices;
         var targetsMecNodes = target == FaultTarget.MalfunctioningMecNodes;

@@ -12,8 +12,7 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     public double Work => Size.Seconds;
 
     /// <summary>
-    /// The description of the consensus trials to execute instead of a scheme; null for an ordinary run. Each trial
-    /// simulates a single decision of a committee. The command <c>stress</c> uses them.
+    /// The description of the consensus trials to execute instead of a scheme; null for an ordinary run.
     /// </summary>
     public TrialPoint? Trials { get; init; }
 
@@ -29,7 +28,6 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 
 /// <summary>A full factorial experiment: a scenario run at every combination (point) of its axes' values.</summary>
 /// <remarks>A replication uses the same random numbers at every point, so that comparisons are paired.</remarks>
-/// <param name="Base">The scenario that all points share.</param>
 /// <param name="Axes">The axes; empty for a single point.</param>
 /// <param name="Replications">The number of runs per point, at least 1.</param>
 internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, int Replications)
@@ -109,7 +107,6 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(longestAxis.Source), Key: "", problem)]);
     }
 
-    /// <summary>Returns the variant at a point; null if no axis has variants as its values.</summary>
     private Variant? FindVariant(ImmutableArray<int> coordinates) =>
         Axes.Select((axis, i) => axis.FindVariant(axis.Values[coordinates[i]])).OfType<Variant>().FirstOrDefault();
 
@@ -120,11 +117,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     {
         var values = new List<ScenarioOverride>();
 
-        // Each pair holds an axis (First) and the index of the point's value on it.
         var axesWithoutVariants = Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty);
         foreach (var (axis, index) in axesWithoutVariants)
         {
-            // An axis may change several keys together. Each value of the axis then holds one value per key.
             var keyValues = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(keyValues, (key, value) => new ScenarioOverride(key, value, axis.Source)));
         }
@@ -149,8 +144,6 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
 
-        // The result column "scheme" normally names the scheme. For consensus trials it names the kind of committee.
-        // For a variant it holds the variant's id.
         var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
@@ -165,7 +158,6 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         List<SweptValue> swept = Purpose is null ? [] : [new SweptValue(RunPurpose.Column, Purpose.Label)];
         foreach (var (axis, index) in Axes.Zip(coordinates))
         {
-            // An axis may bring its own column name and values, to be shown in place of its keys.
             if (axis.Column is { } column)
             {
                 swept.Add(new SweptValue(column.Key, column.Values[index]));

@@ -26,7 +26,6 @@ internal sealed record TrialPoint(
         var stress = settings.Stress;
         var world = settings.World;
 
-        // The scenario names a misbehaviour by its verb, such as "equivocate", and gives the devices as a percentage.
         return new TrialPoint(
             committee,
             MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == stress.Misbehaviours[0]),
@@ -54,7 +53,6 @@ internal static class TrialCommittees
 /// <param name="seed">Seed of the experiment; trial i has the streams of replication i.</param>
 internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer, ulong seed)
 {
-    /// <summary>Whether the local chains use a committee protocol rather than mining.</summary>
     private readonly bool _hasLocalCommittees = ConsensusCatalog.Find(twoLayer.LocalConsensus).Committee is not null;
 
     /// <summary>Runs all trials of a point and counts their outcomes.</summary>
@@ -80,7 +78,6 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer
             Trials = point.Trials,
             NoProgress = outcomeCounts[(int)TrialEnd.NoProgress],
 
-            // Captured: the Byzantine members' value was decided. Diverged: correct members decided different values.
             Captured = outcomeCounts[(int)TrialEnd.Captured],
             Diverged = outcomeCounts[(int)TrialEnd.Diverged],
             Size = isSingleCommittee ? size : null,
@@ -114,8 +111,6 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer
     /// <summary>Runs one trial. For an episode, returns the worst outcome of its committees.</summary>
     private TrialEnd RunTrial(CommitteeTrials trials, TrialPoint point, RandomStreams streams)
     {
-        // The draw picks the shard's MEC nodes, the Byzantine MEC nodes and the malicious devices at random. OfMecNodes
-        // and OfCell each simulate one decision: of some MEC nodes, or of a cell's local chain.
         var draw = new TrialDraw(options, streams);
         bool IsByzantine(int mec) => draw.IsByzantineMec(mec, point.ByzantineMecNodes);
         if (point.Committee == TrialCommittees.Gmuc)

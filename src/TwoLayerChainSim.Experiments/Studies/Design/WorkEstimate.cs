@@ -57,7 +57,6 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             world.Learning.SamplesPerDevice);
         double episodes = scenario.Settings.Episodes;
 
-        // Per episode, count the events of consensus and those of the rest of the scheme.
         CommitteeGroup[] committeeGroups =
             [.. scheme.Committees.SelectMany(kind => CommitteeGroup.List(scenario, plan, kind))];
         var consensusEvents = committeeGroups.Sum(group => EstimateCommitteeEvents(scenario, group));
@@ -82,9 +81,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             : estimate with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
     }
 
-    /// <summary>
-    /// Estimates all consensus trials of a point of the command <c>stress</c>. A trial is one decision.
-    /// </summary>
+    /// <summary>Estimates all consensus trials of a point of the command <c>stress</c>.</summary>
     public static WorkEstimate EstimateTrials(ResolvedScenario scenario, TrialPoint point)
     {
         var world = scenario.Settings.World;
@@ -115,7 +112,6 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         };
     }
 
-    /// <summary>Estimates the events of a group of committees in an episode.</summary>
     private static double EstimateCommitteeEvents(ResolvedScenario scenario, CommitteeGroup group)
     {
         var committee = group.Kind;
@@ -126,7 +122,6 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var perDirectMessage = committee.Layer == ChainLayers.Global ? EventsPerMessage : EventsPerLocalMessage;
         var perMessage = isRelayedPerReceiver ? EventsPerRelayedMessage : perDirectMessage;
 
-        // committee.Consensus is the scenario key that names the protocol.
         return group.Count * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, group.Members);
     }
 

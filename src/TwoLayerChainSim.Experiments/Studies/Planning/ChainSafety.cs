@@ -4,17 +4,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// The fault tolerance of the global chains (shards) of one configuration that the command <c>plan</c> considers.
-/// </summary>
+/// <summary>The fault tolerance of the global chains (shards) of one configuration.</summary>
 /// <param name="Members">
 /// The number of MEC nodes of each chain. If chains have members in common, only the smallest chain is listed.
 /// </param>
 /// <param name="Outages">The number of members that the smallest chain can lose.</param>
 /// <param name="Byzantine">The number of Byzantine members that the smallest chain tolerates.</param>
 /// <param name="Risks">
-/// For a few numbers of randomly placed Byzantine MEC nodes, the probability that some chain is captured, that is, has
-/// more Byzantine members than it tolerates.
+/// For a few numbers of randomly placed Byzantine MEC nodes, the probability that some chain is captured.
 /// </param>
 internal sealed record ChainSafety(
     ImmutableArray<int> Members, int Outages, int Byzantine, ImmutableArray<(int Nodes, double Probability)> Risks)
@@ -25,8 +22,7 @@ internal sealed record ChainSafety(
     {
         var world = scenario.Settings.World;
 
-        // Find the protocol with which the MEC nodes agree on the global chain. A relayed committee is left out,
-        // because MEC nodes only forward its messages. committee.Consensus is the scenario key that names the protocol.
+        // A relayed committee is left out, because MEC nodes only forward its messages.
         var entry = SchemeCatalog.Find(scenario.Settings.Scheme).Committees
             .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
             .Select(committee => ConsensusCatalog.Find(scenario[committee.Consensus].Value.Text))
@@ -42,15 +38,13 @@ internal sealed record ChainSafety(
         var doChainsOverlap = members.Sum() > world.MecNodes;
         members = doChainsOverlap ? [members.Min()] : members;
 
-        // protocol.Faults is the f of a committee, and also the number of outages that it survives. A protocol for
-        // crash faults tolerates no Byzantine member.
+        // A protocol for crash faults tolerates no Byzantine member.
         int CountTolerated(int size) => entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(size) : 0;
         var tolerated = CountTolerated(members.Min());
         var committees = members.Select(size => (protocol.Voters(size), CountTolerated(size)));
 
         // Compute the risk for three numbers of Byzantine MEC nodes: the number that the user gave, the minimum that
-        // can capture a chain, and the maximum that a single chain of all nodes would tolerate. SomeHasMore is the
-        // probability that some committee draws more Byzantine voters than it tolerates.
+        // can capture a chain, and the maximum that a single chain of all nodes would tolerate.
         int[] attackers = [scenario.Settings.Plan.ByzantineMecNodes, tolerated + 1, BftQuorum.Faults(world.MecNodes)];
         var risks = attackers.Where(nodes => nodes > tolerated && nodes <= world.MecNodes).Distinct().Order()
             .Select(nodes => (nodes, HypergeometricLaw.SomeHasMore(world.MecNodes, nodes, committees)));

@@ -9,11 +9,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// The levers of an operator's question: the changes that may meet a missed deadline (remedies), and the ways in which
 /// a system that meets its deadline may grow (headroom).
 /// </summary>
-/// <remarks>
-/// A lever is something that the operator can change. Its steps are the values to try, ordered from the slowest
-/// episodes to the fastest.
-/// </remarks>
-/// <param name="scenario">The scenario of the configuration to change.</param>
 internal sealed class LeverCatalog(ResolvedScenario scenario)
 {
     private const string CompressionName = "compression";
@@ -131,8 +126,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
 
     private PlanLever CreateFasterBackhaul()
     {
-        // In a network file, backbone.rate applies only to the unrated links, which have no rate of their own. The
-        // count is null if the scenario has no file with links.
+        // In a network file, backbone.rate applies only to the unrated links, which have no rate of their own.
         var unratedLinks = BackboneFile.CountUnratedLinks(scenario);
         if (unratedLinks == 0)
         {
@@ -161,7 +155,6 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         return new PlanLever("spectrum", [.. steps]) { AffectsLearning = false };
     }
 
-    /// <summary>Creates the lever that ignores the updates that arrive after a fixed time.</summary>
     private PlanLever CreateCutOff()
     {
         var deadline = scenario.Settings.Plan.Deadline.TotalSeconds;
@@ -170,7 +163,6 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         return new PlanLever("cut-off", [.. steps]) { MinUpdateShare = MinTimelyShare };
     }
 
-    /// <summary>Creates the lever that stops waiting when a share of the updates has arrived.</summary>
     private PlanLever CreateFastestShare()
     {
         var steps = AwaitedShares.Where(share => share < _world.Collection.Share).Select(share =>
@@ -178,7 +170,6 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         return new PlanLever("fastest-share", [.. steps]);
     }
 
-    /// <summary>Creates the lever that draws a random share of the devices for each episode.</summary>
     private PlanLever CreateSampling()
     {
         // Shares that round up to the same number of devices in an average cell would give the same runs. The current

@@ -2,10 +2,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>The search for the first step of a <see cref="PlanLever"/> that meets an operator's deadline.</summary>
 /// <remarks>
-/// A lever is something that an operator can change, and a step is one of its values. The steps are ordered from slow
-/// to fast episodes. The search first estimates the step with a few screening runs. They repeat the replications that
-/// were the slowest without any change: equal replications share their random draws, so these are likely to be slow
-/// again. The estimate is then confirmed on new replications, which makes the confirmation independent of it.
+/// The steps are ordered from slow to fast episodes. The search first estimates the step with a few screening runs.
+/// They repeat the replications that were the slowest without any change: equal replications share their random draws,
+/// so these are likely to be slow again. The estimate is then confirmed on new replications, which makes the
+/// confirmation independent of it.
 /// </remarks>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="baseline">The runs without any change.</param>
@@ -18,7 +18,6 @@ internal sealed class LeverSearch(
     IReadOnlyCollection<PlanSample> baseline,
     Func<PlanVariation, int, IEnumerable<PlanSample>> runs)
 {
-    /// <summary>The number of runs on which an estimate rests.</summary>
     private const int ScreeningRuns = 8;
 
     /// <summary>The factor by which an estimate leaves room for slower runs than those that it has seen.</summary>
@@ -132,7 +131,6 @@ internal sealed class LeverSearch(
         return (null, [.. samples]);
     }
 
-    /// <summary>Enumerates the runs of a step in the slowest replications of the baseline.</summary>
     private IEnumerable<PlanSample> Screen(PlanVariation step) =>
         _slowestReplications.SelectMany(replication => runs(step, replication).Take(1));
 

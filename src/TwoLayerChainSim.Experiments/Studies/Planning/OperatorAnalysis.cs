@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
 /// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>. They simulate the failure of
-/// sites (an outage) and change the assumptions. Then they find changes that meet a missed deadline (remedies), or the
-/// room to grow within a deadline that is met (headroom).
+/// sites and change the assumptions. Then they find changes that meet a missed deadline, or the room to grow within a
+/// deadline that is met.
 /// </summary>
 /// <param name="runs">Enumerates the runs of a candidate with a change, from a given replication on.</param>
 internal sealed class OperatorAnalysis(
@@ -35,7 +35,6 @@ internal sealed class OperatorAnalysis(
 
         var chosen = state.Best ?? ChooseAmongFastest(ran);
 
-        // The changed runs start at replication 0, so that they can be paired with the runs of the search.
         var sensitivity = new PlanSensitivity(
             study.Scenario, _deadline, chosen, (candidate, variation) => runs(candidate, variation, 0));
         var outage = state.Best is null ? null : sensitivity.Outage();

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// asks for the cheapest configuration in which so many devices, on so many sites, finish an episode within the
 /// deadline.
 /// </summary>
-/// <remarks>A site is a MEC node. Keys that the user has not set get assumed values.</remarks>
+/// <remarks>Keys that the user has not set get assumed values.</remarks>
 internal static class OperatorQuestion
 {
     private const string NodesKey = "network.mec-nodes";
@@ -18,7 +18,6 @@ internal static class OperatorQuestion
     private const string AssumedOrigin = "assumed by plan";
     private const string ParametersKey = "learning.parameters";
 
-    /// <summary>The quantity that the deadline limits: the 95th percentile of the duration of episodes.</summary>
     private const string DeadlineQuantity = "delay p95";
 
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
@@ -37,7 +36,6 @@ internal static class OperatorQuestion
     private static readonly string[] ModelKeys =
         ["environment", "learning.model", "learning.hidden-units", "learning.program"];
 
-    /// <summary>The values assumed for every question.</summary>
     private static readonly (string Key, string Value)[] CommonAssumptions =
     [
         ("environment", EnvironmentCatalog.Metro.Name), ("learning.mode", "timing-only"),
@@ -86,7 +84,6 @@ internal static class OperatorQuestion
         var sites = CountSites(scenario);
         Validate(scenario, sites);
 
-        // Spread the devices evenly over the tasks and their cells, rounding up.
         var tasks = Math.Max(1, world.Load.Tasks);
         var cellsPerTask = tasks > 1 && IsWritten(scenario, "load.task-cells") ? world.Load.TaskCells : sites;
         var devicesPerCell = ((plan.Devices - 1) / (tasks * cellsPerTask)) + 1;
@@ -95,7 +92,6 @@ internal static class OperatorQuestion
         var minShardSize = Math.Max(MinSites, (3 * plan.Outages) + 1);
         var shards = ShardCounts.Where(count => count == 1 || sites / count >= minShardSize);
 
-        // The deadline becomes the first target and replaces any other on that quantity.
         var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal))
             .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}");
         List<ScenarioOverride> values =

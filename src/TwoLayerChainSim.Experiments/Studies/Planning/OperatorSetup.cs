@@ -59,7 +59,6 @@ internal static class OperatorSetup
     /// <summary>Says where the cells of a network file with links lie; nothing for other scenarios.</summary>
     private static IEnumerable<string> DescribeCells(ResolvedScenario scenario)
     {
-        // The count is null unless backbone.file is a network with links.
         if (BackboneFile.CountUnratedLinks(scenario) is not null)
         {
             var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
@@ -79,7 +78,6 @@ internal static class OperatorSetup
 
         var file = Path.GetFileName(world.BackboneFile);
 
-        // An unrated link has no rate in the file. The count is null if the file lists only sites, without links.
         return BackboneFile.CountUnratedLinks(scenario) is { } unratedLinks
             ? DescribeNetwork(scenario, file, unratedLinks)
             : $"{uniformLinks} between the sites of {file}";

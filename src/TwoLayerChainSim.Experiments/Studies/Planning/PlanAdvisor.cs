@@ -22,10 +22,6 @@ internal sealed record PlanAdvice
 }
 
 /// <summary>Finds the changes that would meet a missed deadline, or the headroom of a deadline that is met.</summary>
-/// <remarks>
-/// A lever is something that an operator can change, such as the size of the model. A remedy is a value of a lever
-/// that meets the deadline. Headroom is how far the model or the number of devices can grow within the deadline.
-/// </remarks>
 /// <param name="scenario">The scenario of the candidate that the advice is about.</param>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="runs">Enumerates the runs of that candidate with a change, from a given replication on.</param>

@@ -4,8 +4,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// The outcome for one candidate in the search for the cheapest configuration that meets all targets. A target is a
-/// requirement of the user, such as a limit on the delay.
+/// The outcome for one candidate in the search for the cheapest configuration that meets all targets.
 /// </summary>
 internal enum PlanVerdict
 {
@@ -80,8 +79,7 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     public Trial? Trial { get; init; }
 
     /// <summary>
-    /// The probability that 1, 2, ... Byzantine MEC nodes capture a chain, that is, exceed the number that it
-    /// tolerates; empty without shared chains.
+    /// The probability that 1, 2, ... Byzantine MEC nodes capture a chain; empty without shared chains.
     /// </summary>
     public ImmutableArray<double> Captures { get; init; } = [];
 
@@ -98,7 +96,6 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     {
         get
         {
-            // A run's Busy array holds one utilisation for each kind of station.
             double MeanUtilisation(StationKind kind) => Samples.Average(run => run.Busy[(int)kind]);
             return Samples.Any(run => !run.Busy.IsEmpty)
                 ? Enum.GetValues<StationKind>().Select(kind => (Kind: kind, Share: MeanUtilisation(kind)))
@@ -146,8 +143,6 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
             return Overloaded;
         }
 
-        // Each run gets a score of at most 1 for each target; higher is better. Each element of Bets tests the scores
-        // of one target, and its Mean is their mean. Worst is the index of the most clearly missed target.
         // A mean score of 0 or less is a miss by far: for example, the mean delay is at least twice its limit.
         var isFarFromTarget = Trial!.Bets[Trial.Worst].Mean <= 0;
         return isFarFromTarget ? Impossible : null;

@@ -1,12 +1,9 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// A forecast of the runs and the time that the command <c>plan</c> needs to find the cheapest candidate configuration
-/// that meets its targets.
-/// </summary>
+/// <summary>A forecast of the runs and the time that the command <c>plan</c> needs.</summary>
 /// <remarks>
-/// A score says how well one run meets one target. The forecast performs the <see cref="PlanSearch"/> without
-/// simulating: it repeats the scores seen so far in place of future runs, and counts the runs that the search requests.
+/// The forecast performs the <see cref="PlanSearch"/> without simulating: it repeats the scores seen so far in place of
+/// future runs, and counts the runs that the search requests.
 /// </remarks>
 /// <param name="work">The estimated seconds per run of each candidate; measured times rescale them.</param>
 /// <param name="budget">The maximum number of runs of the search.</param>
@@ -53,11 +50,9 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
     {
         var counts = new int[work.Length];
 
-        // A target's Demand is the mean score that it requires, with a margin for the statistical test.
         var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
         search.Run();
 
-        // Top up each candidate to RunsToShow, as far as the budget allows.
         for (var k = 0; k < counts.Length; k++)
         {
             counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));

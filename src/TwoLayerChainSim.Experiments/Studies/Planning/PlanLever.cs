@@ -1,8 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// Something that an operator can change to meet a deadline, such as the size of the model, with the values to try.
-/// </summary>
+/// <summary>A lever, such as the size of the model, with the values to try.</summary>
 /// <param name="Name">The identifier in tables, such as <c>compression</c>.</param>
 /// <param name="Steps">The values as changes to the scenario, from the slowest episodes to the fastest.</param>
 internal sealed record PlanLever(string Name, ImmutableArray<PlanVariation> Steps)

@@ -3,9 +3,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// The results of one run on which the command <c>plan</c> evaluates its targets, such as a limit on delay.
-/// </summary>
+/// <summary>The results of one run on which the command <c>plan</c> evaluates its targets.</summary>
 /// <param name="Delays">
 /// The durations of the episodes in seconds. If tasks share MEC nodes, the episodes of the warm-up are left out.
 /// </param>
@@ -64,7 +62,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         Measurement[] accuracy =
             lastEpisodes.Average(report => report.Accuracy) is { } mean ? [new(Metrics.Accuracy, mean)] : [];
 
-        // A metric's Of reads its value from an episode's report. Aggregated is the number of updates in the model.
         Measurement[] ofEpisodes =
         [
             .. accuracy,
@@ -74,7 +71,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         Measurement[] ofRun;
         IEnumerable<double> delays;
 
-        // A run has a load report, with its own delays and throughput, only if its tasks share MEC nodes.
         if (run.Load is { } load)
         {
             ofRun = [.. Measurement.Collect(LoadMetrics.All.Union(asked), load)];

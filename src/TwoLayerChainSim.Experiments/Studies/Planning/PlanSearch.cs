@@ -1,8 +1,8 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// A requirement on the mean score of a candidate configuration's runs. A score, at most 1, says how well one run meets
-/// one target, such as the share of episodes within a deadline.
+/// A requirement on the mean score of a candidate's runs. A score, at most 1, says how well one run meets one target,
+/// such as the share of episodes within a deadline.
 /// </summary>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
 /// <param name="Slack">The margin by which the mean must differ from the minimum for a verdict.</param>
@@ -12,8 +12,8 @@ internal readonly record struct Demand(double Least, double Slack);
 /// <remarks>
 /// The search first guesses the answer as if more expensive were always better. The guess only determines the order of
 /// the tests and each candidate's share of the error probability. The answer must then pass its own
-/// <see cref="Trial"/>, a sequential statistical test, and every cheaper candidate must fail one. The result thus does
-/// not rely on that assumption, which matters because delay is not monotone in the number of shards.
+/// <see cref="Trial"/>, and every cheaper candidate must fail one. The result thus does not rely on that assumption,
+/// which matters because delay is not monotone in the number of shards.
 /// </remarks>
 /// <param name="count">The number of candidates, at least 1. They are indexed from the cheapest.</param>
 /// <param name="runs">
@@ -26,7 +26,6 @@ internal sealed class PlanSearch(
     int count, ImmutableArray<Demand> demands, Func<int, int, IEnumerable<ImmutableArray<double>>> runs, int budget,
     double error = 0.05)
 {
-    /// <summary>The number of runs that a candidate gets at a time.</summary>
     private const int Batch = 20;
 
     /// <summary>The number of runs that a trial must have before the search may skip it as too close to call.</summary>
@@ -70,7 +69,7 @@ internal sealed class PlanSearch(
                 (contender, step) = Advance(contender, step);
             }
 
-            // Try to reject the cheaper candidates. HasFailed marks a trial that can get no more runs, not a rejection.
+            // HasFailed marks a trial that can get no more runs, not a rejection.
             var isSeekingOver = Best is not null || contender == count;
             int[] open = [.. ListUndecidedBelow(Best ?? contender).Where(k => !_trials[k].HasFailed)];
             if (open.Length == 0 && isSeekingOver)

@@ -2,15 +2,12 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// The effect of one changed assumption on the result of the command <c>plan</c>, which recommends the cheapest
-/// candidate configuration that meets a deadline.
-/// </summary>
+/// <summary>The effect of one changed assumption on the result of the command <c>plan</c>.</summary>
 /// <param name="Seconds">The estimated delay of the recommended candidate after the change.</param>
 /// <param name="Choice">The cheapest candidate that then meets the deadline; null if none does.</param>
 internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice);
 
-/// <summary>The effect of failed sites (MEC nodes) on the recommended candidate.</summary>
+/// <summary>The effect of failed sites on the recommended candidate.</summary>
 /// <param name="Seconds">The delay, at the deadline's quantile, with the failed sites.</param>
 /// <param name="Samples">The runs with the failed sites.</param>
 /// <param name="LostShare">The share of the updates that no longer reach the global model.</param>

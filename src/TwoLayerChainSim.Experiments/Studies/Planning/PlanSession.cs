@@ -13,7 +13,6 @@ internal sealed class PlanSession
     /// </summary>
     private const int FirstLook = 16;
 
-    /// <summary>The maximum number of timed runs per candidate in <see cref="Estimate"/>.</summary>
     private const int MaximumTimingRounds = 20;
 
     private readonly PlanStudy _study;
@@ -121,7 +120,6 @@ internal sealed class PlanSession
             }
         }
 
-        // Enumerates the runs of candidate k, starting at the replication "first".
         IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.EnumerateFrom(k, first).Select(run =>
         {
             _forecast.Add(k, run);

@@ -1,11 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// A snapshot of the results of the command <c>plan</c>, which searches for the cheapest candidate configuration that
-/// meets all targets.
-/// </summary>
+/// <summary>A snapshot of the results of the command <c>plan</c>.</summary>
 /// <param name="Candidates">The candidates, the cheapest first.</param>
-/// <param name="Runs">The number of runs used so far.</param>
 internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int Runs)
 {
     /// <summary>

@@ -22,7 +22,6 @@ internal sealed class PlanStudy
 
     private readonly PlanSettings _settings;
 
-    /// <summary>The price per unit of each priced key, such as the price of one MEC node.</summary>
     private readonly ImmutableArray<(string Key, double Each)> _prices;
 
     /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
@@ -104,7 +103,6 @@ internal sealed class PlanStudy
                     + "backbone.port=shared gives it one.";
             }
 
-            // A plan that is given only as devices, sites and a deadline assumes many settings, so list them.
             if (OperatorQuestion.IsAsked(Scenario))
             {
                 yield return OperatorSetup.Describe(Scenario);
@@ -153,7 +151,6 @@ internal sealed class PlanStudy
     public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
-    /// <summary>Creates a candidate. It is left out if its chains are unsafe or far too slow.</summary>
     private PlanCandidate CreateCandidate(PlannedRun point)
     {
         var factory = Prepared.Factories[point.Scenario];

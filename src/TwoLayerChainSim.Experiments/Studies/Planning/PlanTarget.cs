@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>
-/// A target, such as <c>delay p95 &lt;= 5 s</c>, that the command <c>plan</c> requires of a candidate configuration.
+/// A target, such as <c>delay p95 &lt;= 5 s</c>, that the command <c>plan</c> requires of a candidate.
 /// </summary>
 /// <remarks>
 /// Each run gets a score, and the target is met if the mean score is high enough, so that one statistical test serves
@@ -126,7 +126,6 @@ internal sealed partial record PlanTarget(
         };
     }
 
-    /// <summary>Parses the number of a matched target; null unless it is positive.</summary>
     private static double? ParseNumber(Match match) =>
         CsvNumbers.TryParse(match.Groups["number"].Value) is > 0 and var number ? number : null;
 

@@ -32,7 +32,6 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     {
         foreach (var assumption in AssumptionCatalog.All.Where(one => one.SlowerWhen != SlowerWhen.Unknown))
         {
-            // Skip a value of 0, which no factor changes, and a setting that has no effect in this scenario.
             var current = assumption.GetNumber(scenario);
             if (current != 0 && assumption.ActsIn(scenario) && !IsGiven(assumption.Key, scenario))
             {

@@ -14,7 +14,6 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// <summary>The probability that <see cref="Interval"/> misses the true mean.</summary>
     private const double IntervalLevel = 0.05;
 
-    /// <summary>The precision to which the ends of that interval are computed.</summary>
     private const double IntervalTolerance = 1e-4;
 
     /// <summary>
@@ -23,11 +22,9 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// </summary>
     private static readonly ImmutableArray<double> Stakes = [.. Enumerable.Range(0, 6).Select(i => 0.999 / (1 << i))];
 
-    // The "above" bet wins on scores over _high, and the "below" bet on scores under _low.
     private readonly double _high = least + slack;
     private readonly double _low = least - slack;
 
-    // The accounts of the "above" bet and of the "below" bet, one for each stake.
     private readonly double[] _up = CreateInitialWealth();
     private readonly double[] _down = CreateInitialWealth();
     private double _sum;
@@ -135,6 +132,5 @@ internal sealed class SequentialMeanTest(double least, double slack)
         return Math.Log(2 / level) / ((stake * distance) - (stake * stake * secondMoment / 2));
     }
 
-    /// <summary>Splits the initial wealth of 1 over the <see cref="Stakes"/>.</summary>
     private static double[] CreateInitialWealth() => [1 / 2.0, 1 / 4.0, 1 / 8.0, 1 / 16.0, 1 / 32.0, 1 / 32.0];
 }

@@ -1,16 +1,11 @@
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
-/// <summary>
-/// The sequential test of whether one configuration (a candidate of the command <c>plan</c>) meets all targets, such as
-/// a limit on the delay.
-/// </summary>
+/// <summary>The sequential test of whether one candidate meets all targets.</summary>
 /// <remarks>
 /// Each run gets a score for each target. The candidate passes when every mean score is shown to be high enough, and
-/// fails when one is shown to be too low. Each target is tested by two imaginary bets on the scores. A bet's capital,
-/// its <em>wealth</em>, starts at 1. The upper wealth grows with evidence that the mean is high enough, and the lower
-/// wealth with evidence that it is not. A wrong bet reaches a wealth of 1/p with a probability of at most p.
+/// fails when one is shown to be too low.
 /// </remarks>
-/// <param name="bets">One test for each target. Each test holds both bets on that target.</param>
+/// <param name="bets">One test for each target.</param>
 /// <param name="level">The maximum probability of a false verdict.</param>
 internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double level)
 {
@@ -63,8 +58,8 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// </param>
     public double RunsToGo(bool isHopeful = true)
     {
-        // Forecast gives the total runs that one target needs, including those already made. One missed target is
-        // enough to fail, so the quickest counts. Passing needs all targets, so the slowest counts.
+        // One missed target is enough to fail, so the quickest counts. Passing needs all targets, so the slowest
+        // counts.
         var runsToFail = bets.Where(bet => !bet.LooksMet).Select(bet => bet.Forecast(level, isHopeful)).ToArray();
         var totalRuns = runsToFail.Length > 0 ? runsToFail.Min() : bets.Max(bet => bet.Forecast(level, isHopeful));
         return totalRuns - Runs;

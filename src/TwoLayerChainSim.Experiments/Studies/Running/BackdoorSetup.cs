@@ -4,9 +4,6 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The preparation of a scenario's images for the backdoor attack.</summary>
-/// <remarks>
-/// In this attack, malicious devices teach the model to assign a target class to every image that shows a trigger.
-/// </remarks>
 internal static class BackdoorSetup
 {
     private const string AttackKey = "attacks.label-attack";
@@ -14,8 +11,8 @@ internal static class BackdoorSetup
     private const string TargetKey = "attacks.target-to";
 
     /// <summary>
-    /// Returns the data extended by copies of the images that are stamped with the backdoor's trigger, a small pixel
-    /// pattern. Returns null if the scenario has no backdoor, or if a user's program ignores the simulator's images.
+    /// Returns the data extended by copies of the images that are stamped with the backdoor's trigger. Returns null if
+    /// the scenario has no backdoor, or if a user's program ignores the simulator's images.
     /// </summary>
     /// <exception cref="InputException">The trigger cannot be stamped on these data.</exception>
     public static BackdoorData? Prepare(ResolvedScenario scenario, DigitData data)
@@ -28,8 +25,6 @@ internal static class BackdoorSetup
 
         if (world.Learning.Data == ImageOrigin.Program)
         {
-            // The advice is for the author of a Python training program: set the attack to "none", and stamp the
-            // trigger in the program's training function, "train".
             throw CreateError(
                 AttackKey,
                 "found backdoor, but the simulator cannot stamp samples that only the program has (learning.data)",

@@ -3,17 +3,15 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The summary of the audits of all ledgers (blockchains) in the finished runs of a study.</summary>
+/// <summary>The summary of the audits of all ledgers in the finished runs of a study.</summary>
 /// <remarks>A ledger is safe if its replicas did not diverge, and live if it did not stop making progress.</remarks>
 /// <param name="expected">
 /// The audit results that the scenario accepts; null if the command reports the results without judging them.
 /// </param>
 internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, ImmutableArray<VerdictKind>? expected)
 {
-    /// <summary>The maximum number of failed ledgers that <c>DescribeEvidence</c> lists.</summary>
     private const int MaximumListedProblems = 5;
 
-    /// <summary>The number of consensus decisions in which a malicious coalition's proposal won.</summary>
     private readonly int _capturedDecisions = results.Sum(result => result.Captured);
 
     /// <summary>
@@ -26,9 +24,6 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>
     /// The report's one conclusion on the claim that every ledger is safe and live; empty if there are no ledgers.
     /// </summary>
-    /// <remarks>
-    /// This conclusion covers the whole study. A row's <c>Verdict</c> is the audit result of one ledger.
-    /// </remarks>
     public IReadOnlyList<Verdict> Verdicts
     {
         get
@@ -51,7 +46,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
 
     /// <summary>
     /// The table for text output. It lists each ledger that failed. It also lists each ledger that passed, but lost
-    /// submitted entries or had a stall. A stall is a period without progress.
+    /// submitted entries or had a stall.
     /// </summary>
     public ResultTable Failed => CreateTable(Rows.Select(row => row.Verdict).Where(
         verdict => verdict.Problem is not null || verdict.Stalls > 0 || verdict.EntriesLost > 0));
@@ -70,7 +65,6 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         ],
         verdicts.OrderBy(verdict => verdict.Chain, StringComparer.Ordinal));
 
-    /// <summary>Returns the sentence that supports the verdict.</summary>
     private string DescribeEvidence(LedgerRow[] problems)
     {
         var remarks = DescribeStallsAndCaptures();
@@ -91,7 +85,6 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         var expectation = AreAllExpected ? ", as the scenario expects" : string.Empty;
         var details = AreAllExpected && problems.All(IsOutvoted) ? DescribeOutvoted(problems) : ListProblems(problems);
 
-        // For example: "2 of 40 ledgers diverged, as the scenario expects: <details>; progress resumed after 1 stall".
         return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {failure}{expectation}: {details}{remarks}";
     }
 
@@ -112,12 +105,10 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             : $"{stalls}; captured by a coalition: {_capturedDecisions} of the decisions";
     }
 
-    /// <summary>Returns whether malicious devices kept a ledger's committee from deciding on its last block.</summary>
     private static bool IsOutvoted(LedgerRow problem) => problem.Verdict.Kind == VerdictKind.Outvoted;
 
     /// <summary>
-    /// Describes outvoted ledgers, whose last decision malicious devices blocked. Such ledgers are common under attack,
-    /// so the text names only their schemes.
+    /// Describes outvoted ledgers. Such ledgers are common under attack, so the text names only their schemes.
     /// </summary>
     private static string DescribeOutvoted(LedgerRow[] problems)
     {
@@ -125,7 +116,6 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         return $"malicious devices blocked the last decision in {string.Join(", ", schemes)} (see verdicts.csv)";
     }
 
-    /// <summary>Lists the first few failed ledgers, sorted by kind of failure and then by run.</summary>
     private static string ListProblems(LedgerRow[] problems)
     {
         // In a study that varies keys, each run is named with its values of those keys (Swept). Such names are long, so

@@ -23,7 +23,6 @@ internal static class Overload
     {
         var (linkUtilisation, link) = run.World.Backbone.BusiestWithLastingTraffic;
 
-        // The share of time that the busiest MEC node spends on checking background transactions.
         var checkUtilisation = run.World.LastingCheckerShare;
         if (checkUtilisation > 1 && checkUtilisation > linkUtilisation)
         {
@@ -43,8 +42,7 @@ internal static class Overload
             $"the links carry at most {GetCapacity(linkUtilisation):N0} transactions/s; "
             + $"the slowest is {link}");
 
-        // Returns the highest whole transaction rate that a resource sustains. Rounding to 6 decimals keeps
-        // floating-point error from turning 900 into 899.
+        // Rounding to 6 decimals keeps floating-point error from turning 900 into 899.
         double GetCapacity(double utilisation) =>
             Math.Floor(Math.Round(run.World.Options.Transactions.Rate / utilisation, 6));
     }

@@ -53,7 +53,6 @@ internal sealed record Preparation(
         RunFactory CreateFactory(ResolvedScenario point) =>
             new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, cache, programs);
 
-        // Creating a factory loads the backbone file, so an input error is reported under that key.
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
@@ -107,7 +106,6 @@ internal sealed record Preparation(
         factory.HeavyLoadWarning = Overload.FindHeavyLoadWarning(run);
     }
 
-    /// <summary>Runs a step without a result, and reports its input errors as errors of scenario keys.</summary>
     private static void AttributeErrors(ResolvedScenario scenario, Action step, params IEnumerable<string> keys)
     {
         bool RunStep()

@@ -114,7 +114,6 @@ internal sealed class RunBatch
 
         var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
 
-        // Load is null unless several tasks share the MEC nodes.
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         return ReplicationResult.Finished(
             planned.Key, [.. setUp, .. Measurement.Collect(reports), .. timesToAccuracy, .. loadMetrics]) with
@@ -168,9 +167,6 @@ internal sealed class RunBatch
             + $"{incentive.Reason}.";
     }
 
-    /// <summary>
-    /// Returns a remark if a mobility trace moved no device during the run; otherwise an empty string.
-    /// </summary>
     private static string DescribeMissingMovement(SimulatedWorld world)
     {
         var movement = world.Options.Movement;
@@ -194,7 +190,6 @@ internal sealed class RunBatch
         return FormattableString.Invariant($"No device moved in this run of {end:0} s: {firstMoveClause}.");
     }
 
-    /// <summary>Runs the consensus trials of one point of the command <c>stress</c>.</summary>
     private ReplicationResult RunTrials(PlannedRun planned, TrialPoint point, CancellationToken cancellation)
     {
         var workPerTrial = planned.Work / point.Trials;

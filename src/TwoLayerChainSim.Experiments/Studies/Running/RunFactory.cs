@@ -114,7 +114,6 @@ internal sealed class RunFactory(
         // are treated like faults: a run of only the setup and a scheme that ignores faults do not get them.
         if (episodes > 0 && !entry.IgnoresAttacks)
         {
-            // After returns the given built-in entries, here none, followed by the registered ones.
             foreach (var process in OwnEntries.After<IWorldProcess>())
             {
                 process.Start(world);
@@ -126,7 +125,6 @@ internal sealed class RunFactory(
         var isSetUpOnly = change is { Episodes: 0 };
         var trains = scenario.Trains && !isDataUnknown && !isSetUpOnly;
 
-        // The material is the model, each device's data, the training options and the aggregation rule.
         var material = trains ? CreateMaterial(world, threads) : null;
 
         var aggregation = material is null ? null : programs?.CreateAggregation(scenario, options, material.Data);
@@ -158,7 +156,6 @@ internal sealed class RunFactory(
             return CreateRealLearning(taskMaterial, world, threads);
         }
 
-        // Create the tasks, and one instance of the scheme for each.
         ImmutableArray<FederatedTask> tasks = [.. FederatedTask.CellsOfTasks(options).Select(
             (cells, index) => new FederatedTask(index, cells, CreateLearning(index))
             {
@@ -203,7 +200,6 @@ internal sealed class RunFactory(
         IncentiveCatalog.Entries.First(entry => entry.Name == scenario.Settings.Incentive)
             .Create(new(task, scenario.Settings.Incentives, world.Streams));
 
-    /// <summary>Creates learning that takes simulated time but trains no model.</summary>
     private TimedLearning CreateTimedLearning(SimulatedWorld world) => new(
         data is null ? _world.Learning.SizeOfModel() : _world.Learning.SizeOfModel(data.Train.FeatureCount),
         scenario.Settings.World.Learning.SamplesPerDevice,
@@ -229,7 +225,6 @@ internal sealed class RunFactory(
                 : null,
         };
 
-    /// <summary>Partitions the data, and collects the model, the training options and the aggregation rule.</summary>
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
@@ -261,7 +256,7 @@ internal sealed class RunFactory(
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
 
-        // A Sybil identity is a fake device. It trains on the samples of the real device that owns it.
+        // A Sybil identity trains on the samples of the real device that owns it.
         var shardByDevice = topology.Devices.ToDictionary(
             device => device.Id,
             device => CreateShard(world, device, partition.Devices[device.SybilOwner ?? device.Id], backdoor));
@@ -287,9 +282,8 @@ internal sealed class RunFactory(
     }
 
     /// <summary>
-    /// Poisons the samples on which a malicious MEC node trains its reference update, with which the quality check
-    /// compares the devices' updates. The node applies the label attack of the malicious devices, so that their updates
-    /// resemble the reference. Without such an attack it flips labels.
+    /// Poisons the samples on which a malicious MEC node trains its reference update. The node applies the label attack
+    /// of the malicious devices, so that their updates resemble the reference. Without such an attack it flips labels.
     /// </summary>
     private TrainingShard PoisonReference(
         SimulatedWorld world, int cell, ImmutableArray<int> samples, BackdoorData? backdoor)
@@ -311,8 +305,8 @@ internal sealed class RunFactory(
     }
 
     /// <summary>
-    /// Creates a device's shard of the training data (not a GMUC shard). A malicious device gets tampered labels or a
-    /// backdoor, unless a user's program loads its own data and would ignore them.
+    /// Creates a device's training shard. A malicious device gets tampered labels or a backdoor, unless a user's
+    /// program loads its own data and would ignore them.
     /// </summary>
     private TrainingShard CreateShard(
         SimulatedWorld world, Device device, ImmutableArray<int> samples, BackdoorData? backdoor)

@@ -54,7 +54,6 @@ public sealed record StudyPart(int Number, int Count)
     /// </remarks>
     internal ImmutableArray<PlannedRun> SelectRuns(IEnumerable<PlannedRun> runs)
     {
-        // The queue holds the part numbers, ordered by the estimated processor time assigned so far, then by number.
         var parts = new PriorityQueue<int, (double Work, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0.0, number))));
         var selected = ImmutableArray.CreateBuilder<PlannedRun>();

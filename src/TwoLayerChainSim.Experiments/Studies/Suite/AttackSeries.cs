@@ -6,11 +6,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Percent">The attackers' share of the devices or MEC nodes.</param>
 internal sealed record AttackStep(int Percent, PlannedRun Run);
 
-/// <summary>
-/// One field of the attack suite's chart (not a radio cell): a design on one kind of data under one attack. The suite
-/// tries a fixed list of attacks on each design.
-/// </summary>
-/// <param name="Design">The id of a scheme or variant.</param>
+/// <summary>One field of the attack suite's chart: a design on one kind of data under one attack.</summary>
 /// <param name="Partition">The division of the data among devices, as a word of <c>learning.partition</c>.</param>
 internal sealed record SuiteCase(string Design, string Partition, SuiteAttack Attack);
 

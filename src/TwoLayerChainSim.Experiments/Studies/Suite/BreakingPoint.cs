@@ -1,12 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>
-/// The smallest share of attackers that breaks a design, for one attack and one kind of data (a <c>SuiteCase</c>). The
-/// worst replication decides.
-/// </summary>
-/// <remarks>
-/// A design breaks if its model becomes inaccurate or backdoored, or its ledger stalls or becomes unsafe.
-/// </remarks>
+/// <summary>The breaking point of one <c>SuiteCase</c>. The worst replication decides.</summary>
 internal sealed class BreakingPoint(SuiteCase cell, ImmutableArray<SeriesResult> replications)
 {
     public SuiteCase Cell => cell;

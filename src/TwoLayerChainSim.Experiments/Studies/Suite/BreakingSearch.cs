@@ -7,10 +7,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// The result of the search in one series. It describes one run: the first in which the design is not known to hold, or
 /// the last run if the design holds in all of them.
 /// </summary>
-/// <remarks>
-/// A series is the runs of one design under one attack, with a growing share of attackers. Its baseline is the run
-/// without attackers. A design holds in a run unless it is inaccurate, backdoored, stalled or unsafe; then it breaks.
-/// </remarks>
 /// <param name="Percent">The share of attackers in that run; 0 if it is the baseline.</param>
 /// <param name="HeldPercent">The largest share up to which the design held; null if not even the baseline did.</param>
 internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, int Percent, int? HeldPercent)
@@ -27,7 +23,7 @@ internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, 
     public bool IsBroken => Outcome is not (AttackOutcome.Holds or AttackOutcome.Unknown);
 }
 
-/// <summary>The search for the smallest share of attackers that breaks a design.</summary>
+/// <summary>The search for the breaking point of a series.</summary>
 /// <remarks>
 /// It tries the shares in increasing order and stops at the first break. A bisection would need fewer runs, but more
 /// attackers do not always do more harm, so it could miss the smallest share. The search has no state of its own: it

@@ -5,9 +5,6 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>All runs that the attack suite may need. <see cref="BreakingSearch"/> chooses which are executed.</summary>
-/// <remarks>
-/// A series is one design under one attack with a growing share of attackers. Its baseline is the run without them.
-/// </remarks>
 internal sealed class SuitePlan
 {
     /// <summary>The result column for the name of the attack.</summary>
@@ -25,7 +22,6 @@ internal sealed class SuitePlan
 
     private readonly ResolvedScenario _scenario;
 
-    /// <summary>One axis for the schemes and, if there are any, one for the variants.</summary>
     private readonly Axis[] _designAxes;
 
     /// <exception cref="InputException">The scenario does not fit the suite, or a run is invalid.</exception>
@@ -103,7 +99,7 @@ internal sealed class SuitePlan
         // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
         var system = _scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
 
-        // A precondition is a setting that the attack needs. It is applied unless the user has changed its key.
+        // The precondition is applied unless the user has changed its key.
         if (attacks.Key is { } precondition
             && system[precondition.Key].Value.Yaml == ResolvedScenario.Default[precondition.Key].Value.Yaml)
         {
