@@ -28,10 +28,10 @@ internal static class SuiteChart
     /// <param name="data">The table of breaking points, which becomes the chart's CSV file.</param>
     public static Figure Build(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend, ResultTable data)
     {
-        var pointsByCell = points.ToDictionary(point => point.Cell);
+        var pointsByCase = points.ToDictionary(point => point.Case);
         MatrixRow BuildRow(string design, string partition)
         {
-            var cells = suite.Attacks.Select(attack => pointsByCell[new SuiteCase(design, partition, attack)]);
+            var cells = suite.Attacks.Select(attack => pointsByCase[new SuiteCase(design, partition, attack)]);
             return new MatrixRow(legend.Label(design), [.. cells.Select(BuildCell)]);
         }
 

@@ -43,10 +43,10 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
 
     /// <summary>Lists the results in which a design broke: smallest share first, then most severe outcome.</summary>
     private IEnumerable<BreakingPoint> ListBreaks(string design) => points
-        .Where(point => point.Cell.Design == design && point.Worst.IsBroken)
+        .Where(point => point.Case.Design == design && point.Worst.IsBroken)
         .OrderBy(point => point.Worst.Percent)
         .ThenByDescending(point => point.Worst.Outcome)
-        .ThenBy(point => suite.Attacks.IndexOf(point.Cell.Attack));
+        .ThenBy(point => suite.Attacks.IndexOf(point.Case.Attack));
 
     private BreakingPoint? FindWeakestPoint(string design) => ListBreaks(design).FirstOrDefault();
 
@@ -55,7 +55,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         GetPoints(design, attack).All(point => point.Worst.Outcome == AttackOutcome.Holds);
 
     private IEnumerable<BreakingPoint> GetPoints(string design, SuiteAttack attack) =>
-        points.Where(point => point.Cell.Design == design && point.Cell.Attack == attack);
+        points.Where(point => point.Case.Design == design && point.Case.Attack == attack);
 
     /// <summary>
     /// Names the weakest point of each design, the strongest design first. Designs with the same weakest point are
@@ -84,7 +84,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         var outcome = SuiteWords.GetName(worst.Outcome);
         return worst.Percent == 0
             ? $"{outcome} even without attackers"
-            : $"{outcome} at {worst.Percent} % attackers ({weakest.Cell.Attack.Label})";
+            : $"{outcome} at {worst.Percent} % attackers ({weakest.Case.Attack.Label})";
     }
 
     /// <summary>Returns the smallest share at which an attack breaks a design on any data; null if none does.</summary>
@@ -170,8 +170,8 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// <summary>Lists each attack with the smallest share at which it breaks a design on any data.</summary>
     private string ListBreakingPoints(string design)
     {
-        var breaks = ListBreaks(design).DistinctBy(point => point.Cell.Attack).Select(
-            point => $"{point.Cell.Attack.Label} {point.Worst.Percent} % ({SuiteWords.GetName(point.Worst.Outcome)})");
+        var breaks = ListBreaks(design).DistinctBy(point => point.Case.Attack).Select(
+            point => $"{point.Case.Attack.Label} {point.Worst.Percent} % ({SuiteWords.GetName(point.Worst.Outcome)})");
         var withstood = suite.Attacks.Where(attack => Withstands(design, attack)).Select(attack => attack.Label);
         return $"{legend.Label(design)} breaks under: {string.Join(", ", breaks.DefaultIfEmpty("none"))}. "
             + $"It withstands: {string.Join(", ", withstood.DefaultIfEmpty("none"))}.";
@@ -198,7 +198,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             "Worst and median attack; accuracy and delay without attack",
             [
                 new("Design", design => legend.Label(design)),
-                new("Attack", design => FindWeakestPoint(design)?.Cell.Attack.Label ?? "-"),
+                new("Attack", design => FindWeakestPoint(design)?.Case.Attack.Label ?? "-"),
                 new("At", design => FindWeakestPoint(design) is { } point ? $"{point.Worst.Percent} %" : "-"),
                 new("Median", design => FormatMedianBreak(design)),
                 new("Accuracy", design => FormatMean(design, baseline => baseline.Accuracy, digits: 2)),

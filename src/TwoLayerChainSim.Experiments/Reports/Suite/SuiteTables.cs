@@ -13,9 +13,9 @@ internal static class SuiteTables
         const string InThatRun = "in the run that broke, or else in the run with the most attackers";
         ImmutableArray<Column<BreakingPoint>> columns =
         [
-            new("scheme", "string", "the scheme or variant", point => point.Cell.Design),
-            new("partition", "string", "the division of the data among devices", point => point.Cell.Partition),
-            new("attack", "string", "the attack", point => point.Cell.Attack.Name),
+            new("scheme", "string", "the scheme or variant", point => point.Case.Design),
+            new("partition", "string", "the division of the data among devices", point => point.Case.Partition),
+            new("attack", "string", "the attack", point => point.Case.Attack.Name),
             new("breaks_at_percent", "integer", "smallest share of attackers that broke a replication; empty if none",
                 point => point.Worst.IsBroken ? point.Worst.Percent : ResultCell.Missing),
             new("outcome", "string", "holds, inaccurate, backdoored, stalled, unsafe, or unknown if a run failed",
@@ -77,8 +77,8 @@ internal sealed record DesignBaseline(string Design, string Partition, double? A
         // An attack's precondition also changes the attack-free run, so the baseline of such an attack is used only if
         // there is no other.
         .. from point in points
-           group point by (point.Cell.Design, point.Cell.Partition) into cells
-           let runs = cells.OrderBy(cell => cell.Cell.Attack.Precondition is not null).First().Replications
+           group point by (point.Case.Design, point.Case.Partition) into cells
+           let runs = cells.OrderBy(cell => cell.Case.Attack.Precondition is not null).First().Replications
            select new DesignBaseline(
                cells.Key.Design,
                cells.Key.Partition,

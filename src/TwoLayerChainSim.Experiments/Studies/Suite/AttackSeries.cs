@@ -13,7 +13,7 @@ internal sealed record SuiteCase(string Design, string Partition, SuiteAttack At
 /// <summary>The runs of one replication of a <c>SuiteCase</c>, with a growing share of attackers.</summary>
 /// <param name="Baseline">The run without attackers. Several attacks share it.</param>
 /// <param name="Steps">The runs under attack, the smallest share first.</param>
-internal sealed record AttackSeries(SuiteCase Cell, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
+internal sealed record AttackSeries(SuiteCase Case, PlannedRun Baseline, ImmutableArray<AttackStep> Steps)
 {
     /// <summary>
     /// All runs, in the order in which they are tried to find the smallest share that breaks the design.

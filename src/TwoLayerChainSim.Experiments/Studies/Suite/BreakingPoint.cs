@@ -1,9 +1,9 @@
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The breaking point of one <c>SuiteCase</c>. The worst replication decides.</summary>
-internal sealed class BreakingPoint(SuiteCase cell, ImmutableArray<SeriesResult> replications)
+internal sealed class BreakingPoint(SuiteCase suiteCase, ImmutableArray<SeriesResult> replications)
 {
-    public SuiteCase Cell => cell;
+    public SuiteCase Case => suiteCase;
 
     public ImmutableArray<SeriesResult> Replications => replications;
 
@@ -25,5 +25,5 @@ internal sealed class BreakingPoint(SuiteCase cell, ImmutableArray<SeriesResult>
 
     /// <summary>Returns one breaking point for each <c>SuiteCase</c> that occurs in the results.</summary>
     public static ImmutableArray<BreakingPoint> Collect(IEnumerable<SeriesResult> results) =>
-        [.. results.GroupBy(result => result.Series.Cell).Select(group => new BreakingPoint(group.Key, [.. group]))];
+        [.. results.GroupBy(result => result.Series.Case).Select(group => new BreakingPoint(group.Key, [.. group]))];
 }

@@ -116,9 +116,9 @@ internal sealed class SuitePlan
                 .ToArray();
             foreach (var (index, baseline) in baselines.Index())
             {
-                var cell = new SuiteCase(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
+                var suiteCase = new SuiteCase(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
                 var steps = runsByShare.Select(share => new AttackStep(share.Percent, share.Runs[index]));
-                yield return new AttackSeries(cell, baseline, [.. steps]);
+                yield return new AttackSeries(suiteCase, baseline, [.. steps]);
             }
         }
     }

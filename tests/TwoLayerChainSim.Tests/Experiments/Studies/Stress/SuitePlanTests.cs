@@ -32,7 +32,7 @@ public class SuitePlanTests
     {
         var suite = new SuitePlan(ReadSuite($"stress.attacks={AttackSuite.AllNames}", "stress.malicious-devices=[20]"));
 
-        var attacked = suite.Series.Where(series => series.Cell.Design == "flchain")
+        var attacked = suite.Series.Where(series => series.Case.Design == "flchain")
             .Select(series => series.Steps.Single().Run.Scenario.ConfigHash);
         Assert.Equal(AttackSuite.Attacks.Length, attacked.Distinct().Count());
     }
@@ -51,9 +51,9 @@ public class SuitePlanTests
             is { MaliciousFraction: 0, MaliciousMecNodes: 0, MalfunctioningMecNodes: 0 }));
         Assert.All(suite.Series, series => Assert.All(series.Runs, run =>
         {
-            Assert.Equal(series.Cell.Design, run.Key.Scheme);
-            Assert.Equal(series.Cell.Partition, run.Scenario["learning.partition"].Value.Text);
-            var expectedShare = series.Cell.Attack.Name == "arrive-first" ? 0.5 : 1;
+            Assert.Equal(series.Case.Design, run.Key.Scheme);
+            Assert.Equal(series.Case.Partition, run.Scenario["learning.partition"].Value.Text);
+            var expectedShare = series.Case.Attack.Name == "arrive-first" ? 0.5 : 1;
             Assert.Equal(expectedShare, run.Scenario.Settings.World.Collection.Share);
         }));
     }
