@@ -12,9 +12,7 @@ namespace TwoLayerChainSim.Papers;
 /// <param name="clock">The wall clock, for folder names and timing.json only.</param>
 public sealed class ReproductionRunner(TimeProvider clock)
 {
-    /// <summary>
-    /// Runs reproductions in parallel. Here a run is one reproduced figure with its result, not one simulation.
-    /// </summary>
+    /// <summary>Reproduces figures in parallel.</summary>
     /// <param name="reproductions">The reproductions to run, at least one.</param>
     /// <param name="cancellation">Stops new figures from starting; finished and running ones are kept.</param>
     /// <returns>The outcome for display, and the completed reproductions in the requested order.</returns>
@@ -104,7 +102,6 @@ public sealed class ReproductionRunner(TimeProvider clock)
             ToolVersion = ToolVersion.Text,
             Verdicts =
             [
-                // There is one verdict per claim and reading. A reading is one interpretation of the paper.
                 .. from run in runs
                    from row in run.Findings
                    select new Verdict(

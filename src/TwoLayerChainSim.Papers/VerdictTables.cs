@@ -3,10 +3,7 @@ using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Papers;
 
-/// <summary>
-/// Formats the verdicts on the papers' claims as tables and sentences. Each claim has one verdict per reading
-/// (interpretation) of its paper.
-/// </summary>
+/// <summary>Formats the verdicts on the papers' claims, one per reading, as tables and sentences.</summary>
 /// <remarks>The record is the list of verdicts in docs/reproduce.md.</remarks>
 internal static class VerdictTables
 {
@@ -19,8 +16,7 @@ internal static class VerdictTables
             "verdicts",
             "verdicts about the claims",
             [
-                // Each column has a name, a type, a description and a function that reads its value. "Exact play"
-                // means that each player of a game uses its true optimum instead of the paper's formula.
+                // In "exact play", each player of a game uses its true optimum instead of the paper's formula.
                 new("id", "string", "paper and figure", row => row.Id),
                 new("source", "string", "where the paper makes the claim, and the erratum that concerns it", row =>
                     row.Claim.Source),
@@ -35,7 +31,6 @@ internal static class VerdictTables
             from row in run.Findings
             select (run.Reproduction.Id, row.Claim, row.Finding)) with
         {
-            // The first five columns together identify a row.
             KeyColumns = 5,
         };
 

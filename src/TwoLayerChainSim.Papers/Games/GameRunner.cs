@@ -40,11 +40,7 @@ public sealed class GameRunner(TimeProvider clock)
     private static void Publish(ResultFolder folder, GameFile game, GameResult result)
     {
         folder.Write("results.csv", result.Table.ToCsv(), result.Table.Rows.Length);
-
-        // Each figure writes its drawing and its data, and returns a description of the data's columns.
         var tables = result.Figures.Select(figure => figure.WriteTo(folder)).ToArray();
-
-        // The data package is a JSON file with these descriptions. Plan.Scenario holds the name of the game.
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         var facts = new ExperimentFacts
         {
@@ -52,7 +48,6 @@ public sealed class GameRunner(TimeProvider clock)
             ToolVersion = ToolVersion.Text,
             Notes = [.. result.Findings],
         };
-        // Writes the manifest, which marks the folder as complete.
         folder.Finish(facts);
     }
 }

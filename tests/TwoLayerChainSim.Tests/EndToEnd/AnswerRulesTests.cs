@@ -164,6 +164,13 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         Assert.DoesNotContain("No guarantee", within, StringComparison.Ordinal);
     }
 
+    /// <summary>Three devices and their MEC node vote. Of 12 devices 3 collude: (3 × 9 + 1) / 220 = 13 %.</summary>
+    [Fact]
+    public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Contains(
+        "pbft among 4 validators tolerates f = 1, but 13 % of random committees have more attackers",
+        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25"),
+        StringComparison.Ordinal);
+
     [Theory]
     [InlineData(3, true)]
     [InlineData(2, false)]

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Tests.Cli;
 
@@ -156,6 +158,17 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
             "consensus.store", "--output", PathOf("out"));
 
         Assert.Contains(Environments, result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_added_size_of_a_comparison_is_no_difference_from_an_earlier_release()
+    {
+        var scenario = ScenarioReader.ReadText("network: {devices-per-mec: 7}", "s.yaml").Scenario!;
+        var today = Comparison.AddOwnSize(scenario).ToYaml();
+        var earlier = scenario.ToYaml().Replace($"revision {ModelRevision.Current}", "revision 2");
+
+        Assert.Contains("[2, 5, 7, 10,", today, StringComparison.Ordinal);
+        Assert.Empty(ResultBasis.DescribeDifferences(earlier, today));
     }
 
     [Fact]

@@ -140,7 +140,14 @@ internal static class ResultBasis
                 var isDefault = name.TrimStart().StartsWith('#') && (isInSection || ScenarioKeys.IsKey(leaf));
                 var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{leaf}" : isDefault ? leaf : name);
                 value = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.GetCurrentValue(key, value);
-                entries[key] = isDefault && marksDefaults ? $"{value} by default" : value;
+                entries[key] = isDefault switch
+                {
+                    true when marksDefaults => $"{value} by default",
+
+                    // Earlier releases did not add the scenario's own size, although the user wrote the same keys.
+                    true when key == "compare.delay-devices" => GetDefault(key),
+                    _ => value,
+                };
             }
         }
 

@@ -64,7 +64,7 @@ internal sealed class MapReport
                 : $"At {open} of {CellCount} points no winner is certain (95 %, all points together) "
                     + $"and ahead by more than {Ranking.DefaultMargin} %; they are blank.";
             var finding = new StudyFinding("certainty", open == 0 ? Importance.Detail : Importance.Caveat, certainty);
-            var answer = StudyAnswer.FromSentences(wins is [] ? [certainty] : wins);
+            var answer = new StudyAnswer(wins.FirstOrDefault(certainty)) { Explanation = [.. wins.Skip(1)] };
             return new ReportContent([Figure], answer.With(finding));
         }
     }

@@ -35,7 +35,7 @@ internal static class AnswerSection
         }
 
         var omitted = answer.Caveats.Count - StudyAnswer.MaxCaveats;
-        string[] notes = [.. omitted > 0 ? [$"Further caveats below: {omitted}."] : (string[])[], .. answer.Setup];
+        string[] notes = omitted > 0 ? [.. answer.Setup, $"Further caveats below: {omitted}."] : [.. answer.Setup];
         if (notes.Length > 0)
         {
             html.Add($"<p class=\"soft\">{string.Join(' ', notes)}</p>");

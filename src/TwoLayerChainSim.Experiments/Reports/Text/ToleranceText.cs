@@ -54,7 +54,9 @@ internal static class ToleranceText
 
         if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)
         {
-            var sample = (Math.Min(protocol.Voters(members), counts.Devices), byzantineBound);
+            var hasMecVote =
+                committee.Members.Contains(FaultTarget.MecNodes) && point.Settings.Schemes.TwoLayer.HasMecVotes;
+            var sample = (Math.Min(protocol.Voters(members) - (hasMecVote ? 1 : 0), counts.Devices), byzantineBound);
             var risk = HypergeometricLaw.SomeHasMore(counts.Devices, counts.MaliciousDevices, [sample]);
             if (risk >= NegligibleRisk)
             {
