@@ -31,7 +31,7 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
             "close", "--variant", "A:", "--variant", "B: backbone.delay-mean=2.5 t, backbone.delay-deviation=0 t",
             "--set", "compare.what-if={x: {backbone.rate: 2 Gbit/s}}");
 
-        Assert.Contains("depends on the seed", page, StringComparison.Ordinal);
+        Assert.Contains("may depend on the seed", page, StringComparison.Ordinal);
     }
 
     [Fact]
