@@ -74,6 +74,18 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         Assert.DoesNotContain("filter '", Ask(command, Trained, "compare.defence=own"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_settings_that_an_answer_names_remove_all_its_additions()
+    {
+        var yaml = Trained.Replace("compare: {", "compare: {edge: campus, partition: dirichlet, ");
+        var named = Regex.Matches(Ask(Compare, yaml), @"\(off with (\S+)\)");
+
+        var without = Ask(Compare, yaml, [.. named.Select(setting => setting.Groups[1].Value)]);
+
+        Assert.Equal(3, named.Count);
+        Assert.DoesNotContain("Added:", without, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(Compare)]
     [InlineData("compare --assumptions")]

@@ -49,7 +49,7 @@ internal static class SetupText
 
         if (ListSetBy("compare.edge", "environment") is [var moved, ..])
         {
-            clauses.Add($"the environment {moved.Settings.Environment} (off with compare.edge=none)");
+            clauses.Add($"the environment {moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
         clauses.AddRange(others);
