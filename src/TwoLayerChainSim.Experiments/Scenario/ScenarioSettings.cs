@@ -126,7 +126,6 @@ internal sealed record ScenarioSettings
             World = world with
             {
                 TimeUnit = unit,
-                IsMeasured = settings.Environment != EnvironmentCatalog.Feng2022.Name,
                 MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
                 Learning = world.Learning with { ProgramFacts = programFacts },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,

@@ -56,6 +56,9 @@ public sealed record SchemeEntry(
     /// </summary>
     public Func<EpisodePlan, double> Cost { get; init; } = EpisodeCost.Transfers;
 
+    /// <summary>Returns whom the scheme must trust; null if that is unknown, as for a user's scheme.</summary>
+    internal Func<WorldOptions, SchemeOptions, Trust?> Trust { get; init; } = (_, _) => null;
+
     /// <summary>The scheme's own metrics; null if it has only the common ones.</summary>
     public SchemeMetrics? Metrics { get; init; }
 }

@@ -22,6 +22,17 @@ internal static class EnvironmentCatalog
         new("d2d.delay-deviation", "5 ms", "Kutila; 5GAA 2019"),
     ];
 
+    /// <summary>The protocols of a real implementation, and the costs that the papers leave out.</summary>
+    private static readonly ImmutableArray<EnvironmentValue> Implementation =
+    [
+        new("consensus.early-broadcast", "true", "[P] no leader has to send every update again"),
+        new("two-layer.early-validation", "true", "[P] a phone need not wait for the slowest one"),
+        new("d2d.link-choice", "faster", "[P] a 1 MHz channel is slow for a large model"),
+        new("aggregation.failover", "true", "[P] all members hold the updates"),
+        new("network.overheads", "true", "[P] no design gets work for free"),
+        new("devices.power", "measured", "Google's power profile of the Pixel 3a, 2019"),
+    ];
+
     /// <summary>
     /// The values that do not depend on the location: phones, the model, signatures and block storage.
     /// </summary>
@@ -64,6 +75,7 @@ internal static class EnvironmentCatalog
         },
         new("devices.energy-coefficient", "0", "Selects the currents in Google's power profile of the Pixel 3a, 2019"),
         new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
+        .. Implementation,
     ];
 
     /// <summary>

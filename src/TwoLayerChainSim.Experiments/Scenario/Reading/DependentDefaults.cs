@@ -200,7 +200,8 @@ internal sealed class DependentDefaults
     /// </summary>
     private void FitIncentives(WorldOptions world)
     {
-        if (!world.IsMeasured && world.Devices.Speeds.IsEmpty && !ProcessorSpeeds.AreListed(world))
+        var isOfPaper = _scenario.Settings.Environment == EnvironmentCatalog.Feng2022.Name;
+        if (isOfPaper && world.Devices.Speeds.IsEmpty && !ProcessorSpeeds.AreListed(world))
         {
             return;
         }

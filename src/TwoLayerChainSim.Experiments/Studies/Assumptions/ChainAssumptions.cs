@@ -29,6 +29,7 @@ internal static class ChainAssumptions
         Scale("consensus.block-header", 0.01, 4, "from a bare header to one with many certificates"),
         Scale("consensus.vote-size", 0.25, 8, "from a compact encoding to votes with certificates"),
         Scale("consensus.signature-size", 0.75, 40, "from BLS to post-quantum signatures"),
+        Choose("consensus.early-broadcast", DesignChoice),
         Choose("consensus.fork-policy", DesignChoice),
         Scale("consensus.confirmations", 0, 6, "from no wait to the depth that Bitcoin users wait for"),
 
@@ -75,6 +76,7 @@ internal static class ChainAssumptions
                 ChooseProtocol("two-layer.lmuc-consensus"),
                 Choose("two-layer.lmuc-committee", "all devices or a small committee may vote", "all", "4"),
                 Scale("two-layer.lmuc-view-timeout", 0.3, 3, Tuning),
+                Choose("two-layer.early-validation", DesignChoice),
                 Choose("two-layer.vote-record", DesignChoice),
 
                 // "Both readings" are two interpretations of the two-layer paper (Feng et al. 2022).
@@ -100,12 +102,13 @@ internal static class ChainAssumptions
             // The value 0 Hz selects the mining rate with the shortest expected episode.
             Choose("blockfl.mining-rate", "the optimal rate or the paper's", "0 Hz", "0.1 Hz"),
             Scale("blockfl.wait", 0.1, 10, Tuning)),
+        .. RestrictToSchemes([BlockFlPow.Entry, BlockFlBft.Entry], Choose("blockfl.download", DesignChoice)),
         .. RestrictToSchemes(
             [BlockFlBft.Entry], ChooseProtocol("blockfl.consensus"), Choose("consensus.relay", DesignChoice)),
     ];
 
     private static IEnumerable<Assumption> FlChain => RestrictToSchemes(
-        [FlChainScheme.Entry],
+        [FlChainScheme.Entry, FlChainScheme.EdgeAveraging],
         ChooseProtocol("flchain.consensus"),
         Choose("flchain.transfer", "the papers differ"),
         Scale("flchain.block-timeout", 0.1, 2, Tuning),

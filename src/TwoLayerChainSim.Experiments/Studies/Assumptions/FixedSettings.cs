@@ -78,7 +78,8 @@ internal static class FixedSettings
             "movement.speed-spread", "movement.pause", "movement.memory", "reputation.kappa",
             "reputation.slot-interactions", "reputation.success-probability-min", "reputation.success-probability-max",
         ]),
-        ("changes energy, which is not ranked", ["devices.energy-coefficient"]),
+        ("changes whom a design must trust", ["aggregation.at-edge"]),
+        ("changes energy, which is not ranked", ["devices.energy-coefficient", "devices.power"]),
         ("defines the incentive mechanism under study",
         [
             "blade-fl.stake", "blade-fl.sample-cost", "blade-fl.block-reward", "blade-fl.deposit",

@@ -68,6 +68,7 @@ internal static class LearningAssumptions
         // The rule affects delay too. With a robust rule, two-layer relays every update instead of each cell's mean.
         Choose("aggregation.rule", "robust rules need every update", [.. MeanAndMedian]).WithAccuracy(),
         .. RestrictToAccuracy(
+            Choose("aggregation.failover", "a faulty server may or may not be replaced"),
             Choose("aggregation.mixing", "mixing helps robust rules on skewed data"),
             Scale("aggregation.assumed-malicious", 0.5, 1.5, "the share of attackers is unknown"),
             Choose("aggregation.reference-threshold", Tuning, "-0.2", "0.1"),

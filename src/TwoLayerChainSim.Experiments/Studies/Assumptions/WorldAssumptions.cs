@@ -20,6 +20,7 @@ internal static class WorldAssumptions
         Choose("network.placement", "devices may gather or spread over the cell"),
         Scale("network.hot-spot-radius", 0.4, 2, "from a building to a square"),
         Scale("network.hot-spot-distance-max", 0.5, 1.1, "the crowd may be near the mast or at the cell edge"),
+        Choose("network.overheads", "the papers count no time for them"),
         Choose("load.placement", "a task's cells need not be neighbours"),
     ];
 
@@ -72,6 +73,7 @@ internal static class WorldAssumptions
         [TwoLayerScheme.Entry, TwoLayerScheme.Capped],
         Choose("d2d.enabled", "few phones support device-to-device links"),
         Scale("d2d.range", 0.25, 2, "from indoors to line of sight"),
+        Choose("d2d.link-choice", "a phone may or may not estimate its links"),
         Choose("d2d.relays", "devices may relay for each other"),
         Scale("d2d.channels", 0.25, 2, "the operator decides how much spectrum D2D gets"),
         Scale("d2d.channel-bandwidth", 0.2, 10, "from a narrow sidelink channel to Wi-Fi Direct"),

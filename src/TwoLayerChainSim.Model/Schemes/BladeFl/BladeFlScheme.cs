@@ -21,6 +21,7 @@ public sealed class BladeFlScheme : IScheme
         Style = new(Label: "BLADE-FL", PlotStyle.Vermillion, Dash: "8 2 1.5 2", Marker.Diamond, IsOpen: true),
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         Metrics = BladeFlReport.Rows,
+        Trust = (_, _) => Trust.MiningMajority,
     };
 
     /// <summary>Simulation events needed to send one update from one peer to the next.</summary>

@@ -17,10 +17,18 @@ public sealed class BlockFlBft : IScheme
     public static SchemeEntry Entry { get; } = new(
         "blockfl-bft", "BlockFL on one chain: consensus of all devices, relayed by the MEC nodes",
         "Kim 2020 as compared in Feng 2022, Fig. 5b; [P] PBFT relayed by the MEC nodes",
-        context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)))
+        context => context.Tasks.Select(task => new BlockFlBft(context.World, task, context.Options.BlockFlConsensus)
+        {
+            Download = context.Options.BlockFl.Download,
+        }))
     {
         Style = new("BlockFL (BFT)", PlotStyle.Green, Dash: "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
         TrainsAll = true,
+
+        // A device that has not seen the updates cannot verify the model.
+        Trust = (_, schemes) => schemes.BlockFl.Download == BlockFlDownload.Model
+            ? Trust.EveryMecNode
+            : Trust.OfCommittees("devices", schemes.BlockFlConsensus),
         Committees =
         [
             new CommitteeOf(ChainLayers.Global, "blockfl.consensus", FaultTarget.Devices)
@@ -55,30 +63,46 @@ public sealed class BlockFlBft : IScheme
     /// <inheritdoc/>
     public IReadOnlyList<CertifiedChain> Chains => [_chain.Certified];
 
+    internal BlockFlDownload Download { get; init; }
+
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        var previousModel = Model;
+        var devicesAggregate = Download == BlockFlDownload.Updates;
         episode.ComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
-            cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, firstStage: Stage.CrossChain,
-            retryStage: Stage.Recovery));
+        if (devicesAggregate)
+        {
+            await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
+                cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, firstStage: Stage.CrossChain,
+                retryStage: Stage.Recovery));
+        }
         if (await Decide(episode, updates) is { } recorded)
         {
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
             // al. 2020, step 7). The result is the same, so only the cost of the devices' work is simulated.
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, recorded);
-            await episode.Processing.AggregateOnDevices(
-                _task.Cells.SelectMany(cell => episode.DevicesIn(cell)), recorded);
+            if (devicesAggregate)
+            {
+                await episode.Processing.AggregateOnDevices(
+                    _task.Cells.SelectMany(cell => episode.DevicesIn(cell)), recorded);
+            }
+
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
+        if (!devicesAggregate)
+        {
+            episode.Handovers.Rejoin();
+            await episode.DistributeRecorded(previousModel, episode.ModelBits);
+        }
     }
 
     /// <summary>Lets the devices agree on a block.</summary>

@@ -1,5 +1,15 @@
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
+/// <summary>The data from which a device of BlockFL gets the next global model.</summary>
+public enum BlockFlDownload
+{
+    [Choice("Every update; the device aggregates them itself", "Kim 2020, steps 6 and 7")]
+    Updates,
+
+    [Choice("The model that the MEC nodes have aggregated", "[P] as in the other schemes")]
+    Model,
+}
+
 /// <summary>The settings of BlockFL with proof of work (Kim et al. 2020). The miners are the MEC nodes.</summary>
 /// <remarks>An attempt is one pass of training, upload and mining; a fork starts another one.</remarks>
 public sealed record BlockFlOptions
@@ -17,6 +27,10 @@ public sealed record BlockFlOptions
         "One malicious miner's share of the hash power; its blocks omit honest updates, and on the longest "
         + "chain it mines in secret; 0 for no such miner", "Nakamoto 2008, Sec. 11", 0, 1)]
     public double AttackerShare { get; init; }
+
+    [Setting("What the devices of blockfl-pow and blockfl-bft download", "Kim 2020",
+        When = "scheme=blockfl-pow|blockfl-bft", Before = "updates", SinceRevision = 3)]
+    public BlockFlDownload Download { get; init; }
 
     /// <summary>Maximum number of attempts before an episode is given up. Default 10,000.</summary>
     public int AttemptsMax { get; init; } = 10_000;

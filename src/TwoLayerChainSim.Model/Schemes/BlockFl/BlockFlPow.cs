@@ -12,10 +12,6 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// A fork starts a new attempt, beginning with local training, unless the longest-chain rule is set. The paper's miners
 /// verify only the training time, not the quality of an update. Unlike in the paper, a device keeps its own MEC node as
 /// its miner instead of drawing one in every episode.
-/// <para>
-/// In a measured environment, the scheme uses the network and the miners' power as a real implementation would,
-/// instead of following the paper's model.
-/// </para>
 /// </remarks>
 public sealed class BlockFlPow : IScheme
 {
@@ -26,6 +22,7 @@ public sealed class BlockFlPow : IScheme
     {
         Style = new("BlockFL (PoW)", PlotStyle.Green, Dash: "6 2 1.5 2", Marker.Triangle, IsOpen: false),
         TrainsAll = true,
+        Trust = (_, _) => Trust.MiningMajority,
         Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
     };
 
@@ -60,6 +57,7 @@ public sealed class BlockFlPow : IScheme
         var previousModel = Model;
         var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
+        episode.Counts = episode.Counts with { Forks = outcome.Forks };
         if (outcome.Winner is { } miner && IsMalicious(miner))
         {
             // The malicious miner cannot forge signed updates, but it omits the honest ones.
@@ -74,7 +72,6 @@ public sealed class BlockFlPow : IScheme
 
         if (await _chain.AppendMined(episode, block, _chain.ListSubmitted(collected)) is not null)
         {
-            // Every device aggregates the updates of the block locally (Kim et al. 2020, step 7).
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
@@ -84,15 +81,26 @@ public sealed class BlockFlPow : IScheme
 
         // Attach the devices for the next episode, so that those that come back online also download the block.
         episode.Handovers.Rejoin();
+        await Download(episode, previousModel, collected);
+    }
+
+    /// <summary>Gives every device the new model.</summary>
+    private async Task Download(Episode episode, GlobalModel previousModel, LocalUpdate[] updates)
+    {
+        if (_options.Download == BlockFlDownload.Model)
+        {
+            await episode.DistributeRecorded(previousModel, _world.Options.Chain.BlockHeaderBits + episode.ModelBits);
+            return;
+        }
+
         await episode.DistributeRecorded(
-            previousModel, _world.Options.BlockBits(collected.Length, _task.Learning.ParameterCount));
-        await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), collected);
+            previousModel, _world.Options.BlockBits(updates.Length, _task.Learning.ParameterCount));
+        await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), updates);
 
         // The devices' aggregation is timed as part of the download. That is a second download if a MEC node corrupted
         // the first one, which shows as recovery time.
         var hadToRetry = episode.Clock.Parts().Recovery > SimDuration.Zero;
         episode.Clock.Finish(hadToRetry ? Stage.SecondDownload : Stage.Download);
-        episode.Counts = episode.Counts with { Forks = outcome.Forks };
     }
 
     /// <summary>Repeats training, upload and mining until a block wins or the miners give up.</summary>
@@ -122,8 +130,8 @@ public sealed class BlockFlPow : IScheme
             collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
             var miningStart = SimTime.Max(endOfWait, _world.Simulator.Now);
 
-            // In a measured environment, miners draw no power while they wait for late updates.
-            energyCountedFrom = _world.Options.IsMeasured ? miningStart : endOfWait;
+            // A real miner draws no power while it waits for late updates.
+            energyCountedFrom = _world.Options.Devices.Power == PowerModel.Measured ? miningStart : endOfWait;
             return [.. _task.Cells.Select(_ => miningStart)];
         }
 
@@ -171,11 +179,8 @@ public sealed class BlockFlPow : IScheme
         return meanRateHz * miners * share;
     }
 
-    /// <summary>
-    /// Returns the size of the block that a miner sends to the others. In a measured environment it holds only the
-    /// digests of the updates, which the miners have already exchanged.
-    /// </summary>
-    private static long GetMinedBits(WorldOptions world, int updateCount, int parameterCount) => world.IsMeasured
+    /// <summary>Returns the size of the block that a miner sends to the others.</summary>
+    private static long GetMinedBits(WorldOptions world, int updateCount, int parameterCount) => world.ProposesDigests
         ? world.Chain.BlockHeaderBits + ((long)updateCount * Transaction.RecordBits)
         : world.BlockBits(updateCount, parameterCount);
 
@@ -204,7 +209,7 @@ public sealed class BlockFlPow : IScheme
     }
 
     /// <summary>
-    /// Draws a block's delay between two miners. In a measured environment, copies queue at the port.
+    /// Draws a block's delay between two miners. If overheads count, copies queue at the port.
     /// </summary>
     private SimDuration SampleDelay(int finder, int receiver, long blockBits, RandomStream stream)
     {
@@ -212,7 +217,7 @@ public sealed class BlockFlPow : IScheme
         var backbone = _world.Options.Backbone;
 
         // The finder serves the miners in order, starting with its successor.
-        var earlierCopies = _world.Options.IsMeasured && backbone.Port == PortSharing.Shared
+        var earlierCopies = _world.Options.CountsOverheads && backbone.Port == PortSharing.Shared
             ? (receiver - finder - 1 + miners) % miners
             : 0;
         return SimDuration.FromSeconds(earlierCopies * blockBits / backbone.RateBitsPerSecond)

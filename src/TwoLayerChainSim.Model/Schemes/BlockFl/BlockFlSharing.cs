@@ -7,8 +7,7 @@ internal static class BlockFlSharing
 {
     /// <summary>Lets devices train and upload. Each MEC node then sends its updates to every other one.</summary>
     /// <remarks>
-    /// In a measured environment, a MEC node broadcasts each update on arrival, as an implementation would. Otherwise
-    /// it sends all of them at the end of the collection.
+    /// Without <see cref="ChainOptions.EarlyBroadcast"/>, a MEC node sends its updates at the end of the collection.
     /// </remarks>
     /// <param name="uplinksAreIdle">
     /// True if no other traffic uses the uplinks during the collection. The cells may then be simulated separately.
@@ -18,7 +17,7 @@ internal static class BlockFlSharing
         SimulatedWorld world, Episode episode, bool uplinksAreIdle)
     {
         var collection = episode.Collect(uplinksAreIdle);
-        var broadcasts = world.Options.IsMeasured
+        var broadcasts = world.Options.Chain.EarlyBroadcast
             ? episode.Task.Cells.ToDictionary(
                 cell => cell, cell => new UpdateBroadcast(episode, cell, episode.Task.Cells))
             : null;

@@ -11,8 +11,8 @@ public static class CheckedAggregation
 {
     /// <summary>Computes the next global model from the updates that pass <c>aggregation.check</c>.</summary>
     /// <remarks>
-    /// Each MEC node validates the updates of its own devices, and the task's MEC nodes aggregate. In a measured
-    /// environment this work occupies their processors, and <see cref="EpisodeTransfers.Distribute"/> waits for it.
+    /// Each MEC node validates the updates of its own devices, and the task's MEC nodes aggregate. If overheads
+    /// count, this work occupies their processors, and <see cref="EpisodeTransfers.Distribute"/> waits for it.
     /// </remarks>
     /// <param name="episode">The episode, which records the rejected updates.</param>
     /// <param name="model">The global model from which the updates start.</param>
@@ -62,6 +62,33 @@ public static class CheckedAggregation
     }
 
     /// <summary>
+    /// Lets a MEC node validate its cell's updates and average those that pass (<c>aggregation.at-edge</c>).
+    /// </summary>
+    /// <returns>The mean as the node has computed it; empty if no update passed.</returns>
+    internal static async Task<ImmutableArray<LocalUpdate>> AverageAtEdge(
+        this Episode episode, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates)
+    {
+        var refusedElsewhere = episode.Work.Refused;
+        var accepted = episode.Validate(model, updates, judge: cell, holders: [cell]);
+        episode.RecordRejections([.. refusedElsewhere.Union(episode.Work.Refused).Order()]);
+        episode.Processing.Aggregate([cell], updates, UpdateProcessing.AveragingRule);
+        await episode.Processing.WaitFor([cell]);
+        return accepted.Count == 0 ? [] : [episode.Task.Learning.Mean(cell, [.. accepted])];
+    }
+
+    /// <summary>Aggregates the cells' means without a check, and waits until the MEC nodes have done so.</summary>
+    internal static async Task<AggregatedModel> AggregateMeansAt(
+        this Episode episode, IReadOnlyList<int> aggregators, GlobalModel model, IReadOnlyList<LocalUpdate> means)
+    {
+        // An update that its MEC node rejected has arrived too.
+        var arrived = LocalUpdate.GetContributors(means).Length + episode.Work.Refused.Count;
+        means = episode.Minimum.Test(arrived, episode.Minimum.SelectedUpdates) ? means : [];
+        episode.Processing.Aggregate(aggregators, means);
+        await episode.Processing.WaitFor(aggregators);
+        return ComputeModel(episode, model, means);
+    }
+
+    /// <summary>
     /// Applies the aggregation rule. An update may be the mean of a cell's updates; the result then lists the devices
     /// behind that mean as used.
     /// </summary>
@@ -71,13 +98,13 @@ public static class CheckedAggregation
 
     /// <summary>
     /// Returns the MEC node that validates the updates assigned to <paramref name="node"/>. This is usually that node
-    /// itself. In a measured environment, a malfunctioning node is replaced by the task's next working node that holds
-    /// the updates.
+    /// itself. With <c>aggregation.failover</c>, a malfunctioning node is replaced by the task's next working node that
+    /// holds the updates.
     /// </summary>
     /// <returns>Null if there is no such node, so that the updates pass unchecked.</returns>
     private static int? FindValidator(Episode episode, int node, IReadOnlyList<int> holders)
     {
-        if (!episode.World.Options.IsMeasured || !episode.Forwarding[node].Malfunctions)
+        if (!episode.World.Options.Aggregation.Failover || !episode.Forwarding[node].Malfunctions)
         {
             return node;
         }
@@ -152,16 +179,21 @@ public static class CheckedAggregation
         }
 
         // A rejected mean of a cell counts against all devices behind it.
-        var sortedRejectedDevices =
-            LocalUpdate.GetContributors(updates.Where(update => rejectedSenders.Contains(update.Device)));
-        bool IsRejected(int device) => sortedRejectedDevices.BinarySearch(device) >= 0;
-        episode.Work = episode.Work with { Refused = sortedRejectedDevices };
+        episode.RecordRejections(
+            LocalUpdate.GetContributors(updates.Where(update => rejectedSenders.Contains(update.Device))));
+        return [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
+    }
+
+    /// <param name="devices">All devices of the episode whose updates were rejected, in ascending order.</param>
+    private static void RecordRejections(this Episode episode, ImmutableArray<int> devices)
+    {
+        bool IsRejected(int device) => devices.BinarySearch(device) >= 0;
+        episode.Work = episode.Work with { Refused = devices };
         episode.Counts = episode.Counts with
         {
-            Rejected = sortedRejectedDevices.Length,
+            Rejected = devices.Length,
             RejectedMalicious = episode.Work.Updates.Count(
-                update => IsRejected(update.Device) && world.IsMalicious[update.Device]),
+                update => IsRejected(update.Device) && episode.World.IsMalicious[update.Device]),
         };
-        return [.. updates.Where(update => !rejectedSenders.Contains(update.Device))];
     }
 }

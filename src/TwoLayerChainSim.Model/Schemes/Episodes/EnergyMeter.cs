@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The processors' energy use in one episode.</summary>
 /// <remarks>
 /// A cycle at frequency f costs κ f² joules, where κ is <see cref="DeviceOptions.EnergyCoefficient"/> (Li et al. 2020).
-/// In a measured environment, κ = 0 means that the wattages of <see cref="MeasuredHardware"/> are used instead.
+/// With <see cref="PowerModel.Measured"/>, κ = 0 selects the wattages of <see cref="MeasuredHardware"/> instead.
 /// </remarks>
 internal sealed class EnergyMeter(WorldOptions options)
 {
@@ -15,7 +15,7 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <summary>Energy used by the MEC nodes' processors so far.</summary>
     public double MecJoules { get; private set; }
 
-    private bool UsesMeasuredPower => options.IsMeasured && _coefficient == 0;
+    private bool UsesMeasuredPower => options.Devices.Power == PowerModel.Measured && _coefficient == 0;
 
     /// <summary>Adds the energy of a computation on a device.</summary>
     /// <param name="fullSpeedHz">The device's own speed. Below it, power falls with the cube of the frequency.</param>

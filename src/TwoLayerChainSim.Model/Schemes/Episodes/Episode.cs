@@ -343,7 +343,7 @@ public sealed class Episode
         var radioAndIdleJoules = transmitWatts * airtime;
         if (World.Cellular.Receptions is { } receptions)
         {
-            // In measured environments, the energy includes the whole power of a phone, not only the radiated part.
+            // Receptions are timed only for the measured power model, which includes the whole phone.
             var awakeSeconds = Counts.Selected * (World.Simulator.Now - StartedAt).TotalSeconds;
             radioAndIdleJoules = (MeasuredHardware.GetSendingWatts(transmitWatts) * airtime)
                 + (MeasuredHardware.ReceivingWatts * (receptions.SumSeconds(_devices) - _receivingSecondsBefore))

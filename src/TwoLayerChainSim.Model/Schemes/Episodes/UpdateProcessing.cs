@@ -10,8 +10,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <remarks>
 /// Jobs at MEC nodes are queued first and awaited with <see cref="WaitFor"/>. The source papers ignore these costs, so
-/// only measured environments count them. However, a scheme may call <see cref="TrainReference"/> directly, and that
-/// call takes time in every environment.
+/// only <c>network.overheads</c> adds them. However, a scheme may call <see cref="TrainReference"/> directly, and that
+/// call always takes time.
 /// </remarks>
 /// <param name="sizeOf">Returns the size of an update in bits.</param>
 internal sealed class UpdateProcessing(
@@ -30,7 +30,7 @@ internal sealed class UpdateProcessing(
     /// <summary>For each MEC node, the end of its last job of validation or aggregation.</summary>
     private readonly Dictionary<int, SimTime> _doneAt = [];
 
-    private bool IsCounted => world.Options.IsMeasured;
+    private bool IsCounted => world.Options.CountsOverheads;
 
     /// <summary>Queues a computation at a MEC node, counts its energy, and returns the time of its end.</summary>
     public SimTime Queue(int node, double cycles, double frequencyHz)
@@ -138,7 +138,7 @@ internal sealed class UpdateProcessing(
 
     /// <summary>Returns the processor cycles for a device to verify one update and add it to a mean.</summary>
     public double CountAveragingCycles(LocalUpdate update) =>
-        participation.Cycles(CountOperations([update], AveragingRule)) + DeviceSignatureCycles;
+        IsCounted ? participation.Cycles(CountOperations([update], AveragingRule)) + DeviceSignatureCycles : 0;
 
     /// <summary>Returns the processor cycles for a device to hash and sign an update.</summary>
     public double CountSigningCycles(long sizeBits) => IsCounted

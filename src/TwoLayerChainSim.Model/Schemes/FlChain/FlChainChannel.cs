@@ -43,6 +43,9 @@ public abstract class FlChainChannel : IScheme
     /// </summary>
     internal bool ForwardsEveryUpdate { get; init; }
 
+    /// <summary>True if each MEC node forwards only the mean of its cell's accepted updates.</summary>
+    internal bool AveragesAtEdge { get; init; }
+
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World { get; }
 
@@ -85,9 +88,8 @@ public abstract class FlChainChannel : IScheme
         episode.ComputeUpdates(Model, SelectDevices(episode));
         var collection = episode.Collect();
 
-        // In a measured environment, a MEC node broadcasts each update to all members on arrival, as an implementation
-        // would. Otherwise, or if it combines updates, it forwards them after the collection.
-        var broadcasts = World.Options.IsMeasured && ForwardsEveryUpdate
+        // A MEC node that combines updates cannot send anything before its collection ends.
+        var broadcasts = World.Options.Chain.EarlyBroadcast && ForwardsEveryUpdate
             ? episode.MecNodesUp.ToDictionary(cell => cell, cell => new UpdateBroadcast(episode, cell, _mecNodes))
             : null;
         collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
@@ -95,7 +97,7 @@ public abstract class FlChainChannel : IScheme
         await World.ForEach(episode.MecNodesUp, async cell =>
         {
             var uploaded = await collection.At(cell);
-            var updates = Combine(cell, [.. uploaded]);
+            var updates = AveragesAtEdge ? await Average(episode, cell, uploaded) : Combine(cell, [.. uploaded]);
             collected.AddRange(await (broadcasts is null
                 ? Forward(episode, cell, updates, leader)
                 : Spread(episode, cell, updates, broadcasts[cell])));
@@ -112,19 +114,30 @@ public abstract class FlChainChannel : IScheme
     /// </summary>
     protected virtual ImmutableArray<LocalUpdate> Combine(int cell, ImmutableArray<LocalUpdate> updates) => updates;
 
+    /// <summary>Returns a cell's mean, which a colluding MEC node forges.</summary>
+    private async Task<ImmutableArray<LocalUpdate>> Average(
+        Episode episode, int cell, IReadOnlyList<LocalUpdate> uploaded)
+    {
+        // A malfunction strikes later, when the node forwards the mean.
+        var author = World.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, HonestForwarding.Instance);
+        return author.Forward(await episode.AverageAtEdge(cell, Model, uploaded));
+    }
+
     /// <summary>Lets the MEC nodes aggregate the updates and agree on a block that records them.</summary>
     /// <returns>False if they reached no decision; the model then stays unchanged.</returns>
     private async Task<bool> Record(Episode episode, IReadOnlyList<LocalUpdate> collected)
     {
         // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
         int[] members = [.. _mecNodes.Where(node => !World.Faults.IsDown(node, episode.Number, episode.StartedAt))];
-        var (next, used) = await episode.AggregateAt(members, Model, collected);
+        var (next, used) = AveragesAtEdge
+            ? await episode.AggregateMeansAt(members, Model, collected)
+            : await episode.AggregateAt(members, Model, collected);
         var payments = episode.Participation.Payments(episode.Work with { Used = used });
 
         // If all updates were broadcast to all members, the proposal needs only their digests.
         var updateBits = collected.Sum(episode.SizeOf);
-        var membersHoldUpdates = World.Options.IsMeasured && episode.Traffic.SpreadBits >= updateBits;
-        var payloadBits = (membersHoldUpdates ? (long)collected.Count * Transaction.RecordBits : updateBits)
+        var hasDigestsOnly = World.Options.ProposesDigests && episode.Traffic.SpreadBits >= updateBits;
+        var payloadBits = (hasDigestsOnly ? (long)collected.Count * Transaction.RecordBits : updateBits)
             + payments.Sum(payment => payment.PayloadBits);
 
         var content = new ModelBlock(
@@ -149,13 +162,13 @@ public abstract class FlChainChannel : IScheme
     }
 
     /// <summary>Sends a MEC node's updates to the leader of the next block.</summary>
-    /// <remarks>In a measured environment they go to all MEC nodes, so that the leader need not resend them.</remarks>
+    /// <remarks>With an early broadcast they go to all MEC nodes, so that the leader need not resend them.</remarks>
     /// <returns>The updates as they arrive; a malfunctioning MEC node corrupts them.</returns>
     protected static async Task<ImmutableArray<LocalUpdate>> Forward(
         Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader)
     {
         var options = episode.World.Options;
-        if (options.IsMeasured)
+        if (options.Chain.EarlyBroadcast)
         {
             var broadcast = new UpdateBroadcast(episode, cell, Enumerable.Range(0, options.MecNodes));
             return await Spread(episode, cell, updates, broadcast);

@@ -4,8 +4,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The time that the full devices need for validation in a measured environment. They do not wait for the slowest
-/// phone: each starts after its own training and handles every update when it arrives.
+/// The time that the full devices need for early validation. They do not wait for the slowest phone:
+/// each starts after its own training and handles every update when it arrives.
 /// </summary>
 /// <remarks>
 /// A device's processor is a queue. The first job prepares the reference. Each update then adds one job: verify the

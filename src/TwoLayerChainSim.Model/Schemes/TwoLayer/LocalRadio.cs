@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <remarks>
 /// One device-to-device (D2D) broadcast reaches all devices in range. A device out of range is reached over one
 /// relaying device, if relays are enabled, or else through the base station. The MEC node is reached by the cellular
-/// uplink. In a measured environment, devices use D2D only where it is faster; see <see cref="LinkChoice"/>.
+/// uplink. With <see cref="D2dUse.Faster"/>, devices may prefer the base station; see <see cref="LinkChoice"/>.
 /// </remarks>
 internal sealed class LocalRadio
 {
@@ -45,7 +45,8 @@ internal sealed class LocalRadio
         {
             var schedule = world.AssignD2dChannels(cell, _devices, episode.Number);
             _d2d = world.CreateD2d(cell, schedule, episode.Number);
-            _linkChoice = world.Options.IsMeasured ? new LinkChoice(world, cell, selection, schedule) : null;
+            var choosesLinks = world.Options.D2d.LinkChoice == D2dUse.Faster;
+            _linkChoice = choosesLinks ? new LinkChoice(world, cell, selection, schedule) : null;
         }
     }
 

@@ -17,6 +17,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     {
         Style = new("Vanilla (ideal)", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
         IgnoresAttacks = true,
+        Trust = (world, _) => GetTrust(world),
     };
 
     /// <summary>The catalogue entry of the baseline that faces the same attacks as the other schemes.</summary>
@@ -25,6 +26,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Create)
     {
         Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
+        Trust = (world, _) => GetTrust(world),
     };
 
     private readonly int _server = task.Cells[0];
@@ -39,12 +41,12 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     public async Task Run(Episode episode)
     {
         episode.ComputeUpdates(Model, world.DevicesOf(task));
-        var collection = episode.Collect(server: _server);
-        var received = await collection.At(_server);
+        var previousModel = Model;
+        var aggregate = world.Options.Aggregation.AtEdge
+            ? await episode.AggregateMeansAt([_server], Model, await CollectMeans(episode))
+            : await episode.AggregateAt([_server], Model, await episode.Collect(server: _server).At(_server));
 
         // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
-        var previousModel = Model;
-        var aggregate = await episode.AggregateAt([_server], Model, received);
         var serverBehaviour =
             world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
         Model = serverBehaviour.Publish(previousModel, aggregate.Model);
@@ -56,6 +58,29 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         episode.Handovers.Rejoin();
         await world.ForEach(task.Cells, cell => DistributeModel(episode, cell, previousModel));
         episode.Aggregated(aggregate.Used);
+    }
+
+    /// <summary>Lets each MEC node average its cell's updates and send the mean to the server.</summary>
+    private async Task<List<LocalUpdate>> CollectMeans(Episode episode)
+    {
+        var collection = episode.Collect();
+        var received = new List<LocalUpdate>();
+        await world.ForEach(episode.MecNodesUp, async cell =>
+        {
+            var means = await episode.AverageAtEdge(cell, Model, await collection.At(cell));
+
+            // The server's own node corrupts the whole aggregate instead.
+            if (cell != _server && !means.IsEmpty)
+            {
+                means = world.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, episode.Forwarding[cell])
+                    .Forward(means);
+                await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
+            }
+
+            episode.Clock.Finish(Stage.CrossChain);
+            received.AddRange(means);
+        });
+        return received;
     }
 
     /// <summary>Sends the new model from the server to a cell's MEC node, and on to the devices that need it.</summary>
@@ -72,6 +97,8 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(previousModel, Model));
         }
     }
+
+    private static Trust GetTrust(WorldOptions world) => world.Aggregation.AtEdge ? Trust.EveryMecNode : Trust.Server;
 
     private static IEnumerable<VanillaFl> Create(SchemeContext context) =>
         context.Tasks.Select(task => new VanillaFl(context.World, task));

@@ -99,6 +99,11 @@ public sealed record ChainOptions
     [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
+    [Setting(
+        "Whether a MEC node sends each update to all members on arrival, so that a block need only name it",
+        "Danezis 2022 (Narwhal), arXiv 2105.11827; the papers send after the collection", SinceRevision = 3)]
+    public bool EarlyBroadcast { get; init; }
+
     // A skew of 0 gives all members equal stakes.
     [Setting(
         "Stake inequality in pos and dpos: member k, from 0, holds (k+1)^-skew; a local chain's MEC node comes last",

@@ -1,5 +1,15 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
+/// <summary>The power that the energy of a device includes.</summary>
+public enum PowerModel
+{
+    [Choice("The processor by devices.energy-coefficient, and the radiated power", "Li 2020")]
+    Radiated,
+
+    [Choice("A whole phone while it computes, sends, receives or waits", "Google's power profile of the Pixel 3a, 2019")]
+    Measured,
+}
+
 /// <summary>The settings for the devices' computing power and energy use.</summary>
 public sealed record DeviceOptions
 {
@@ -62,11 +72,14 @@ public sealed record DeviceOptions
     public double CyclesPerOperation { get; init; } = 1;
 
     [Setting(
-        "Computing energy in J is this coefficient times cycles times frequency (Hz) squared; in a measured "
-            + "environment, 0 takes measured power",
+        "Computing energy in J is this coefficient times cycles times frequency (Hz) squared; with "
+            + "devices.power=measured, 0 takes measured power",
         "Hieu 2020 (released code)",
         0, 1)]
     public double EnergyCoefficient { get; init; } = 1e-28;
+
+    [Setting("Which power counts towards the energy of a device", "[P]", SinceRevision = 3)]
+    public PowerModel Power { get; init; }
 
     /// <summary>Maps a random number to a device's processor frequency in Hz.</summary>
     /// <param name="draw">A uniform random number in [0, 1).</param>

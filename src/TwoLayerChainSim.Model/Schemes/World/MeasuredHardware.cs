@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The costs of real phones and servers that the measured environments count and the papers leave out.
+/// The costs of real phones and servers that the papers leave out.
 /// </summary>
 /// <remarks>
 /// Phone powers are the currents in Google's power profile of the Pixel 3a (power_profile.xml in the Android device

@@ -101,7 +101,8 @@ public sealed record ShardOptions
     public bool SharedSending { get; init; }
 
     [Setting(
-        "How a global block records updates its members already hold, when tasks share MEC nodes (load.tasks)", "[P]",
-        When = "load.tasks!=0")]
+        "How a block of two-layer, FLchain or blockfl-pow records updates that its members already hold", "[P]",
+        When = "consensus.early-broadcast=true or load.tasks!=0 "
+            + "and consensus.early-broadcast=true or scheme=two-layer|two-layer-capped")]
     public BlockContent BlockContent { get; init; } = BlockContent.Digests;
 }

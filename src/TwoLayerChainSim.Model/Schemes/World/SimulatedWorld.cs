@@ -51,11 +51,13 @@ public sealed class SimulatedWorld
         Checkers = new EntryCheckers(simulator, options);
         Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions)
         {
-            Receptions = options.IsMeasured ? new ReceptionTimes(simulator, Topology.Devices.Length) : null,
+            Receptions = options.Devices.Power == PowerModel.Measured
+                ? new ReceptionTimes(simulator, Topology.Devices.Length)
+                : null,
         };
         Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
         {
-            LimitsReceiving = options.IsMeasured,
+            LimitsReceiving = options.CountsOverheads,
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
 
@@ -263,17 +265,17 @@ public sealed class SimulatedWorld
 
     /// <summary>Returns the D2D settings of one task in a cell, with channels that fit into their band.</summary>
     /// <remarks>
-    /// D2D has a band of its own or borrows from the uplink's. In a measured environment it cannot borrow the whole
+    /// D2D has a band of its own or borrows from the uplink's. If overheads count, it cannot borrow the whole
     /// uplink, and the tasks in a cell divide the band equally.
     /// </remarks>
     internal D2dOptions GetD2dOptions(int cell)
     {
         var d2d = Options.D2d;
         var uplinkHz = Options.Radio.UplinkBandwidthHz;
-        var lendableHz = Options.IsMeasured ? uplinkHz * (1 - RadioChannel.MinimumAvailableFraction) : uplinkHz;
+        var lendableHz = Options.CountsOverheads ? uplinkHz * (1 - RadioChannel.MinimumAvailableFraction) : uplinkHz;
         var bandHz = d2d.Spectrum == D2dSpectrumUse.Uplink ? lendableHz : d2d.Channels * d2d.ChannelBandwidthHz;
 
-        var tasks = Options.IsMeasured ? Math.Max(1, _tasksByCell[cell].Length) : 1;
+        var tasks = Options.CountsOverheads ? Math.Max(1, _tasksByCell[cell].Length) : 1;
         return d2d.FitInto(bandHz / tasks);
     }
 

@@ -44,6 +44,13 @@ public sealed record WorldOptions
     /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
     internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));
 
+    [Section("network")]
+    [Setting(
+        "Whether the work that the papers leave out takes time: signing, checking and aggregating updates, receiving "
+            + "at a port, and sharing the D2D band",
+        "[P] the papers count none of it", SinceRevision = 3, Name = "overheads")]
+    public bool CountsOverheads { get; init; }
+
     /// <summary>The placement of cells and devices.</summary>
     [Section("network")]
     public PlacementOptions Placement { get; init; } = new();
@@ -171,17 +178,11 @@ public sealed record WorldOptions
     /// <summary>The scheduled faults, such as crashes and partitions. Default none.</summary>
     public FaultPlan Faults { get; init; } = FaultPlan.None;
 
-    /// <summary>True in the measured environments; false under the papers' conditions, the default.</summary>
-    /// <remarks>
-    /// A measured world also counts the time to process updates, the incoming traffic at network ports and the total
-    /// power of phones. Its schemes behave like real implementations in several ways. Blocks hold digests in place of
-    /// full updates. A device takes the faster of its cellular and D2D links. A malfunctioning MEC node does not
-    /// validate the updates that it has corrupted.
-    /// </remarks>
-    internal bool IsMeasured { get; init; }
-
     /// <summary>Processor speed of a MEC node in Hz; a copy of the key <c>two-layer.mec-cpu</c>.</summary>
     internal double MecCpuHz { get; init; } = 10e9;
+
+    /// <summary>True if a block names by digest the updates that were broadcast ahead of it.</summary>
+    internal bool ProposesDigests => Chain.EarlyBroadcast && Gmuc.BlockContent == BlockContent.Digests;
 
     /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;

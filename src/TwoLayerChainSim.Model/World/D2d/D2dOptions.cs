@@ -48,6 +48,16 @@ public enum D2dRelays
     All,
 }
 
+/// <summary>The rule by which a device chooses between D2D and its base station.</summary>
+public enum D2dUse
+{
+    [Choice("D2D for every receiver that it reaches", "Feng 2022: D2D-assisted LMUC")]
+    InRange,
+
+    [Choice("The link on which the message is expected to reach all voters first", "[P]")]
+    Faster,
+}
+
 /// <summary>Settings of D2D communication within an LMUC.</summary>
 public sealed record D2dOptions
 {
@@ -56,6 +66,9 @@ public sealed record D2dOptions
 
     [Setting("Whether LMUC messages may go from device to device", "Feng 2022, D2D-assisted LMUC")]
     public bool Enabled { get; init; } = true;
+
+    [Setting("Which link a device takes where it has both", "[P]", When = "d2d.enabled=true", SinceRevision = 3)]
+    public D2dUse LinkChoice { get; init; }
 
     [Setting("Range of a D2D link; devices further apart go through the base station", "[P]", "1 m", "10 km",
         When = "d2d.enabled=true")]
