@@ -7,7 +7,7 @@ description: Two-layer blockchain against FLchain, BlockFL and vanilla FL
 environment: feng2022         # t = 0.1 s to store a block, N(2t, 1.1t) between MEC nodes, N(0.5t, 0.25t) over D2D
 seed: 1
 episodes: 30
-replications: 5
+replications: 4
 
 network:
   mec-nodes: 3                # f = 0: claims about Byzantine MEC nodes need at least 4
@@ -26,11 +26,14 @@ compare:
   delay-schemes: [two-layer, flchain, blockfl-pow, blockfl-bft, vanilla-ideal]
   delay-devices: [2, 5, 10, 20, 30, 50]
   delay-mec-nodes: 12         # the paper gives no number; a task needs 3 of them, so that sharding can act
-  delay-replications: 6
-  delay-episodes: 3           # the first episode is not typical: nobody has a reputation yet
+  city-sites: [4, 16, 48, 100] # the verdict is for a city that grows by sites ...
+  city-devices: 20            # ... with this many phones at each
+  delay-replications: 4
+  delay-episodes: 2
+  warm-up: 2                  # the first episodes are not typical: nobody has a reputation yet
   paper-episodes: 10          # one figure of accuracy ...
   stated-delays: true         # ... and one of delay under the paper's conditions ...
   edge: metro-5g              # ... and everything else with measured links, phones and model,
   partition: dirichlet        # and with non-IID data
-  what-if:                    # the alternatives with which compare --assumptions finds another fastest design
-    100 Mbit/s between MEC nodes: {backbone.rate: 100 Mbit/s, replications: 6}
+  what-if:                    # the setting that decides most in compare --assumptions
+    10 Gbit/s between sites: {backbone.rate: 10 Gbit/s}

@@ -1,12 +1,16 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>The reader of a command's scenario: the scenario file plus the overrides from the options.</summary>
 internal static class ScenarioSource
 {
+    /// <summary>The largest city that <c>--quick</c> keeps.</summary>
+    private const int QuickSites = 50;
+
     /// <summary>
     /// The scenario keys that the option <c>--quick</c> lowers to shorten a study, with their maxima.
     /// </summary>
@@ -106,6 +110,13 @@ internal static class ScenarioSource
             {
                 overrides.Add(new ScenarioOverride(key, maximum.ToString(CultureInfo.InvariantCulture), "--quick"));
             }
+        }
+
+        var sites = scenario.Settings.Compare.CitySites;
+        var kept = sites.RemoveAll(count => count > QuickSites);
+        if (scenario[CityStudy.SitesKey].Origin.Line > 0 && !kept.IsEmpty && kept.Length < sites.Length)
+        {
+            overrides.Add(new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick"));
         }
 
         return scenario.With(overrides);

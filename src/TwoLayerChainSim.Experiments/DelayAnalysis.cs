@@ -41,7 +41,7 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
         // To need fewer simulations, only whole kinds of resource are sped up, and no single link or node.
-        var episode = FindMedianEpisode(medianRow);
+        var episode = FindMedianEpisode(medianRow, slowRun.WarmUpEpisodes);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
         var slow = new Explainer(slowRun.Scenario, replication)
             .Explain(episode, threads, CancellationToken.None, areKindsEnough: true, task);
@@ -71,12 +71,12 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
     }
 
     /// <summary>Returns the number of the episode with the median delay in a row's run and task.</summary>
-    private int FindMedianEpisode(MetricRow row)
+    private int FindMedianEpisode(MetricRow row, int warmUpEpisodes)
     {
         // The table in memory has only a run's last episode, so all its episodes are read from the folder.
         var delays = folder.Find(row.Run)!.Measurements
             .Where(measurement => measurement.Metric == Metrics.Delay && measurement.Task == row.Measurement.Task)
-            .Where(measurement => measurement is { Episode: not null, Value: not null })
+            .Where(measurement => measurement.Episode > warmUpEpisodes && measurement.Value is not null)
             .OrderBy(measurement => measurement.Episode);
         return SelectMedian(delays, delay => delay.Value).Episode!.Value;
     }

@@ -22,10 +22,12 @@ internal static class KeyDocument
         On the command line `--set key=value` sets any key, for instance `--set network.devices-per-mec=20`. `twolayerchain
         show-config FILE` shows every value and where it came from, `twolayerchain list` the choices.
 
-        The key `environment` sets several keys to [measured values](#environments); the scenario's own values override them.
+        The key `environment` sets several keys to [measured values and the protocols of a real implementation](#environments);
+        the scenario's own values override them.
         The defaults in the other tables are those of `feng2022`, the default environment.
 
-        Files here: [feng2022.yaml](feng2022.yaml), the main job; [faults-example.yaml](faults-example.yaml), faults in phases;
+        Files here: [feng2022.yaml](feng2022.yaml), the main job; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
+        choice at a time; [faults-example.yaml](faults-example.yaml), faults in phases;
         [attack-suite.yaml](attack-suite.yaml) and [stress-gmuc.yaml](stress-gmuc.yaml), for the command stress;
         games/, for the command game: [docs/games.md](../docs/games.md).
 

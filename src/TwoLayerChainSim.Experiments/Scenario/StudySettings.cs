@@ -65,6 +65,11 @@ internal sealed record CompareSettings
     [Setting("Episodes per run of the delay figure", "[P]", 1, 10_000)]
     public int DelayEpisodes { get; init; } = 1;
 
+    [Setting(
+        "Further episodes with which each of these runs begins; its means leave them out", "[P] reputations must form",
+        0, 10_000, Before = "0", SinceRevision = 3)]
+    public int WarmUp { get; init; }
+
     [Setting("Devices per MEC node on the x axis of the delay figure", "Feng 2022, Fig. 5b", 1, 10_000)]
     public ImmutableArray<int> DelayDevices { get; init; } = [2, 5, 10, 15, 20, 30, 40, 50];
 
@@ -73,6 +78,16 @@ internal sealed record CompareSettings
     [Setting("Total MEC nodes in the delay figure, while a task keeps its size; 0 adds none",
         "[P] not given by Feng 2022 for Fig. 5b", 0, 1000)]
     public int DelayMecNodes { get; init; }
+
+    [Setting(
+        "Numbers of sites of a growing city, for which compare then gives its verdict; flchain-edge runs beside "
+            + "flchain; [] for no city",
+        "[P]", 1, 1000, Before = "[]", SinceRevision = 3)]
+    public ImmutableArray<int> CitySites { get; init; } = [];
+
+    [Setting("Devices at each site of that city", "[P]", 1, 10_000, When = "compare.city-sites!=none", Before = "20",
+        SinceRevision = 3)]
+    public int CityDevices { get; init; } = 20;
 
     [Setting("Whether to add a delay figure that counts only the delays the paper states (delays: stated)",
         "Feng 2022, Fig. 5b")]

@@ -99,7 +99,11 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
     {
         var scenario = ReadScenario(
             "topologies/feng2022.yaml", settings,
-            [$"compare.delay-replications={CountTimingRuns(settings)}", .. changes]);
+            [
+                $"compare.delay-replications={CountTimingRuns(settings)}", "compare.delay-episodes=3",
+                "compare.warm-up=0", // The paper times a task from its first episode.
+                .. changes,
+            ]);
         var table = StudyRunner.Measure(scenario, Comparison.Delay(scenario).PlanRuns(), settings.Threads);
         Figure[] figures = [.. ComparisonFigures.BuildDelays(Summary.Compute(table))];
         return (

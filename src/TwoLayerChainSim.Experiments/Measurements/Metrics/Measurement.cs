@@ -11,7 +11,8 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
     /// <summary>
     /// Returns the measurements of a run: the values of each episode, then the means over the episodes.
     /// </summary>
-    public static IEnumerable<Measurement> Collect(IReadOnlyList<EpisodeReport> reports)
+    /// <param name="warmUpEpisodes">The number of first episodes that the means leave out.</param>
+    public static IEnumerable<Measurement> Collect(IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes = 0)
     {
         var perEpisode = reports
             .SelectMany(report => CollectForTask(MetricCatalog.EpisodeMetrics, report)
@@ -22,6 +23,7 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
         var means =
             from number in perEpisode
             where number.Metric is Metric<EpisodeReport> { HasMean: true }
+            where warmUpEpisodes == 0 || number.Episode > warmUpEpisodes
             group number.Value by (number.Metric, number.Task) into values
             select new Measurement(values.Key.Metric, values.Average(), Task: values.Key.Task);
         return perEpisode.Concat(means);

@@ -68,6 +68,9 @@ internal sealed class Ranking
     /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
     public string? Winner => Tiers is [[var only], ..] ? only.Id : null;
 
+    /// <summary>The id of the design whose mean leads by more than the margin, confirmed or not; else null.</summary>
+    public string? Leader => Designs.Length == 1 || ComputeLead(Designs[0].Id) > _margin ? Designs[0].Id : null;
+
     /// <summary>The designs in groups, the best first. A group's first design beats all later groups.</summary>
     public ImmutableArray<DesignResult[]> Tiers
     {

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -44,8 +45,8 @@ internal static class ResultBasis
         var differences = new List<string>();
         foreach (var key in earlier.Keys.Union(current.Keys).Except(ignored))
         {
-            var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key);
-            var value = current.GetValueOrDefault(key) ?? GetFormerValue(key);
+            var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key, earlier);
+            var value = current.GetValueOrDefault(key) ?? GetFormerValue(key, earlier);
 
             // A key is new if the earlier basis lacks it. Two kinds of new key are not reported:
             // - The list of input files, because the study fills it in.
@@ -69,7 +70,7 @@ internal static class ResultBasis
         var earlier = ReadEntries(earlierBasis);
         return ReadEntries(basis).Any(entry => !earlier.ContainsKey(entry.Key)
             && ScenarioKeys.IsKey(entry.Key) && !RecordedKeys.Contains(entry.Key)
-            && entry.Value != GetFormerValue(entry.Key));
+            && entry.Value != GetFormerValue(entry.Key, earlier));
     }
 
     /// <summary>
@@ -92,8 +93,12 @@ internal static class ResultBasis
     private static int? GetRevision(string basis) => StoredConfig.Find(basis)?.Revision;
 
     /// <summary>Returns the value with which a version without this key ran.</summary>
-    private static string GetFormerValue(string key) =>
-        ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Before is { } before ? before : GetDefault(key);
+    /// <remarks>Before they were keys, the choices that an environment presets followed from its name.</remarks>
+    private static string GetFormerValue(string key, Dictionary<string, string> earlier) =>
+        (ScenarioKeys.IsKey(key) ? ScenarioKeys.Get(key).Before : null)
+        ?? EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == earlier.GetValueOrDefault("environment"))
+            ?.Find(key)?.Value
+        ?? GetDefault(key);
 
     private static string GetDefault(string key) =>
         ScenarioKeys.IsKey(key) ? ResolvedScenario.Default[key].Value.Yaml : Absent;

@@ -37,7 +37,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var answer = new StudyAnswer(string.Join(' ', verdicts), table.Rows.IsEmpty ? null : table)
         {
             Findings = findings,
-            Additions = SetupText.DescribeTimedSize(scenario, reviews[0].Question.Baseline),
+            Additions = reviews[0].Question.IsAboutCity
+                ? []
+                : SetupText.DescribeTimedSize(scenario, reviews[0].Question.Baseline),
         };
         return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer)
         {
@@ -49,7 +51,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     /// <summary>
     /// Replaces the characters that would need quotes in a CSV cell, so that simple tools can read it.
     /// </summary>
-    private static string AvoidQuoting(string text) =>
+    internal static string AvoidQuoting(string text) =>
         text.Replace(',', ';').Replace('"', '\'').ReplaceLineEndings(" ");
 
     private static string FormatValue(AssumptionReview review, DesignResult design) =>

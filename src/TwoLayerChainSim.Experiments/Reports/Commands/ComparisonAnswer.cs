@@ -32,28 +32,52 @@ internal sealed class ComparisonAnswer(
         var timingRun = runs.FirstOrDefault(run => run.Purpose == RunPurpose.Delay
             && run.Key.GetSweptValue("delays") != "stated"
             && run.Scenario.Settings.World.DevicesPerMec == Comparison.GetVerdictDevices(scenario)) ?? trainingRun;
+        var city = CityAnswer.Create(table, runs, legend);
         var delays = Measure(timingRun, Metrics.Delay);
         var accuracies = Measure(trainingRun, Metrics.Accuracy);
-        if (delays.Length == 0)
+        if (city is null && delays.Length == 0)
         {
             return null;
         }
 
         // Accuracies from another deployment stay out of the table, and their sentence names it.
-        var timed = timingRun!.Scenario;
+        var verdictRuns = city?.TableRuns ?? [.. runs.Where(run => IsAtPoint(run.Key, timingRun))];
+        var timed = verdictRuns.First().Scenario;
         var trainedSize = trainingRun is null ? null : SetupText.DescribeSize(trainingRun.Scenario);
-        var isOneDeployment = trainedSize == SetupText.DescribeSize(timed);
+        var isOneDeployment = city is null && trainedSize == SetupText.DescribeSize(timed);
         var accuracy = DescribeAccuracies(
             RankRivals(accuracies, RankingScale.Accuracy), isOneDeployment ? null : trainedSize);
-        var verdict = $"{DescribeDelays(RankRivals(delays, RankingScale.Delay))} {accuracy}".TrimEnd();
-        var mainFigure = figures.FirstOrDefault(figure => figure.Id == OverviewFigure.Id)
+        var mainFigure = figures.FirstOrDefault(figure => figure.Id is OverviewFigure.Id or ComparisonFigures.CityId)
             ?? figures.LastOrDefault(figure => figure.Rows?.Metric == Metrics.Delay);
-        return new StudyAnswer(verdict, BuildTable(delays, isOneDeployment ? accuracies : [], timed, trainingRun))
-        {
-            FigureId = mainFigure?.Id,
-            Additions = SetupText.DescribeTimedSize(scenario, timed),
-            Findings = [.. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline())],
-        };
+        var answer = city is not null
+            ? new StudyAnswer(city.DescribeVerdict(), city.BuildTable())
+            {
+                Explanation = accuracy.Length > 0 ? [accuracy] : [],
+            }
+            : ConcludeAtOneSize(delays, verdictRuns, accuracy) with
+            {
+                Table = BuildTable(delays, isOneDeployment ? accuracies : [], timed, trainingRun),
+                Additions = SetupText.DescribeTimedSize(scenario, timed),
+            };
+        return (answer with { FigureId = mainFigure?.Id })
+            .With(StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()))
+            .With(new TimingNotes(table, scenario, legend).List(verdictRuns));
+    }
+
+    /// <summary>States the fastest design, with a caveat if it must trust a single node and a rival need not.</summary>
+    private StudyAnswer ConcludeAtOneSize(
+        DesignResult[] delays, IReadOnlyCollection<PlannedRun> verdictRuns, string accuracy)
+    {
+        Trust? FindTrust(DesignResult design) =>
+            CityStudy.FindTrust(verdictRuns.First(run => run.Key.Scheme == design.Id).Scenario);
+        var ranking = RankRivals(delays, RankingScale.Delay);
+        var best = ranking.Designs[0];
+        var safer = ranking.Designs.FirstOrDefault(design => FindTrust(design) is { IncludesSingleNode: false });
+        var caveat = FindTrust(best) is { IncludesSingleNode: true } trust && safer is not null
+            ? $"{Label(best)} must trust {trust.Parties}; {Label(safer)} trusts no single node."
+            : string.Empty;
+        return new StudyAnswer($"{DescribeDelays(ranking)} {accuracy}".TrimEnd())
+            .With(StudyFinding.From("unequal-trust", Importance.Caveat, caveat));
     }
 
     /// <summary>

@@ -54,17 +54,21 @@ internal sealed class ComparisonCharts(
         Figure[] completeDelays = [.. delays.Where(figure => figure.Words == delays[^1].Words)];
         var added = optional.TryBuild("the time that the chain adds", () => DrawAddedDelays(completeDelays, table), []);
 
+        var city = optional.TryBuild<Figure[]>(
+            "the delay in the city",
+            () => [.. ComparisonFigures.BuildCity(summary, settings.CityDevices).Select(_legend.Apply)], []);
+
         // The overview has four panels: accuracy and delay, each in the paper's and in the edge environment. It has
         // room for only one learning task. The delay figure of the paper's environment comes first.
         var hasFourPanels = edge is not null && paper.Length == 1 && byTime.Length == 1 && delays.Length == 2;
         Figure[] overview = [];
         if (hasFourPanels)
         {
-            var edgeDelay = added.Length > 0 ? added[0] : delays[1];
+            var edgeDelay = city.Concat(added).FirstOrDefault(delays[1]);
             overview = [OverviewFigure.Build(paper[0], paperDelay: delays[0], byTime[0], edgeDelay, _training!)];
         }
 
-        return new Drawn(curves, stages, pareto)
+        return new Drawn([.. curves, .. city], stages, pareto)
         {
             Overview = [.. overview.Select(NoteStandIn)],
             Further = [.. byTime.Select(NoteStandIn), .. added, .. paper],
@@ -72,13 +76,14 @@ internal sealed class ComparisonCharts(
     }
 
     /// <summary>
-    /// Returns all figures in page order. With two environments, the curves of delay precede those of accuracy;
-    /// otherwise the curves keep their order.
+    /// Returns all figures in page order. The city precedes the other curves. With two environments, the curves of
+    /// delay precede those of accuracy.
     /// </summary>
     /// <param name="scores">The bar charts that score each design by its time to reach an accuracy.</param>
     public IReadOnlyList<Figure> Arrange(Drawn drawn, IEnumerable<Figure> scores)
     {
-        IEnumerable<Figure> curves = edge is null ? drawn.Curves : drawn.Curves.OrderByDescending(IsDelayFigure);
+        var curves = drawn.Curves.OrderByDescending(figure => figure.Id == ComparisonFigures.CityId)
+            .ThenByDescending(figure => edge is not null && IsDelayFigure(figure));
         var bars = scores.Select(NoteStandIn);
         return [.. drawn.Overview, .. curves, .. drawn.Further, .. bars, .. drawn.Stages, .. drawn.Pareto];
     }

@@ -78,7 +78,9 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             {
                 var text = $"The winner {figure.DescribePlace(figure.RankedX)} may depend on the seed: "
                     + $"{legend.Label(best.Id)} is ahead in {CountWins(ranking)}, which does not confirm it.";
-                yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
+                var isAboutVerdict = figure == delayFigures[^1] || delayFigures[^1].Id != ComparisonFigures.CityId;
+                yield return new StudyFinding(
+                    "winner-depends-on-seed", isAboutVerdict ? Importance.Caveat : Importance.Detail, text);
             }
         }
 

@@ -60,6 +60,9 @@ internal sealed record Assumption(string Key, string Reason)
     /// </summary>
     public SlowerWhen SlowerWhen { get; init; }
 
+    /// <summary>The setting in words, if a <see cref="DrawnWorld"/> has a value of it; otherwise null.</summary>
+    public string? WorldTitle { get; init; }
+
     /// <summary>A condition for the setting to have an effect, in addition to its key's <c>When</c>.</summary>
     public Func<ResolvedScenario, bool> Condition { get; init; } = _ => true;
 
@@ -132,6 +135,9 @@ internal sealed record Assumption(string Key, string Reason)
 internal sealed record Alternative(Assumption Assumption, string Value, ImmutableArray<ScenarioOverride> Changes)
 {
     public string Key => Assumption.Key;
+
+    /// <summary>The value in SI units; only for an alternative that was created from a number.</summary>
+    public double Number => SettingText.Parse(Key, Value);
 
     public override string ToString() => $"{Key} = {Value}";
 }

@@ -28,6 +28,10 @@ internal static class AssumptionCatalog
     public static Assumption AsCapacity(this Assumption assumption) =>
         assumption with { SlowerWhen = SlowerWhen.Lower };
 
+    /// <summary>Marks a scaled setting in which deployments differ, so that worlds draw it.</summary>
+    public static Assumption InWorlds(this Assumption assumption, string title) =>
+        assumption with { WorldTitle = title };
+
     /// <summary>Marks a setting that changes both delay and accuracy.</summary>
     public static Assumption WithAccuracy(this Assumption assumption) => assumption with { Affects = Affects.Both };
 

@@ -23,6 +23,9 @@ internal sealed class AssumptionSearch
     /// </summary>
     private const double HopelessLead = 25;
 
+    /// <summary>The second design's lead over one that takes five times as long.</summary>
+    private const double FarBehindLead = 80;
+
     /// <summary>The replications after which a confirmation stops early if the winner is clearly ahead.</summary>
     private const int EarlyReplications = 3;
 
@@ -54,7 +57,7 @@ internal sealed class AssumptionSearch
 
     private ImmutableArray<AlternativeResult> TryAll(IReadOnlyList<Alternative> alternatives)
     {
-        Probe[] screening = [.. alternatives.Select(one => new Probe(one, _question.Designs.Values, Replications: 1))];
+        Probe[] screening = [.. alternatives.Select(one => new Probe(one, ChooseScreened(one), Replications: 1))];
         var results = alternatives.Zip(_measure(screening), Evaluate).ToArray();
 
         // Confirm the doubtful results. A few replications usually show that the winner stays; only the other
@@ -81,6 +84,15 @@ internal sealed class AssumptionSearch
                 results[index] = Evaluate(alternatives[index], result);
             }
         }
+    }
+
+    /// <summary>Chooses the designs to screen. One that is far behind gets only the alternatives of its own.</summary>
+    private ImmutableArray<string> ChooseScreened(Alternative alternative)
+    {
+        var second = _baseline.Designs[1].Id;
+        var close = _question.Designs.Values.RemoveAll(id => _baseline.ComputeLead(second, id) >= FarBehindLead);
+        var changesCloseDesign = _question.ListChangedDesigns(alternative.Assumption).Intersect(close).Any();
+        return _question.IsDelay && changesCloseDesign ? close : _question.Designs.Values;
     }
 
     private AlternativeResult Evaluate(Alternative alternative, ProbeResult result)

@@ -19,7 +19,8 @@ internal static class ChainAssumptions
 
     private static Assumption[] Consensus =>
     [
-        Scale("consensus.processing", 0.1, 10, "from batched to slow signature checks").AsCost(),
+        Scale("consensus.processing", 0.1, 10, "from batched to slow signature checks").AsCost()
+            .InWorlds("time per consensus message"),
         Scale("consensus.device-processing", 0.3, 10, "from a new phone to a sensor"),
 
         Choose("consensus.relay-processing", "a relay may or may not verify messages", "0", "1"),

@@ -19,9 +19,11 @@ internal static class LearningAssumptions
             Factors = [0.25, 4, 0.04], // Low, high, and an additional very small model.
             Companion = "learning.operations", // This key is scaled by the same factor.
             SlowerWhen = SlowerWhen.Higher,
+            WorldTitle = "model parameters",
         },
         Scale("learning.operations", 0.15, 4, "dense and convolutional networks differ in work per parameter"),
-        Scale("learning.samples-per-device", 0.25, 4, "users collect different amounts of data").AsCost(),
+        Scale("learning.samples-per-device", 0.25, 4, "users collect different amounts of data").AsCost()
+            .InWorlds("samples per device"),
         Scale("learning.validation-samples", 0.25, 2, "an operator may have little clean data"),
         Scale("learning.local-epochs", 0.5, 2.5, Tuning).WithAccuracy(),
         Choose("compression.keep", "updates may be sparsified", "1", "0.1").WithAccuracy(),

@@ -5,7 +5,11 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>A request to rank at least two designs under an alternative, or in the baseline if that is null.</summary>
-internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications);
+internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications)
+{
+    /// <summary>The world that replaces the baseline, with one replication; null for none.</summary>
+    public DrawnWorld? World { get; init; }
+}
 
 /// <summary>The result of a <see cref="Probe"/>: a ranking, or the reason why there is none.</summary>
 /// <param name="IsInvalid">
@@ -35,7 +39,9 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
         var runs = new Dictionary<Probe, ImmutableArray<PlannedRun>>();
         foreach (var probe in probes)
         {
-            Attempt(probe, () => runs[probe] = question.PlanRuns(probe.Alternative, probe.Designs, probe.Replications));
+            Attempt(probe, () => runs[probe] = probe.World is { } world
+                ? question.PlanRuns(world)
+                : question.PlanRuns(probe.Alternative, probe.Designs, probe.Replications));
         }
 
         try

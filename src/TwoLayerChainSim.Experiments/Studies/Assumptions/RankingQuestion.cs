@@ -12,6 +12,9 @@ internal sealed partial class RankingQuestion(
     private static readonly string[] Columns = [RunPurpose.Column, "setting", "alternative"];
 
     private const int MinDelayReplications = 6;
+    /// <summary>The episodes of a large city vary little, and cost much.</summary>
+    private const int MinCityReplications = 3;
+
     private const int MinAccuracyReplications = 4;
 
     /// <summary>Training is costly, so accuracy is compared early in the training.</summary>
@@ -26,9 +29,7 @@ internal sealed partial class RankingQuestion(
     /// </summary>
     public ResolvedScenario Baseline { get; } = baseline;
 
-    /// <summary>
-    /// The compared schemes or variants. The idealised scheme, which ignores attacks, is left out.
-    /// </summary>
+    /// <summary>The schemes or variants that the comparison's verdict ranks.</summary>
     public Axis Designs { get; } = designs;
 
     /// <summary>
@@ -37,6 +38,8 @@ internal sealed partial class RankingQuestion(
     public int Replications { get; } = replications;
 
     public bool IsDelay => Subject == Affects.Delay;
+
+    public bool IsAboutCity => IsDelay && CityStudy.IsPlanned(Baseline);
 
     public Metric Metric => IsDelay ? Metrics.Delay : Metrics.Accuracy;
 
@@ -57,7 +60,9 @@ internal sealed partial class RankingQuestion(
 
         var compared = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
         var (timed, timedDesigns) = Comparison.FindVerdictPoint(compared, trains: false);
-        var delayReplications = Math.Max(MinDelayReplications, settings.Compare.DelayReplications);
+        var delayReplications = Math.Max(
+            CityStudy.IsPlanned(scenario) ? MinCityReplications : MinDelayReplications,
+            settings.Compare.DelayReplications);
         List<RankingQuestion> questions = [new RankingQuestion(Affects.Delay, timed, timedDesigns, delayReplications)];
         if (scenario.Trains)
         {
@@ -75,13 +80,22 @@ internal sealed partial class RankingQuestion(
                 + "list them in compare.delay-schemes, or give --variant twice");
     }
 
-    /// <summary>Lists the alternatives to every setting that can change the runs of at least one design.</summary>
+    /// <summary>Lists the settings that can change the runs of at least one design.</summary>
+    public IEnumerable<Assumption> ListAssumptions() => AssumptionCatalog.All
+        .Where(assumption => assumption.Affects.HasFlag(Subject) && ListChangedDesigns(assumption).Any());
+
     public ImmutableArray<Alternative> ListAlternatives() =>
+        [.. ListAssumptions().SelectMany(assumption => assumption.ListAlternatives(Baseline))];
+
+    public IEnumerable<string> ListChangedDesigns(Assumption assumption) =>
+        BaselineRuns.Where(run => CanChange(assumption, run)).Select(run => run.Key.Scheme).Distinct();
+
+    /// <summary>Plans one run of each design in a world. Each world has random numbers of its own.</summary>
+    /// <exception cref="InputException">The world is invalid.</exception>
+    public ImmutableArray<PlannedRun> PlanRuns(DrawnWorld world) =>
     [
-        .. AssumptionCatalog.All
-            .Where(assumption => assumption.Affects.HasFlag(Subject))
-            .Where(assumption => BaselineRuns.Any(run => CanChange(assumption, run)))
-            .SelectMany(assumption => assumption.ListAlternatives(Baseline)),
+        .. PlanStudy(("world", $"{world.Number}"), world.Values.SelectMany(value => value.Changes), Designs.Values, 1)
+            .Select(run => run.WithReplication(world.Number)),
     ];
 
     /// <summary>
@@ -99,16 +113,29 @@ internal sealed partial class RankingQuestion(
             return [.. baseline];
         }
 
-        var changed = baseline.Where(run => CanChange(alternative.Assumption, run))
-            .Select(run => run.Key.Scheme)
-            .ToHashSet();
+        var changed = designs.Intersect(ListChangedDesigns(alternative.Assumption)).ToArray();
         var unchangedRuns = baseline.Where(run => !changed.Contains(run.Key.Scheme));
         return [.. unchangedRuns, .. PlanStudy(alternative, changed, replications)];
     }
 
-    /// <summary>Plans the runs that are known in advance: the baseline and one replication per alternative.</summary>
-    public IEnumerable<PlannedRun> PlanScreening() =>
-        BaselineRuns.Concat(ListAlternatives().SelectMany(PlanIfValid)).DistinctBy(run => run.Key);
+    /// <summary>Plans the runs that are known in advance: the baseline, and one per alternative and world.</summary>
+    public IEnumerable<PlannedRun> PlanScreening() => BaselineRuns
+        .Concat(ListAlternatives().SelectMany(one => PlanIfValid(() => PlanRuns(one, Designs.Values, replications: 1))))
+        .Concat(IsDelay ? new WorldSearch(this).Worlds.SelectMany(world => PlanIfValid(() => PlanRuns(world))) : [])
+        .DistinctBy(run => run.Key);
+
+    /// <summary>Returns no runs for an invalid change, so that the other changes can still be examined.</summary>
+    private static IEnumerable<PlannedRun> PlanIfValid(Func<ImmutableArray<PlannedRun>> plan)
+    {
+        try
+        {
+            return plan();
+        }
+        catch (InputException)
+        {
+            return [];
+        }
+    }
 
     /// <summary>Converts a value such as <c>-3 dB</c> to a field of metrics.csv, such as <c>minus-3-dB</c>.</summary>
     private static string ToCsvField(string value) => NameRule.IsValue(value)
@@ -127,28 +154,24 @@ internal sealed partial class RankingQuestion(
 
     private IEnumerable<PlannedRun> PlanStudy(Alternative? alternative, IEnumerable<string> designs, int replications)
     {
-        var scenario = Comparison.ApplyDefence(Baseline.Changed(alternative?.Changes ?? []));
-        string[] texts = [Metric.Name, alternative?.Key ?? "baseline", ToCsvField(alternative?.Value ?? "baseline")];
+        var label = (alternative?.Key ?? "baseline", ToCsvField(alternative?.Value ?? "baseline"));
+        return PlanStudy(label, alternative?.Changes ?? [], designs, replications);
+    }
+
+    private IEnumerable<PlannedRun> PlanStudy(
+        (string Setting, string Value) label, IEnumerable<ScenarioOverride> changes, IEnumerable<string> designs,
+        int replications)
+    {
+        var scenario = Comparison.ApplyDefence(Baseline.Changed(changes));
+        string[] texts = [Metric.Name, label.Setting, label.Value];
         SweptValue[] labels = [.. Columns.Zip(texts, (column, text) => new SweptValue(column, text))];
-        return new Study(scenario, [Designs.Only(designs)], replications).PlanRuns().Select(run => run with
+        var study = new Study(scenario, [Designs.Only(designs)], replications)
+        {
+            WarmUpEpisodes = IsDelay ? scenario.Settings.Compare.WarmUp : 0,
+        };
+        return study.PlanRuns().Select(run => run with
         {
             Key = new RunKey(run.Key.Scenario, run.Key.Scheme, labels, run.Key.Replication, run.Key.Seed),
         });
-    }
-
-    /// <summary>
-    /// Plans one replication of an alternative. An alternative that is invalid in this scenario gets no runs, so that
-    /// the other alternatives can still be examined.
-    /// </summary>
-    private IEnumerable<PlannedRun> PlanIfValid(Alternative alternative)
-    {
-        try
-        {
-            return PlanRuns(alternative, Designs.Values, replications: 1);
-        }
-        catch (InputException)
-        {
-            return [];
-        }
     }
 }

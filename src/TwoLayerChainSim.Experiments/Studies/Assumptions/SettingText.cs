@@ -43,6 +43,11 @@ internal static class SettingText
         return $"{FormatDigits(number / size, digits)} {symbol}";
     }
 
+    /// <summary>Returns the number in SI units that a result of <see cref="Format"/> stands for.</summary>
+    public static double Parse(string key, string text) => text.Split(' ') is [var number, var symbol]
+        ? ScenarioKeys.Get(key).Dimension!.Units.First(unit => unit.Symbol == symbol).ToSi(number, timeUnitSeconds: 0)
+        : double.Parse(text, CultureInfo.InvariantCulture);
+
     /// <summary>
     /// Rounds to significant digits. Writes no exponent, because keys for whole numbers do not accept one.
     /// </summary>

@@ -14,8 +14,9 @@ internal static class WorldAssumptions
     private static Assumption[] Network =>
     [
         Choose("environment", "the other measured deployments", "metro-5g", "rural-lte", "wide-area", "campus"),
-        Scale("network.mec-nodes", 1 / 3.0, 2, "from a few sites to a large city"),
-        Scale("network.devices-per-mec", 0.2, 1.5, "from a few volunteers to a busy cell"),
+        Scale("network.mec-nodes", 1 / 3.0, 2, "from a few sites to a large city").InWorlds("sites"),
+        Scale("network.devices-per-mec", 0.2, 1.5, "from a few volunteers to a busy cell")
+            .InWorlds("devices per site"),
         Scale("network.cell-radius", 0.4, 3, "from small cells to suburban cells"),
         Choose("network.placement", "devices may gather or spread over the cell"),
         Scale("network.hot-spot-radius", 0.4, 2, "from a building to a square"),
@@ -29,8 +30,10 @@ internal static class WorldAssumptions
         Scale("backbone.delay-mean", 0.1, 10, "from one building to a region").AsCost() with
         {
             Companion = "backbone.delay-deviation",
+            WorldTitle = "delay between sites",
         },
-        Scale("backbone.rate", 0.1, 10, "adjacent Ethernet generations differ tenfold").AsCapacity(),
+        Scale("backbone.rate", 0.1, 10, "adjacent Ethernet generations differ tenfold").AsCapacity()
+            .InWorlds("rate between sites"),
 
         // With "shared", all messages that leave a MEC node wait in one queue instead of one queue per link.
         Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
@@ -46,13 +49,16 @@ internal static class WorldAssumptions
 
         // The spread is the relative variation around each listed CPU speed: "0" is none, and "0.5" is ±50 %.
         Choose("devices.cpu-spread", "identical or very different devices", "0", "0.5"),
-        Scale("devices.cycles-per-operation", 0.1, 10, "from an accelerator to unoptimised code").AsCost(),
+        Scale("devices.cycles-per-operation", 0.1, 10, "from an accelerator to unoptimised code").AsCost()
+            .InWorlds("cycles per operation"),
     ];
 
     private static Assumption[] Radio =>
     [
-        Scale("radio.uplink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity(),
-        Scale("radio.downlink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity(),
+        Scale("radio.uplink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity()
+            .InWorlds("uplink bandwidth"),
+        Scale("radio.downlink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity()
+            .InWorlds("downlink bandwidth"),
         Shift("radio.bs-power", 6, "base stations differ in power and antenna gain"),
         Shift("radio.device-power", 3, "the adjacent power classes of devices"),
         Shift("radio.noise-density", 6, "interference from other cells acts like noise"),
@@ -66,6 +72,7 @@ internal static class WorldAssumptions
         Scale("radio.access-mean", 0.25, 4, "from a private network to a loaded one").AsCost() with
         {
             Companion = "radio.access-deviation",
+            WorldTitle = "radio access delay",
         },
     ];
 

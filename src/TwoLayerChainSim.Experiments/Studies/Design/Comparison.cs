@@ -20,9 +20,19 @@ internal static class Comparison
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
-    /// <summary>Adds the scenario's number of devices to the timed sizes, if it is written and they are not.</summary>
+    /// <summary>The estimated events of one episode, about half a second, above which a design is too costly.</summary>
+    private const double MaxEventsPerEpisode = 1e6;
+
+    /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
+    private const double MaxEventsPerNodePair = 100;
+
+    /// <summary>
+    /// Makes the verdict one about the user's own size: it is timed if no sizes are listed, and a size on the command
+    /// line replaces the city.
+    /// </summary>
     public static ResolvedScenario AddOwnSize(ResolvedScenario scenario)
     {
+        scenario = CityStudy.YieldToOptions(scenario);
         if (scenario[DevicesKey].Origin == ValueOrigin.Default || scenario[SizesKey].Origin != ValueOrigin.Default)
         {
             return scenario;
@@ -64,11 +74,20 @@ internal static class Comparison
         return
         [
             .. scenario.Trains ? Accuracy(defended, schemes).PlanRuns() : [],
-            .. PlanDelays(scenario, defended),
+            .. PlanDelays(scenario, defended).Concat(PlanCity(defended)).Where(run => !IsTooCostly(run)),
             .. scenario.Trains ? PlanMalfunctionCost(defended, schemes) : [],
             .. scenario.Trains ? PlanPaperAccuracy(scenario, schemes) : [],
             .. compare.WhatIf.SelectMany(change => PlanWhatIf(adapted, change)),
         ];
+    }
+
+    /// <summary>Returns the timing runs that <see cref="PlanRuns"/> leaves out because of their cost.</summary>
+    public static IEnumerable<PlannedRun> ListTooCostly(ResolvedScenario scenario)
+    {
+        var defended = ApplyDefence(MoveToEdge(scenario));
+        return scenario.Settings.Compare.Incentives.Length > 1
+            ? []
+            : PlanDelays(scenario, defended).Concat(PlanCity(defended)).Where(IsTooCostly);
     }
 
     /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
@@ -94,17 +113,33 @@ internal static class Comparison
             : scenario;
 
     /// <summary>
-    /// Returns the scenario at the point for which the verdict is, and the designs other than the ideal reference.
+    /// Returns the scenario at the point for which the verdict is, and the designs that it ranks.
     /// </summary>
     /// <param name="trains">True for the accuracy study, false for the delay study.</param>
     public static (ResolvedScenario Scenario, Axis Designs) FindVerdictPoint(ResolvedScenario scenario, bool trains)
     {
-        var study =
-            trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes")) : Delay(scenario);
+        var hasCity = !trains && CityStudy.IsPlanned(scenario);
+        var study = trains ? Accuracy(scenario, Axis.FromDesigns(scenario, "compare.accuracy-schemes"))
+            : hasCity ? CityStudy.Create(scenario)
+            : Delay(scenario);
         var designs = study.Axes[0];
-        var values = study.Axes.Skip(1).Select(axis => new ScenarioOverride(
-            axis.Key, axis.Key == DevicesKey ? $"{GetVerdictDevices(scenario)}" : axis.Values[^1], axis.Source));
-        return (study.Base.Changed(values), designs.Only(SelectAttacked(scenario, designs)));
+        var point = study.Base.Changed(study.Axes.Skip(1).Select(axis => new ScenarioOverride(
+            axis.Key, axis.Key == DevicesKey ? $"{GetVerdictDevices(scenario)}" : axis.Values[^1], axis.Source)));
+        var attacked = designs.Only(SelectAttacked(scenario, designs));
+        var affordable = (study with { Base = point, Axes = [attacked], Replications = 1 }).PlanRuns()
+            .Where(run => !IsTooCostly(run));
+        var rivals = hasCity ? CityStudy.SelectEqualTrust(affordable) : affordable.Select(run => run.Key.Scheme);
+        return (point, designs.Only(rivals));
+    }
+
+    /// <summary>Creates a study without training, with the length and warm-up of the section compare.</summary>
+    public static Study CreateTimingStudy(
+        ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
+    {
+        var compare = scenario.Settings.Compare;
+        var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
+        var timed = scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
+        return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
     }
 
     /// <summary>Creates the study of accuracy by episode.</summary>
@@ -128,18 +163,32 @@ internal static class Comparison
         ];
 
         Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
-        return new Study(
-            WithoutTraining(scenario, [new(MalfunctioningNodes, "0"), .. network]),
-            [
-                Axis.FromDesigns(scenario, "compare.delay-schemes"),
-                Axis.FromList(DevicesKey, scenario, SizesKey),
-                .. countedDelays,
-            ],
-            compare.DelayReplications)
-        {
-            Purpose = RunPurpose.Delay,
-        };
+        ImmutableArray<Axis> axes =
+        [
+            Axis.FromDesigns(scenario, "compare.delay-schemes"),
+            Axis.FromList(DevicesKey, scenario, SizesKey),
+            .. countedDelays,
+        ];
+        var study = CreateTimingStudy(scenario, axes, [new(MalfunctioningNodes, "0"), .. network]);
+        return study with { Purpose = RunPurpose.Delay };
     }
+
+    /// <summary>
+    /// Returns whether a run takes too long for a size that the user did not list for its design: a size of the city,
+    /// or the scenario's own size beyond the usual ones.
+    /// </summary>
+    private static bool IsTooCostly(PlannedRun run)
+    {
+        var settings = run.Scenario.Settings;
+        var isAddedSize = run.Purpose == RunPurpose.Delay
+            && run.Scenario[SizesKey].Origin == new ValueOrigin(DevicesKey)
+            && settings.World.DevicesPerMec > new CompareSettings().DelayDevices[^1];
+        var limit = MaxEventsPerEpisode + (MaxEventsPerNodePair * Math.Pow(settings.World.MecNodes, 2));
+        return (isAddedSize || run.Purpose == RunPurpose.City) && run.Size.Events > limit * settings.Episodes;
+    }
+
+    private static ImmutableArray<PlannedRun> PlanCity(ResolvedScenario defended) =>
+        CityStudy.IsPlanned(defended) ? CityStudy.Create(defended).PlanRuns() : [];
 
     /// <summary>
     /// Plans the delay study. It may have an extra figure that counts only the delays that the paper states. If
@@ -187,8 +236,7 @@ internal static class Comparison
         }
 
         var malfunctions = new Axis(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml]);
-        var replications = scenario.Settings.Compare.DelayReplications;
-        var study = new Study(WithoutTraining(scenario), [schemes, malfunctions], replications);
+        var study = CreateTimingStudy(scenario, [schemes, malfunctions]);
         return (study with { Purpose = RunPurpose.Malfunctions }).PlanRuns();
     }
 
@@ -241,7 +289,11 @@ internal static class Comparison
         var replications = change.Sets("replications")
             ? changed.Settings.Replications
             : Math.Min(WhatIfReplications, available);
-        return new Study(changed, [rivals], replications) { Purpose = RunPurpose.OfWhatIf(change.Id) }.PlanRuns();
+        return new Study(changed, [rivals], replications)
+        {
+            Purpose = RunPurpose.OfWhatIf(change.Id),
+            WarmUpEpisodes = trains ? 0 : scenario.Settings.Compare.WarmUp,
+        }.PlanRuns();
     }
 
     /// <summary>
@@ -260,12 +312,5 @@ internal static class Comparison
                 scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
             _ => scenario,
         };
-    }
-
-    private static ResolvedScenario WithoutTraining(
-        ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes)
-    {
-        var episodes = scenario["compare.delay-episodes"].Value.Yaml;
-        return scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
     }
 }

@@ -14,6 +14,9 @@ internal sealed record RunPurpose(string Label)
 
     public static RunPurpose Delay { get; } = new("delay");
 
+    /// <summary>Delay by the size of a <see cref="CityStudy"/>.</summary>
+    public static RunPurpose City { get; } = new("city");
+
     /// <summary>The time that malfunctioning MEC nodes cost.</summary>
     public static RunPurpose Malfunctions { get; } = new("malfunctions");
 

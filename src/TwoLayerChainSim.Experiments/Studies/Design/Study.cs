@@ -16,6 +16,9 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     /// </summary>
     public TrialPoint? Trials { get; init; }
 
+    /// <summary>The first episodes, which the means over the run's episodes leave out.</summary>
+    public int WarmUpEpisodes { get; init; }
+
     public bool Trains => Trials is null && Scenario.Trains;
 
     public RunPurpose Purpose => RunPurpose.Of(Key);
@@ -45,6 +48,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     /// A function that gives the consensus trials to execute at a point instead of its scheme. Default: none.
     /// </summary>
     internal Func<ResolvedScenario, TrialPoint>? Trials { get; init; }
+
+    /// <inheritdoc cref="PlannedRun.WarmUpEpisodes"/>
+    public int WarmUpEpisodes { get; init; }
 
     /// <summary>Creates a study of the scenario's own scheme, without axes.</summary>
     internal static Study FromScenario(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
@@ -145,9 +151,12 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
 
         var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
+
+        // A variant may shorten its runs, but each keeps an episode to measure.
+        var warmUp = Math.Min(WarmUpEpisodes, point.Settings.Episodes - 1);
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
-            .Select(key => new PlannedRun(key, point, size) { Trials = trials });
+            .Select(key => new PlannedRun(key, point, size) { Trials = trials, WarmUpEpisodes = warmUp });
     }
 
     /// <summary>

@@ -115,8 +115,9 @@ internal sealed class RunBatch
         var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
 
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
+        var ofEpisodes = Measurement.Collect(reports, planned.WarmUpEpisodes);
         return ReplicationResult.Finished(
-            planned.Key, [.. setUp, .. Measurement.Collect(reports), .. timesToAccuracy, .. loadMetrics]) with
+            planned.Key, [.. setUp, .. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
         {
             Outcome = RunOutcome.Finished with { DivergedInEpisode = Divergence.FindFirstEpisode(run) },
             Activity = RunActivity.Count(run),

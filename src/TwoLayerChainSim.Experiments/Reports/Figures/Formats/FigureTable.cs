@@ -62,29 +62,31 @@ internal static class FigureTable
     private static ResultTable BuildCurveTable(Figure figure)
     {
         var axis = figure.X;
-        List<Column<double>> columns =
+        List<Column<CurveRow>> columns =
         [
             axis.Names.IsEmpty
-                ? new Column<double>(GetColumnName(axis), "number", axis.TitleWithUnit, x => x)
-                : new Column<double>(GetColumnName(axis), "string", axis.Title, x => MakeSafeForLatex(axis.TextOf(x))),
+                ? new(GetColumnName(axis), "number", axis.TitleWithUnit, row => row.X)
+                : new(GetColumnName(axis), "string", axis.Title, row => MakeSafeForLatex(axis.TextOf(row.X))),
         ];
-
         Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
         foreach (var source in sources)
         {
-            columns.AddRange(source.Curves.SelectMany(curve => EstimateColumns<double>(
+            columns.AddRange(source.Curves.SelectMany(curve => EstimateColumns<CurveRow>(
                 name: GetMeanColumn(source, curve),
                 title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
                 intervalName: "the 95 % confidence interval",
-                x => curve.At(x)?.Estimate ?? default)));
+                row => curve.Points.Where(point => point.X == row.X).ElementAtOrDefault(row.Repeat).Estimate)));
         }
 
         if (GetPositionColumn(figure) == PositionColumn)
         {
-            columns.Add(new Column<double>(PositionColumn, "number", "place of the name on the axis", x => x));
+            columns.Add(new Column<CurveRow>(PositionColumn, "number", "place of the name on the axis", row => row.X));
         }
 
-        return ResultTable.Of(figure.Id, figure.Title, [.. columns], figure.Positions);
+        int CountRows(double x) => figure.Curves.Max(
+            curve => curve.HasLine ? 1 : Math.Max(1, curve.Points.Count(point => point.X == x)));
+        var rows = figure.Positions.SelectMany(x => Enumerable.Range(0, CountRows(x)), (x, i) => new CurveRow(x, i));
+        return ResultTable.Of(figure.Id, figure.Title, [.. columns], rows);
     }
 
     private static ResultTable BuildCellTable(Figure figure, FigureAxis vertical) =>
@@ -170,4 +172,7 @@ internal static class FigureTable
 
     private static string ToColumnName(string name) =>
         string.Concat(name.Select(character => char.IsAsciiLetterOrDigit(character) ? character : '_'));
+
+    /// <param name="Repeat">The index among the rows of one x value, which markers without a line may share.</param>
+    private readonly record struct CurveRow(double X, int Repeat);
 }

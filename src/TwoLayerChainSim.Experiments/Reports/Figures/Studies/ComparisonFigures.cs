@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
@@ -14,6 +15,9 @@ internal sealed record DelayModel(string Value, string IdSuffix, string Name, st
 internal static class ComparisonFigures
 {
     public const string DevicesPerMec = "network.devices-per-mec";
+
+    /// <summary>The file name of the figure of the city.</summary>
+    public const string CityId = "city";
 
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =
@@ -59,6 +63,19 @@ internal static class ComparisonFigures
         // No panel names a delay model if the setting "delays" is not swept.
         return figures.Count > 0 ? figures : [.. BuildDelay(panels, model: null)];
     }
+
+    /// <summary>Builds the figure of episode delay by the devices of a city; none if the study has no city.</summary>
+    public static IEnumerable<Figure> BuildCity(IReadOnlyList<SummaryRow> summary, int devicesPerSite) => BuildPerPanel(
+        FigureRows.GroupIntoPanels(summary, Metrics.Delay, CityStudy.DevicesColumn),
+        id: CityId,
+        title: "Delay by the size of the city",
+        description: "Simulated time of an episode against the number of devices in a city that grows by sites, one "
+            + "curve per design. Bands are 95 % confidence intervals of the mean over replications.",
+        x: new FigureAxis(CityStudy.DevicesColumn, $"Devices in the city, {devicesPerSite} at each site", Unit: "1"),
+        y: FigureAxis.Of(Metrics.Delay, "Delay of an episode"),
+        new FigureWords(
+            At: "with {0} devices in the city", More: "slower", Less: "faster", Best: "fastest", IsLessBetter: true))
+        .Select(UseLogarithmicAxisIfWide);
 
     /// <summary>
     /// Returns the delay models as they are worded in a study of two environments. There, the runs under the paper's

@@ -12,12 +12,15 @@ internal static class OverviewFigure
     /// <summary>The file name of the figure.</summary>
     public const string Id = "overview";
 
+    /// <summary>The multiple of the shortest delay up to which the panel of the city shows delays.</summary>
+    private const double ShownDelayFactor = 3;
+
     /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>
     /// <param name="paperDelay">The episode delay under the paper's conditions.</param>
     /// <param name="accuracyByTime">The accuracy over simulated time in the measured environment.</param>
     /// <param name="delay">
-    /// The delay in the measured environment: the time that a blockchain adds to plain federated learning, or the whole
-    /// episode delay if the study has no scheme without a blockchain.
+    /// The delay in the measured environment: by the size of the city, or else by the devices per MEC node. The latter
+    /// is the time that a blockchain adds, if the study has a scheme without one.
     /// </param>
     /// <param name="measured">The settings of the training runs in the measured environment.</param>
     public static Figure Build(
@@ -33,12 +36,24 @@ internal static class OverviewFigure
         };
         var data = measured.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
         var isAddedTime = delay.Y.Column == TimeFigures.AddedDelayColumn;
+        var (delayTitle, delayNote) = isAddedTime
+            ? ("time that the chain adds", "; (d) is the delay beyond that of plain federated learning.")
+            : ("episode delay", ".");
+        if (delay.Id == ComparisonFigures.CityId)
+        {
+            var limit = ShownDelayFactor * delay.Curves.Min(curve => curve.At(delay.RankedX)?.Y)!.Value;
+            var isCut = delay.Curves.Any(curve => curve.Points.Any(point => point.Y > limit));
+            delay = ShowUpTo(limit, delay);
+            delayTitle = "a city that grows by sites";
+            delayNote = isCut ? $"; (d) leaves out delays above {EstimateText.WithUnit(limit, "s", digits: 2)}." : ".";
+        }
+
         Figure[] subplots =
         [
             paperAccuracy with { Title = "(a) Paper's conditions: each design's own defence" },
             paperDelay with { Title = "(b) Paper's conditions: episode delay" },
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },
-            delay with { Title = $"(d) {environment}: {(isAddedTime ? "time that the chain adds" : "episode delay")}" },
+            delay with { Title = $"(d) {environment}: {delayTitle}" },
         ];
 
         // All panels share one legend. To fill it, the combined figure gets one curve per scheme, without points.
@@ -47,8 +62,7 @@ internal static class OverviewFigure
         {
             Id = Id,
             Title = "Accuracy and delay",
-            Description = $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}"
-                + (isAddedTime ? "; (d) is the delay beyond that of plain federated learning." : ".")
+            Description = $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}{delayNote}"
                 + " Bands are 95 % confidence intervals.",
             WidthMillimetres = Figure.TwoColumns,
             X = delay.X,
@@ -58,4 +72,15 @@ internal static class OverviewFigure
             HasSummaryTable = false,
         };
     }
+
+    /// <summary>Drops the points of far slower designs, which would hide where the fast ones cross.</summary>
+    private static Figure ShowUpTo(double limit, Figure figure) => figure with
+    {
+        Y = figure.Y with { IsLogarithmic = false },
+        Curves =
+        [
+            .. figure.Curves.Select(curve => curve with { Points = [.. curve.Points.Where(point => point.Y <= limit)] })
+                .Where(curve => curve.Points.Count > 0),
+        ],
+    };
 }

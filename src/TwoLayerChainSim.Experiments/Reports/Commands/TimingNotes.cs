@@ -1,0 +1,59 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The statements of a comparison about what its timing runs covered, and what they left unused.</summary>
+internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, Legend legend)
+{
+    /// <summary>The share of messages below which D2D counts as almost unused.</summary>
+    private const double MinD2dShare = 0.05;
+
+    private static readonly Metric D2dShare = MetricCatalog.Find("d2d_share");
+
+    /// <param name="verdictRuns">The runs at the size for which the verdict is.</param>
+    public IEnumerable<StudyFinding> List(IReadOnlyCollection<PlannedRun> verdictRuns) =>
+    [
+        .. StudyFinding.From("too-costly", Importance.Caveat, DescribeTooCostly()),
+        .. StudyFinding.From("d2d-unused", Importance.Caveat, DescribeUnusedD2d(verdictRuns)),
+        .. StudyFinding.From("timing", Importance.Setup, DescribeEpisodes(verdictRuns.First())),
+    ];
+
+    private static string DescribeEpisodes(PlannedRun run)
+    {
+        if (run.WarmUpEpisodes == 0)
+        {
+            return string.Empty;
+        }
+
+        var episodes = Phrases.Count([run.Scenario.Settings.Episodes - run.WarmUpEpisodes], "episode");
+        return $"Delays: {episodes} after a warm-up of {run.WarmUpEpisodes}, without malfunctions.";
+    }
+
+    private IEnumerable<string> DescribeTooCostly() =>
+        from run in Comparison.ListTooCostly(scenario).DistinctBy(run => (run.Purpose, run.Key.Scheme))
+        let world = run.Scenario.Settings.World
+        let limit = run.Purpose == RunPurpose.City
+            ? $"from {world.MecNodes} sites on"
+            : $"with {world.DevicesPerMec} devices per node (compare.delay-devices forces it)"
+        group legend.Label(run.Key.Scheme) by limit into designs
+        select $"Too costly to simulate {designs.Key}: {Phrases.Join(designs)}.";
+
+    private string DescribeUnusedD2d(IEnumerable<PlannedRun> verdictRuns)
+    {
+        var points = verdictRuns.Where(run => run.Scenario.Settings.World.D2d.Enabled)
+            .Select(run => run.Key.Point).ToHashSet();
+        var rows = table.GetRows(D2dShare).Where(row => points.Contains(row.Run.Point));
+        if (MetricRanking.Collect(rows, D2dShare).MaxBy(design => design.Mean) is not { Mean: < MinD2dShare } most)
+        {
+            return string.Empty;
+        }
+
+        var percent = most.Mean < 0.01 ? "under 1" : EstimateText.Significant(100 * most.Mean, digits: 1);
+        return $"D2D carries {percent} % of the messages of {legend.Label(most.Id)}. It helps without multicast, and "
+            + "with a wide band of its own in slow or crowded cells.";
+    }
+}

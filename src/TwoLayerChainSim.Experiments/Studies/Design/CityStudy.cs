@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The delay of one task in a city that grows by sites, each with the same number of devices.</summary>
+internal static class CityStudy
+{
+    public const string SitesKey = "compare.city-sites";
+
+    /// <summary>The result column with the devices of the whole city.</summary>
+    public const string DevicesColumn = "devices";
+
+    /// <summary>The keys that must have their default, because they lay out the deployment in another way.</summary>
+    private static readonly string[] LayoutKeys =
+        ["network.device-file", "movement.trace-file", "gmuc.shards", "load.tasks"];
+
+    /// <summary>The keys with which a user asks about a deployment other than the city.</summary>
+    private static readonly string[] OwnDeploymentKeys =
+    [
+        .. LayoutKeys, "network.mec-nodes", "network.devices-per-mec", "gmuc.shard-mec-nodes", "backbone.file",
+        "compare.delay-devices", "compare.delay-mec-nodes", "incentive",
+    ];
+
+    public static bool IsPlanned(ResolvedScenario scenario) =>
+        scenario.Settings.Compare is { CitySites.IsEmpty: false, DelayReplications: > 0, Incentives.Length: < 2 };
+
+    /// <summary>Removes the city of a scenario file if the command line describes a deployment of its own.</summary>
+    public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
+    {
+        static bool IsFromOption(ResolvedValue value) => value.Origin.Line == 0 && value.Origin != ValueOrigin.Default;
+        var origin = scenario[SitesKey].Origin;
+        var isFromFile = origin.Line > 0 || origin.Source == "--quick";
+        var hasOwnDeployment = scenario.Values
+            .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
+            .Any(value => IsFromOption(value) && OwnDeploymentKeys.Contains(value.Key.Path));
+        return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
+    }
+
+    /// <summary>Creates the study. Its axes are the designs and the sites, in ascending order.</summary>
+    /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>
+    public static Study Create(ResolvedScenario scenario)
+    {
+        if (LayoutKeys.FirstOrDefault(key => HasOtherLayout(scenario, key)) is { } key)
+        {
+            throw new InputException([new ScenarioDiagnostic(
+                Severity.Error, scenario[SitesKey].Origin, SitesKey, $"a city cannot grow by sites with {key}",
+                $"[], or a scenario without {key}")]);
+        }
+
+        var compare = scenario.Settings.Compare;
+        int[] sites = [.. compare.CitySites.Distinct().Order()];
+        var sizes = new Axis("network.mec-nodes", [.. sites.Select(count => $"{count}")])
+        {
+            Source = $"{scenario[SitesKey].Origin}: {SitesKey}",
+            Column = new Axis(DevicesColumn, [.. sites.Select(count => $"{count * compare.CityDevices}")]),
+        };
+        var city = scenario.Changed(
+            new("network.devices-per-mec", $"{compare.CityDevices}", "compare.city-devices"),
+            new("gmuc.shard-mec-nodes", "all", SitesKey));
+        var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));
+        var withoutMalfunctions = new ScenarioOverride(Comparison.MalfunctioningNodes, "0");
+        return Comparison.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
+        {
+            Purpose = RunPurpose.City,
+        };
+    }
+
+    /// <summary>Returns whom the design of a scenario must trust; null if that is unknown.</summary>
+    public static Trust? FindTrust(ResolvedScenario scenario) =>
+        SchemeCatalog.Find(scenario.Settings.Scheme).Trust(scenario.Settings.World, scenario.Settings.Schemes);
+
+    /// <summary>Returns the ids of the designs that trust no single node, or of all if fewer than two do.</summary>
+    public static string[] SelectEqualTrust(IEnumerable<PlannedRun> runs)
+    {
+        PlannedRun[] designs = [.. runs.DistinctBy(run => run.Key.Scheme)];
+        PlannedRun[] equal = [.. designs.Where(run => FindTrust(run.Scenario) is not { IncludesSingleNode: true })];
+        return [.. (equal.Length > 1 ? equal : designs).Select(run => run.Key.Scheme)];
+    }
+
+    private static bool HasOtherLayout(ResolvedScenario scenario, string key) =>
+        scenario[key].Value.Yaml != ResolvedScenario.Default[key].Value.Yaml;
+
+    /// <summary>Adds FLchain with edge averaging, which shows what it costs not to trust the MEC nodes.</summary>
+    private static Axis AddEdgeAveraging(Axis designs) =>
+        designs.Variants.IsEmpty && designs.Values.Contains(FlChainScheme.Entry.Name)
+            ? designs.Only(designs.Values.Union([FlChainScheme.EdgeAveraging.Name]))
+            : designs;
+}
