@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Engine;
@@ -9,21 +10,39 @@ namespace TwoLayerChainSim.Engine;
 /// </remarks>
 public static class StableHash
 {
+    private const ulong FirstMixer = 0xBF58476D1CE4E5B9UL;
+    private const ulong SecondMixer = 0x94D049BB133111EBUL;
+
+    // Multiplying the hash and adding a constant (both are odd and well mixed) makes the two arguments of Combine
+    // asymmetric.
+    private const ulong HashFactor = 0xD1342543DE82EF95UL;
+    private const ulong HashOffset = 0x9E3779B97F4A7C15UL;
+
     /// <summary>Applies the SplitMix64 finaliser, a bijection of 64-bit words.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Mix(ulong word)
     {
         unchecked
         {
-            word = (word ^ (word >> 30)) * 0xBF58476D1CE4E5B9UL;
-            word = (word ^ (word >> 27)) * 0x94D049BB133111EBUL;
+            word = (word ^ (word >> 30)) * FirstMixer;
+            word = (word ^ (word >> 27)) * SecondMixer;
             return word ^ (word >> 31);
         }
     }
 
     /// <summary>Combines a running hash with the next word; order matters.</summary>
-    public static ulong Combine(ulong hash, ulong word) =>
-        // Multiplying the hash and adding a constant (both are odd and well mixed) makes the two arguments asymmetric.
-        Mix(unchecked((hash * 0xD1342543DE82EF95UL) + 0x9E3779B97F4A7C15UL) ^ Mix(word));
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static ulong Combine(ulong hash, ulong word) => Mix(unchecked((hash * HashFactor) + HashOffset) ^ Mix(word));
+
+    /// <summary>Applies <see cref="Combine"/> to several running hashes and the same word.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Vector<ulong> CombineEach(Vector<ulong> hashes, ulong word)
+    {
+        var words = ((hashes * HashFactor) + new Vector<ulong>(HashOffset)) ^ new Vector<ulong>(Mix(word));
+        words = (words ^ (words >>> 30)) * FirstMixer;
+        words = (words ^ (words >>> 27)) * SecondMixer;
+        return words ^ (words >>> 31);
+    }
 
     /// <summary>Returns the hash of a text.</summary>
     public static ulong Of(ReadOnlySpan<char> text)

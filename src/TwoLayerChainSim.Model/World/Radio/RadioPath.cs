@@ -55,6 +55,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
     }
 
     private (long Block, double Gain) _cachedGain = (long.MinValue, 0);
+    private WorstLinkSearch? _search;
 
     /// <summary>The links to the receivers.</summary>
     public ImmutableArray<RadioLink> Links { get; } = links;
@@ -129,13 +130,7 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
             return Links[0].MeanSnr(bandwidthHz) * _cachedGain.Gain;
         }
 
-        var worst = double.PositiveInfinity;
-        foreach (var link in Links)
-        {
-            worst = Math.Min(worst, link.MeanSnr(bandwidthHz) * BlockFading.PowerGain(link.Key, block));
-        }
-
-        return worst;
+        return (_search ??= new WorstLinkSearch(Links)).FindWorstSnr(bandwidthHz, block);
     }
 
     /// <summary>Returns the minimum fading gain, a factor on the mean received power, among the receivers.</summary>

@@ -1,4 +1,6 @@
 #pragma warning disable CS1591 // The Choice attributes document the members.
+using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.World;
 
@@ -37,5 +39,16 @@ public static class BlockFading
         // Map the top 52 bits to a uniform number in (0, 1). It is never 0, so the logarithm is finite.
         var uniform = ((bits >> 12) + 0.5) * (1.0 / (1UL << 52));
         return -Math.Log(uniform);
+    }
+
+    /// <summary>Returns lower bounds on <see cref="PowerGain"/> for several links, tight for small gains.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static Vector<double> BoundPowerGains(Vector<ulong> linkKeys, long block)
+    {
+        // −ln u ≥ 1 − u. As the mantissa of a number in [1, 2), the top 52 bits give 1 + u − 2^−53. The bound is
+        // 1 − u − 2^−53, which leaves room for the rounding of the logarithm.
+        var bits = StableHash.CombineEach(linkKeys, unchecked((ulong)block));
+        var onePlusUniform = Vector.AsVectorDouble(bits >>> 12) | Vector<double>.One;
+        return new Vector<double>(2 - (1.0 / (1UL << 52))) - onePlusUniform;
     }
 }
