@@ -8,10 +8,11 @@ namespace TwoLayerChainSim.Model.World;
 /// share of the bandwidth at its current fading gain.
 /// </summary>
 /// <remarks>
-/// Rates are recomputed in one event whenever the set of active senders changes and, with block fading, when a
-/// coherence block ends. They are constant in between, so completion times are exact to the nanosecond. A long transfer
-/// needs no event for each block: <see cref="FadingSum"/> approximates the bits of hundreds of blocks at once. An idle
-/// channel has no events. Transmit power does not depend on the share, and propagation within a cell is neglected.
+/// Rates are recomputed whenever the set of active senders changes and, with block fading, when a coherence block ends.
+/// They are constant in between, so completion times are exact to the nanosecond. A transfer needs no event for each
+/// block: <see cref="FadingLookAhead"/> computes blocks in advance, and <see cref="FadingSum"/> approximates the bits
+/// of hundreds of blocks at once. An idle channel has no events. Transmit power does not depend on the share, and
+/// propagation within a cell is neglected.
 /// </remarks>
 /// <param name="listener">Notified when the channel becomes busy or idle.</param>
 /// <param name="sent">Called with the sender and the airtime of each completed transfer.</param>
@@ -33,6 +34,7 @@ public sealed class RadioChannel(
 
     /// <summary>The numbers of the queues that were idle and received a transfer at the current instant.</summary>
     private readonly List<int> _woken = [];
+    private FadingLookAhead? _lookAhead;
     private double _lentFraction;
     private bool _sharesChanged;
     private bool _isNotifying;
@@ -87,6 +89,7 @@ public sealed class RadioChannel(
         }
 
         _scheduledAt = SimTime.MaxValue;
+        _lookAhead?.ReturnTo(simulator.Now, ref _nextChange);
         var wasBusy = _active.Count > 0;
         if (_nextChange <= simulator.Now)
         {
@@ -127,6 +130,11 @@ public sealed class RadioChannel(
     internal long Abort(Predicate<Transfer> matches)
     {
         Require.That(!_isNotifying, "a callback of a radio channel aborted its transfers");
+        if (_lookAhead?.ReturnTo(simulator.Now, ref _nextChange) == true)
+        {
+            ScheduleAt(_nextChange);
+        }
+
         var unsentBits = _waiting.Abort(matches);
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
@@ -286,7 +294,10 @@ public sealed class RadioChannel(
         {
             // A transmission that would take more than about three years has no event time.
             Require.That(next < SimTime.MaxValue, "no link of a busy channel can carry its transfer in three years");
-            ScheduleAt(next);
+
+            // A run that explains delays keeps an event for each block, because it records every event as a step.
+            var looksAhead = options.Fading == FadingMode.Block && simulator.Causes is null;
+            ScheduleAt(looksAhead ? (_lookAhead ??= new FadingLookAhead(_active)).Advance(ref _nextChange) : next);
         }
     }
 

@@ -18,6 +18,9 @@ internal struct Transmission
     private double _bitsPerSecond;
     private double _shareHz;
 
+    /// <summary>The path's <see cref="FadingSum.BoundPerBlock"/> at the current share; null until needed.</summary>
+    private double? _boundPerBlock;
+
     /// <summary>The coherence block whose gain gave the current rate.</summary>
     private long _gainBlock;
     private SimTime _updatedAt;
@@ -100,6 +103,9 @@ internal struct Transmission
         return wholeUnsentBits;
     }
 
+    /// <summary>Accounts for the bits sent so far, then continues with the same share and the current gain.</summary>
+    public void ChangeGain(SimTime now) => Reschedule(_shareHz, now);
+
     /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
@@ -109,6 +115,7 @@ internal struct Transmission
         }
 
         _remainingBits = Math.Max(0, _remainingBits - SentBits(now, _shareHz));
+        _boundPerBlock = shareHz == _shareHz ? _boundPerBlock : null;
         _shareHz = shareHz;
         _updatedAt = now;
         if (_options.Fading == FadingMode.Block)
@@ -132,7 +139,7 @@ internal struct Transmission
     /// needs many more blocks, the update comes after those blocks, which saves events.
     /// </summary>
     /// <param name="bitsAfterBlock">The bits that remain at the end of the current block.</param>
-    private readonly SimTime NextUpdateTime(double bitsAfterBlock)
+    private SimTime NextUpdateTime(double bitsAfterBlock)
     {
         var coherence = _options.CoherenceTime;
 
@@ -140,7 +147,8 @@ internal struct Transmission
         // blocks add up to this sum.
         var spectralEfficiencySum = bitsAfterBlock / (_shareHz * coherence.TotalSeconds);
 
-        var skippedBlocks = FadingSum.BlocksBelow(Transfer.Path.MeanWorstSnr(_shareHz), spectralEfficiencySum);
+        _boundPerBlock ??= FadingSum.BoundPerBlock(Transfer.Path.MeanWorstSnr(_shareHz));
+        var skippedBlocks = FadingSum.BlocksBelow(_boundPerBlock.Value, spectralEfficiencySum);
         return skippedBlocks * coherence.TotalSeconds < LongestTransferSeconds
             ? GainEndsAt + (coherence * (long)skippedBlocks)
             : SimTime.MaxValue;

@@ -39,15 +39,21 @@ internal static class FadingSum
             .Select(gain => (gain, LogGainStep * gain * Math.Exp(-gain))),
     ];
 
+    /// <summary>Returns a bound that the sum per block almost certainly stays below, over many blocks.</summary>
+    /// <remarks>
+    /// The logarithm is concave, so the sum is largest if every block has the mean gain (Jensen's inequality). That
+    /// mean is almost certainly below <see cref="LargestMeanGain"/>.
+    /// </remarks>
+    public static double BoundPerBlock(double meanSnr) => Math.Log2(1 + (LargestMeanGain * meanSnr));
+
     /// <summary>
     /// Returns a number of blocks whose sum almost certainly stays below <paramref name="sum"/>; 0 if that number is
     /// less than <see cref="MinimumBlocks"/>.
     /// </summary>
-    public static double BlocksBelow(double meanSnr, double sum)
+    /// <param name="boundPerBlock">The link's <see cref="BoundPerBlock"/>.</param>
+    public static double BlocksBelow(double boundPerBlock, double sum)
     {
-        // The logarithm is concave, so the sum is largest if every block has the mean gain (Jensen's inequality). That
-        // mean is almost certainly below LargestMeanGain.
-        var blocks = Math.Floor(sum / Math.Log2(1 + (LargestMeanGain * meanSnr)));
+        var blocks = Math.Floor(sum / boundPerBlock);
         return blocks < MinimumBlocks ? 0 : blocks;
     }
 
