@@ -98,20 +98,39 @@ internal sealed class ViewChangeLog(int replicas)
     private readonly ViewChange?[] _latest = new ViewChange?[replicas];
 
     /// <summary>
+    /// The number of entries of <see cref="_latest"/> for each view that has any. Each received view change is followed
+    /// by counts, so counting the replicas themselves would take time cubic in the size of the committee.
+    /// </summary>
+    private readonly Dictionary<int, int> _countByView = [];
+
+    /// <summary>
     /// Records a view change. Returns false if its sender has already announced the same or a later view.
     /// </summary>
     public bool Add(ViewChange change)
     {
-        if (_latest[change.Sender] is { } known && known.View >= change.View)
+        if (_latest[change.Sender] is { } known)
         {
-            return false;
+            if (known.View >= change.View)
+            {
+                return false;
+            }
+
+            if (--_countByView[known.View] == 0)
+            {
+                _countByView.Remove(known.View);
+            }
         }
 
+        _countByView[change.View] = Count(change.View) + 1;
         _latest[change.Sender] = change;
         return true;
     }
 
-    public void Clear() => Array.Clear(_latest);
+    public void Clear()
+    {
+        Array.Clear(_latest);
+        _countByView.Clear();
+    }
 
     /// <summary>Returns the latest view that a replica has announced; -1 if there is none.</summary>
     public int GetLatestView(int replica) => _latest[replica]?.View ?? -1;
@@ -119,24 +138,15 @@ internal sealed class ViewChangeLog(int replicas)
     public ViewChange? GetLatest(int replica) => _latest[replica];
 
     /// <summary>Counts the replicas whose latest view change is for <paramref name="view"/>.</summary>
-    public int Count(int view)
-    {
-        var count = 0;
-        foreach (var change in _latest)
-        {
-            count += change?.View == view ? 1 : 0;
-        }
-
-        return count;
-    }
+    public int Count(int view) => _countByView.TryGetValue(view, out var count) ? count : 0;
 
     /// <summary>Counts the replicas whose latest view change is for a view below <paramref name="view"/>.</summary>
     public int CountBelow(int view)
     {
         var count = 0;
-        foreach (var change in _latest)
+        foreach (var (announced, senders) in _countByView)
         {
-            count += change?.View < view ? 1 : 0;
+            count += announced < view ? senders : 0;
         }
 
         return count;
@@ -155,12 +165,12 @@ internal sealed class ViewChangeLog(int replicas)
     {
         var count = 0;
         var lowestView = int.MaxValue;
-        foreach (var change in _latest)
+        foreach (var (announced, senders) in _countByView)
         {
-            if (change?.View > view)
+            if (announced > view)
             {
-                count++;
-                lowestView = Math.Min(lowestView, change.View);
+                count += senders;
+                lowestView = Math.Min(lowestView, announced);
             }
         }
 

@@ -23,17 +23,20 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
     /// <param name="labels">Receives one label per element of <paramref name="members"/>.</param>
     public static void AssignTurnSets(D2dGroup group, ReadOnlySpan<int> members, Span<int> labels)
     {
+        var turnSets = 0;
         for (var i = 0; i < members.Length; i++)
         {
             labels[i] = i;
-            for (var j = 0; j < i; j++)
+            turnSets++;
+            for (var j = 0; j < i && turnSets > 1; j++)
             {
                 if (labels[j] != labels[i] && group.Conflict(members[i], members[j]))
                 {
                     // Merge the two turn sets under the lower label.
                     var kept = Math.Min(labels[i], labels[j]);
                     var merged = Math.Max(labels[i], labels[j]);
-                    labels[..(i + 1)].Replace(merged, kept);
+                    labels[merged..(i + 1)].Replace(merged, kept);
+                    turnSets--;
                 }
             }
         }

@@ -1,3 +1,5 @@
+using System.Collections;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
@@ -12,7 +14,8 @@ namespace TwoLayerChainSim.Model.World;
 public sealed class D2dGroup
 {
     private readonly RadioLink[,] _links;
-    private readonly bool[,] _conflicts;
+    private readonly BitArray[] _hears;
+    private readonly BitArray[] _conflicts;
 
     /// <summary>Computes the links, ranges and conflicts among the given devices.</summary>
     /// <param name="members">The device number of each member.</param>
@@ -36,18 +39,25 @@ public sealed class D2dGroup
         }
 
         Hearers = hearers.MoveToImmutable();
-        // Members conflict if they are one or two hops apart.
-        _conflicts = new bool[count, count];
+        _hears = [.. members.Select(_ => new BitArray(count))];
         for (var from = 0; from < count; from++)
         {
             foreach (var neighbour in Hearers[from])
             {
-                _conflicts[from, neighbour] = true;
-                foreach (var twoHopsAway in Hearers[neighbour])
-                {
-                    _conflicts[from, twoHopsAway] |= twoHopsAway != from;
-                }
+                _hears[from][neighbour] = true;
             }
+        }
+
+        // Members conflict if they are one or two hops apart.
+        _conflicts = [.. _hears.Select(neighbours => new BitArray(neighbours))];
+        for (var from = 0; from < count; from++)
+        {
+            foreach (var neighbour in Hearers[from])
+            {
+                _conflicts[from].Or(_hears[neighbour]);
+            }
+
+            _conflicts[from][from] = false;
         }
     }
 
@@ -61,5 +71,8 @@ public sealed class D2dGroup
     public RadioLink Link(int from, int to) => _links[from, to];
 
     /// <summary>True when two members must not transmit on one channel at the same time.</summary>
-    public bool Conflict(int one, int other) => _conflicts[one, other];
+    public bool Conflict(int one, int other) => _conflicts[one][other];
+
+    /// <summary>True when a member is in range of another one.</summary>
+    internal bool Hears(int from, int to) => _hears[from][to];
 }

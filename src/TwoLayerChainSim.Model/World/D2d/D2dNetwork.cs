@@ -21,6 +21,7 @@ public sealed class D2dNetwork : IEventHandler
     private const int AllHearers = -1;
 
     private readonly Simulator _simulator;
+    private readonly D2dGroup _group;
     private readonly ImmutableArray<int> _members;
     /// <summary>For each member, the indices of the members in its range.</summary>
     private readonly ImmutableArray<ImmutableArray<int>> _hearers;
@@ -63,6 +64,7 @@ public sealed class D2dNetwork : IEventHandler
         _simulator = simulator;
         _propagation = options.Propagation;
         _arrivals = new Arrivals(this);
+        _group = schedule.Group;
         _members = members;
         _hearers = schedule.Group.Hearers;
         _broadcastPaths = schedule.BroadcastPaths;
@@ -102,6 +104,10 @@ public sealed class D2dNetwork : IEventHandler
 
     /// <summary>Returns the devices that a device's broadcasts reach, in the order of the member list.</summary>
     public ImmutableArray<int> InRange(int device) => _inRange[_memberOf[device]];
+
+    /// <summary>Returns true if a member's broadcasts reach another device, which need not be a member.</summary>
+    internal bool IsInRange(int device, int other) =>
+        _memberOf.TryGetValue(other, out var hearer) && _group.Hears(_memberOf[device], hearer);
 
     /// <summary>
     /// Returns the members that a device can reach only through the base station, in the order of the member list.
