@@ -27,7 +27,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     private Exception? _failure;
 
     /// <summary>The current instant.</summary>
-    public SimTime Now => _calendar.Now;
+    public SimTime Now { get; private set; } = calendar?.Now ?? SimTime.Zero;
 
     /// <summary>
     /// The recorder of which event caused which, for explaining delays. It is null unless a <see cref="CauseRecorder"/>
@@ -171,7 +171,11 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 
     private void Enqueue(SimDuration delay, int priority, object target, long token)
     {
-        Require.That(delay >= SimDuration.Zero, $"negative delay {delay} at {Now}");
+        if (delay < SimDuration.Zero)
+        {
+            throw CreateDelayError(delay);
+        }
+
         _calendar.Schedule(new ScheduledEvent(Now + delay, priority, _sequence++, target, token));
     }
 
@@ -179,17 +183,13 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
     {
         _eventsThisInstant = at == Now ? _eventsThisInstant + 1 : 1;
         ExecutedEvents++;
-        if (ExecutedEvents > _limits.Events)
+        if (ExecutedEvents > _limits.Events || _eventsThisInstant > _limits.EventsPerInstant)
         {
-            throw new SimulationException($"limit of {_limits.Events} events reached at {at}");
-        }
-
-        if (_eventsThisInstant > _limits.EventsPerInstant)
-        {
-            throw new SimulationException($"limit of {_limits.EventsPerInstant} events in one instant reached at {at}");
+            throw CreateLimitError(at);
         }
 
         var next = _calendar.Pop();
+        Now = next.At;
         if (next.Target is Action action)
         {
             action();
@@ -201,9 +201,20 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
 
         if (_failure is { } failure)
         {
-            throw new SimulationException($"a process failed at {Now}: {failure.Message}", failure);
+            throw CreateProcessError(failure);
         }
     }
+
+    // A method that formats a message clears the formatter's stack space in every call, even if it does not fail. The
+    // methods that run for each event therefore leave their messages to these.
+    private InvariantException CreateDelayError(SimDuration delay) => new($"negative delay {delay} at {Now}");
+
+    private SimulationException CreateLimitError(SimTime at) => new(ExecutedEvents > _limits.Events
+        ? $"limit of {_limits.Events} events reached at {at}"
+        : $"limit of {_limits.EventsPerInstant} events in one instant reached at {at}");
+
+    private SimulationException CreateProcessError(Exception failure) =>
+        new($"a process failed at {Now}: {failure.Message}", failure);
 
     private async Task RunProcess(Func<Task> process, Completion completion)
     {

@@ -67,8 +67,11 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     {
         var nanoseconds = Math.Round(seconds * 1e9);
         // The limit is just below long.MaxValue; the comparison also rejects NaN.
-        Require.That(Math.Abs(nanoseconds) < 9.2e18, $"duration of {seconds} s does not fit the clock");
-        return new((long)nanoseconds);
+        return Math.Abs(nanoseconds) < 9.2e18 ? new(unchecked((long)nanoseconds)) : throw CreateError(seconds);
+
+        // Without the formatting of the message, the conversion is small enough to be inlined.
+        static InvariantException CreateError(double seconds) =>
+            new(string.Create(CultureInfo.InvariantCulture, $"duration of {seconds} s does not fit the clock"));
     }
 
     /// <summary>Converts milliseconds to a duration, rounded to the nearest nanosecond.</summary>

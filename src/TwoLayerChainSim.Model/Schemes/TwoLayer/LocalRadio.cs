@@ -98,18 +98,28 @@ internal sealed class LocalRadio
         if (from == Mec)
         {
             MessagesOverCellular += to.Count;
-            SendDown(to, sizeBits, onDelivered, isForwarded: false);
+            SendDown([.. to], sizeBits, onDelivered, isForwarded: false);
             return;
         }
 
-        var isForMec = to.Contains(Mec);
-        int[] devices = [.. to.Where(member => member != Mec)];
+        int[] devices = [.. to];
+        var mecIndex = Array.IndexOf(devices, Mec);
+        var isForMec = mecIndex >= 0;
+        if (isForMec)
+        {
+            devices = [.. devices.AsSpan(0, mecIndex), .. devices.AsSpan(mecIndex + 1)];
+        }
 
         // If there is no LinkChoice to estimate the faster link, D2D is always tried. The devices that D2D does not
         // reach get the message through the base station.
         var usesD2d = _linkChoice is null || (devices.Length > 0 && _linkChoice.ChooseD2d(from, sizeBits, isForMec));
-        var reached = usesD2d ? SendD2d(from, devices, sizeBits, onDelivered) : [];
-        int[] unreached = reached.Count == devices.Length ? [] : [.. devices.Where(other => !reached.Contains(other))];
+        var unreached = devices;
+        if (usesD2d)
+        {
+            var reached = SendD2d(from, devices, sizeBits, onDelivered);
+            unreached = reached.Count == devices.Length ? [] : [.. devices.Where(other => !reached.Contains(other))];
+        }
+
         if (unreached.Length > 0 || isForMec)
         {
             SendUp(from, unreached, isForMec, sizeBits, onDelivered);
@@ -255,7 +265,7 @@ internal sealed class LocalRadio
     }
 
     /// <summary>Checks for a D2D link in this episode. A link breaks when its ends move out of range.</summary>
-    private bool Reaches(int from, int to) => _d2d is not null && _d2d.InRange(from).Contains(to)
+    private bool Reaches(int from, int to) => _d2d is not null && _d2d.IsInRange(from, to)
         && (_world.DevicePositions.AreFixed
             || _world.DevicePositions.Between(from, to) <= _world.Options.D2d.RangeMetres);
 
@@ -284,22 +294,37 @@ internal sealed class LocalRadio
 
     /// <summary>Sends from the MEC node to devices, each through its current base station.</summary>
     /// <param name="isForwarded">True if the message came from a device.</param>
-    private void SendDown(IReadOnlyList<int> devices, long sizeBits, Action<int> onDelivered, bool isForwarded)
+    private void SendDown(int[] devices, long sizeBits, Action<int> onDelivered, bool isForwarded)
     {
-        var multicasts = _world.Options.Radio.Downlink == DownlinkMode.Multicast;
+        if (devices.Length > 0 && Array.TrueForAll(devices, device => _world.CellOf(device) == _cell))
+        {
+            Distribute(_cell, devices, sizeBits, onDelivered, isForwarded);
+            return;
+        }
+
         foreach (var group in devices.Where(IsAttached).GroupBy(_world.CellOf))
         {
-            var currentCell = group.Key;
-            int[] members = [.. group];
-            _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;
-            var receiver = new ReceiverFilter([.. members], onDelivered);
-            if (isForwarded)
-            {
-                _forwardedMessages?.Add(receiver);
-            }
-
-            SendOverBackbone(_cell, currentCell, sizeBits, () => _world.Cellular.Distribute(
-                currentCell, members, sizeBits, receiver, token: 0));
+            Distribute(group.Key, [.. group], sizeBits, onDelivered, isForwarded);
         }
+    }
+
+    /// <summary>Sends from the MEC node to devices that are attached to one base station.</summary>
+    private void Distribute(int currentCell, int[] members, long sizeBits, Action<int> onDelivered, bool isForwarded)
+    {
+        var multicasts = _world.Options.Radio.Downlink == DownlinkMode.Multicast;
+        _traffic.DownlinkBits += multicasts ? sizeBits : sizeBits * members.Length;
+        var receiver = new CallbackReceiver(onDelivered);
+        if (isForwarded)
+        {
+            _forwardedMessages?.Add(receiver);
+        }
+
+        SendOverBackbone(_cell, currentCell, sizeBits, () => _world.Cellular.Distribute(
+            currentCell, members, sizeBits, receiver, token: 0));
+    }
+
+    private sealed class CallbackReceiver(Action<int> onDelivered) : IReceiver
+    {
+        public void Received(int receiver, long token) => onDelivered(receiver);
     }
 }

@@ -160,8 +160,17 @@ public sealed class CellularNetwork
 
     /// <summary>Creates a path from a base station to several devices at once, at the rate of the worst link.</summary>
     /// <param name="devices">The devices, at least one.</param>
-    public RadioPath MulticastPath(int cell, IReadOnlyList<int> devices) =>
-        new([.. devices.Select(device => _budget.Downlink(cell, device))]);
+    public RadioPath MulticastPath(int cell, IReadOnlyList<int> devices)
+    {
+        var links = ImmutableArray.CreateBuilder<RadioLink>(devices.Count);
+        for (var i = 0; i < devices.Count; i++)
+        {
+            var isCached = _arePositionsFixed && _cellOfDevice[devices[i]] == cell;
+            links.Add(isCached ? DownlinkPath(devices[i]).Links[0] : _budget.Downlink(cell, devices[i]));
+        }
+
+        return new RadioPath(links.MoveToImmutable());
+    }
 
     /// <summary>Sends from a device to its base station.</summary>
     /// <param name="sizeBits">Size in bit.</param>
@@ -303,9 +312,18 @@ public sealed class CellularNetwork
 
         public void Handle(long token)
         {
-            foreach (var device in devices)
+            var arrived = new ReceiverAdapter(receiver, token);
+            for (var i = 0; i < devices.Count; i++)
             {
-                network.WithAccessDelay(device, new ReceiverAdapter(device, receiver)).Handle(token);
+                var device = devices[i];
+                if (network._options.Access is null)
+                {
+                    arrived.Handle(device);
+                }
+                else
+                {
+                    network._simulator.After(network.DrawAccessDelay(device), DescribeAccess(device), arrived, device);
+                }
             }
         }
     }
@@ -347,8 +365,9 @@ public sealed class CellularNetwork
         }
     }
 
-    private sealed class ReceiverAdapter(int device, IReceiver receiver) : IEventHandler
+    /// <summary>A handler for the arrivals of one message. The token of each event is the receiving device.</summary>
+    private sealed class ReceiverAdapter(IReceiver receiver, long messageToken) : IEventHandler
     {
-        public void Handle(long token) => receiver.Received(device, token);
+        public void Handle(long token) => receiver.Received((int)token, messageToken);
     }
 }
