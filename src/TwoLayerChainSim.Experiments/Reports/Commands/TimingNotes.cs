@@ -12,29 +12,43 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
     /// <summary>The share of messages below which D2D counts as almost unused.</summary>
     private const double MinD2dShare = 0.05;
 
+    private const double FarBehindFactor = 2;
+
     private static readonly Metric D2dShare = MetricCatalog.Find("d2d_share");
 
     /// <param name="verdictRuns">The runs at the size for which the verdict is.</param>
-    public IEnumerable<StudyFinding> List(IReadOnlyCollection<PlannedRun> verdictRuns) =>
-    [
-        .. StudyFinding.From("too-costly", Importance.Caveat, DescribeTooCostly()),
-        .. StudyFinding.From("d2d-unused", Importance.Caveat, DescribeUnusedD2d(verdictRuns)),
-        .. StudyFinding.From("timing", Importance.Setup, DescribeEpisodes(verdictRuns.First())),
-    ];
+    public IEnumerable<StudyFinding> List(IReadOnlyCollection<PlannedRun> verdictRuns)
+    {
+        // A missing design could have been the fastest, unless it is far behind in a smaller city.
+        var farBehind = (
+            from row in table.GetRows(Metrics.Delay)
+            where RunPurpose.Of(row.Run) == RunPurpose.City
+            group row by row.Run.GetSweptValue(CityStudy.DevicesColumn) into size
+            let ranking = new Ranking(MetricRanking.Collect(size, Metrics.Delay), RankingScale.Delay)
+            from design in ranking.Designs
+            where design.Mean > FarBehindFactor * ranking.Designs[0].Mean
+            select design.Id).ToHashSet();
+        var omitted = Comparison.ListTooCostly(scenario).DistinctBy(run => (run.Purpose, run.Key.Scheme))
+            .ToLookup(run => run.Purpose == RunPurpose.City && farBehind.Contains(run.Key.Scheme));
+        string[] setup = [DescribeEpisodes(verdictRuns.First()), .. DescribeTooCostly(omitted[true])];
+        return
+        [
+            .. StudyFinding.From("too-costly", Importance.Caveat, DescribeTooCostly(omitted[false])),
+            .. StudyFinding.From("d2d-unused", Importance.Caveat, DescribeUnusedD2d(verdictRuns)),
+            .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup).Trim()),
+        ];
+    }
 
     private static string DescribeEpisodes(PlannedRun run)
     {
-        if (run.WarmUpEpisodes == 0)
-        {
-            return string.Empty;
-        }
-
         var episodes = Phrases.Count([run.Scenario.Settings.Episodes - run.WarmUpEpisodes], "episode");
-        return $"Delays: {episodes} after a warm-up of {run.WarmUpEpisodes}, without malfunctions.";
+        return run.WarmUpEpisodes == 0
+            ? string.Empty
+            : $"Timed: {episodes} after a warm-up of {run.WarmUpEpisodes}, without malfunctions.";
     }
 
-    private IEnumerable<string> DescribeTooCostly() =>
-        from run in Comparison.ListTooCostly(scenario).DistinctBy(run => (run.Purpose, run.Key.Scheme))
+    private IEnumerable<string> DescribeTooCostly(IEnumerable<PlannedRun> runs) =>
+        from run in runs
         let world = run.Scenario.Settings.World
         let limit = run.Purpose == RunPurpose.City
             ? $"from {world.MecNodes} sites on"

@@ -91,8 +91,9 @@ internal sealed class AssumptionSearch
     {
         var second = _baseline.Designs[1].Id;
         var close = _question.Designs.Values.RemoveAll(id => _baseline.ComputeLead(second, id) >= FarBehindLead);
-        var changesCloseDesign = _question.ListChangedDesigns(alternative.Assumption).Intersect(close).Any();
-        return _question.IsDelay && changesCloseDesign ? close : _question.Designs.Values;
+        var leavesOut = _question.IsDelay && close.Length < _question.Designs.Values.Length
+            && _question.ListChangedDesigns(alternative.Assumption).Intersect(close).Any();
+        return leavesOut ? close : _question.Designs.Values;
     }
 
     private AlternativeResult Evaluate(Alternative alternative, ProbeResult result)

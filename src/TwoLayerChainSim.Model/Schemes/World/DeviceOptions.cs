@@ -6,7 +6,7 @@ public enum PowerModel
     [Choice("The processor by devices.energy-coefficient, and the radiated power", "Li 2020")]
     Radiated,
 
-    [Choice("A whole phone while it computes, sends, receives or waits", "Google's power profile of the Pixel 3a, 2019")]
+    [Choice("A whole phone while it computes, sends, receives or waits", "Google's profile of the Pixel 3a, 2019")]
     Measured,
 }
 

@@ -17,7 +17,8 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
     [
         new("compare", ["compare"], Trained),
         new("compare-edge", ["compare"], [
-            "feng2022", "--quick", "--set", "compare.paper-episodes=2", "--set", "compare.delay-episodes=2",
+            "feng2022", "--quick", "--set", "compare.paper-episodes=2", "--set", "compare.delay-episodes=1",
+            "--set", "compare.city-sites=[4, 6]", "--set", "compare.city-devices=3",
             .. TinyStudy.Small([])]),
         new("compare-incentives", ["compare"], Trained, "--quick", "--incentive", "none,stackelberg,contract"),
         new("compare-assumptions", ["compare", "--assumptions"], Timed),

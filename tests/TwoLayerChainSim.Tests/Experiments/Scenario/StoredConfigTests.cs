@@ -17,6 +17,14 @@ public class StoredConfigTests
         ["learning.program"] = "[]",
         ["learning.program-sha256"] = "\"any\"",
         ["learning.program-timeout"] = "600 s",
+
+        // The stored environment presets these.
+        ["network.overheads"] = "false",
+        ["devices.power"] = "radiated",
+        ["d2d.link-choice"] = "in-range",
+        ["aggregation.failover"] = "false",
+        ["consensus.early-broadcast"] = "false",
+        ["two-layer.early-validation"] = "false",
     };
 
     public static TheoryData<int> ReleasedRevisions => [.. Enumerable.Range(0, ModelRevision.Current)];

@@ -1,0 +1,128 @@
+using System.Globalization;
+using System.Text.Json;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>A comparison in a city that grows by sites names a boundary, its cause and the trust at stake.</summary>
+[Trait("Category", "EndToEnd")]
+public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    /// <summary>With links this slow, the designs cross in a city that takes a moment to simulate.</summary>
+    private const string Town = """
+        environment: metro-5g
+        learning: {mode: timing-only}
+        backbone: {rate: 100 Mbit/s}
+        devices: {cpu-shares: [1 GHz=1]}
+        attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+        compare:
+          delay-schemes: [two-layer, flchain, vanilla-ideal]
+          delay-devices: [2]
+          city-sites: [8, 1, 6]
+          city-devices: 6
+          delay-replications: 3
+          warm-up: 1
+        """;
+
+    [Fact]
+    public void The_verdict_names_the_boundary_and_its_cause_among_designs_of_equal_trust()
+    {
+        var (answer, folder) = Compare();
+
+        var verdict = answer.GetProperty("verdict").GetString();
+        Assert.StartsWith(
+            "Among designs that trust no single node, Two-layer is the fastest from 6 sites on, because each cell "
+                + "sends one certified mean: ",
+            verdict, StringComparison.Ordinal);
+        Assert.Contains("With 1 site, FLchain is", verdict, StringComparison.Ordinal);
+
+        // Edge averaging is faster still, but does not win.
+        var largest = ReadCsv(folder, "figures/city.csv")[^1];
+        Assert.Equal("48", largest["devices"]);
+        Assert.True(Parse(largest["flchain_edge_delay_s"]) < Parse(largest["two_layer_delay_s"]));
+    }
+
+    [Fact]
+    public void A_winner_without_certified_means_gets_a_stage_as_its_cause()
+    {
+        var (answer, _) = Compare(
+            "--variant", "Whole: scheme=flchain", "--variant", "Sparse: scheme=flchain, compression.keep=0.01");
+
+        Assert.Matches(
+            "^Sparse is the fastest from 1 to 8 sites, because it saves [0-9.]+ s in the stage 'Exchange of updates'",
+            answer.GetProperty("verdict").GetString());
+    }
+
+    [Fact]
+    public void The_mean_of_a_run_leaves_out_the_warm_up()
+    {
+        var delays = ReadCsv(Compare().Folder, "metrics.csv")
+            .Where(row => row["metric"] == "delay" && row["devices"] == "48" && row["scheme"] == "flchain")
+            .Where(row => row["replication"] == "0")
+            .ToDictionary(row => row["episode"], row => row["value"]);
+
+        Assert.NotEqual(delays["1"], delays["2"]);
+        Assert.Equal(delays["2"], delays[""]);
+    }
+
+    [Theory]
+    [InlineData("--set", "network.mec-nodes=4")]
+    [InlineData("--variant", "A: network.mec-nodes=4", "--variant", "B: scheme=flchain")]
+    public void A_size_on_the_command_line_replaces_the_city_also_in_a_rerun(params string[] options)
+    {
+        var (answer, folder) = Compare(options);
+
+        Assert.DoesNotContain("sites", answer.GetProperty("verdict").GetString(), StringComparison.Ordinal);
+        Assert.Contains("  city-sites: []\n", File.ReadAllText(Path.Combine(folder, "config.yaml")));
+    }
+
+    [Fact]
+    public void A_city_with_another_layout_is_refused_with_a_way_out()
+    {
+        var file = Path.Combine(scratch.NewFolder(), "town.yaml");
+        File.WriteAllText(file, $"{Town}\nload: {{tasks: 2}}");
+
+        var result = InProcessCli.RunAsTyped("compare", file, "--dry-run");
+
+        Assert.Contains("town.yaml:9:", result.Error, StringComparison.Ordinal);
+        Assert.Contains("cannot grow by sites with load.tasks", result.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("compare: {city-sites: [4, 300]}", "blockfl-bft")]
+    [InlineData("network: {devices-per-mec: 500}", "blockfl-bft", "two-layer")]
+    [InlineData("compare: {delay-devices: [500]}")]
+    public void A_design_is_left_out_only_of_a_costly_size_that_the_user_did_not_list(
+        string yaml, params string[] expected)
+    {
+        var scenario = Comparison.AddOwnSize(
+            ScenarioReader.ReadText($"learning: {{mode: timing-only}}\n{yaml}", "large.yaml").Scenario!);
+
+        var omitted = Comparison.ListTooCostly(scenario).Select(run => run.Key).ToArray();
+
+        Assert.Equal(expected, omitted.Select(run => run.Scheme).Distinct().Order());
+        Assert.Empty(Comparison.PlanRuns(scenario).Select(run => run.Key).Intersect(omitted));
+    }
+
+    private static double Parse(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+
+    private static Dictionary<string, string>[] ReadCsv(string folder, string name)
+    {
+        using var file = File.OpenRead(Path.Combine(folder, name));
+        var lines = Csv.Read(file).ToList();
+        return [.. lines.Skip(1).Select(cells => lines[0].Zip(cells).ToDictionary())];
+    }
+
+    private (JsonElement Answer, string Folder) Compare(params string[] options)
+    {
+        var file = Path.Combine(scratch.NewFolder(), "town.yaml");
+        File.WriteAllText(file, Town);
+        var folder = scratch.NewFolder();
+        var result = InProcessCli.RunAsTyped(["compare", file, "--format", "json", "--output", folder, .. options]);
+        Assert.True(result.Out.Length > 0, result.Error);
+        return (JsonDocument.Parse(result.Out).RootElement, folder);
+    }
+}
