@@ -52,6 +52,11 @@ internal sealed class LeverSearch(
             return null;
         }
 
+        if (last == 0)
+        {
+            return EstimateOnlyStep(lever);
+        }
+
         if (!IsInTime(fastestRun))
         {
             return new LeverResult(lever, last, LeverStatus.Insufficient, [fastestRun]);
@@ -129,6 +134,23 @@ internal sealed class LeverSearch(
         }
 
         return (null, [.. samples]);
+    }
+
+    /// <summary>Estimates a lever with one step. It needs no margin, because no safer step could be chosen.</summary>
+    private LeverResult? EstimateOnlyStep(PlanLever lever)
+    {
+        var samples = new List<PlanSample>();
+        foreach (var run in Screen(lever.Steps[0]))
+        {
+            samples.Add(run);
+            if (_deadline.Score(run) < _deadline.Least)
+            {
+                return new LeverResult(lever, StepIndex: 0, LeverStatus.Insufficient, [.. samples]);
+            }
+        }
+
+        var status = IsUseful(lever, [.. samples]) ? LeverStatus.Estimated : LeverStatus.Insufficient;
+        return samples.Count == _slowestReplications.Length ? new(lever, StepIndex: 0, status, [.. samples]) : null;
     }
 
     private IEnumerable<PlanSample> Screen(PlanVariation step) =>

@@ -83,6 +83,16 @@ public class LeverSearchTests
         Assert.Equal(LeverStatus.Estimated, search.Confirm(search.Estimate(Lever)!).Status);
     }
 
+    [Theory]
+    [InlineData(29.9, true)]
+    [InlineData(30.1, false)]
+    public void A_lever_with_one_step_needs_no_margin(double seconds, bool isSufficient)
+    {
+        var result = CreateSearch((_, _) => seconds).Estimate(Lever with { Steps = [Lever.Steps[0]] })!;
+
+        Assert.Equal(isSufficient ? LeverStatus.Estimated : LeverStatus.Insufficient, result.Status);
+    }
+
     private static PlanSample CreateRun(int replication, double seconds, int updates) =>
         new([seconds], EpisodesPerSecond: 1, Accuracy: double.NaN) { Replication = replication, Updates = updates };
 
