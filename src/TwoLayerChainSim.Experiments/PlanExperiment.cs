@@ -95,13 +95,14 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         };
     }
 
-    /// <summary>Creates the callback that reports the time left and periodically shows the candidates.</summary>
+    /// <summary>Creates the callback that shows the time left, the likely answer and the candidates.</summary>
     private Action<Func<PlanState>, Func<double>> CreateProgressCallback(
         PlanStudy study, IProgress<ExperimentProgress> progress)
     {
         var start = clock.GetTimestamp();
         var nextForecast = ForecastInterval;
         var nextTable = FirstTableDelay;
+        string? shownAnswer = null;
         progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs")); // There is no forecast yet.
         return (getState, getSecondsLeft) =>
         {
@@ -120,6 +121,12 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             // Reporting zero seconds done suppresses the forecast.
             var doneSeconds = state.Runs < RunsBeforeForecast ? 0 : elapsed.TotalSeconds;
             progress.Report(new ExperimentProgress(doneSeconds, totalSeconds, answer.SoFar));
+            if (!study.IsQuick && answer.LikelyAnswer is { } likely && likely != shownAnswer)
+            {
+                shownAnswer = likely;
+                Show([$"{likely} The plan goes on to confirm it; Ctrl-C ends it with a report."], null);
+            }
+
             if (elapsed >= nextTable)
             {
                 nextTable = elapsed + TableInterval;

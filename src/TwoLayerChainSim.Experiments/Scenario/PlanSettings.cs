@@ -48,4 +48,9 @@ internal sealed record PlanSettings
 
     [Setting("Maximum number of runs; what is still uncertain then is reported as inconclusive", "[P]", 1, 1_000_000)]
     public int Runs { get; init; } = 2000;
+
+    [Setting(
+        "Whether the answer is confirmed with 95 % confidence; false (--quick) gives the likely one from a few runs",
+        "[P]", Before = "true", SinceRevision = 3)]
+    public bool Confirm { get; init; } = true;
 }

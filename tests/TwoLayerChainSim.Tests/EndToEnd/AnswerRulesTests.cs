@@ -205,7 +205,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var peaceful = Ask("plan", Question);
         var attacked = Ask("plan", Question, "attacks.malicious-mec-nodes=1");
 
-        Assert.StartsWith("Use 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
+        Assert.StartsWith("Use two-layer with 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
         Assert.DoesNotMatch("100000000|Assumed:.*bit/s|capture", peaceful);
         Assert.Contains("Risk of capture", attacked, StringComparison.Ordinal);
     }

@@ -31,7 +31,8 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\n(\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
-            @"^Use 1 shard of 4 validators: .*\n95 % of episodes finish within \S+ s \(\S+ s with 1 site down", answer);
+            @"^Use two-layer with 1 shard of 4 validators: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
+            answer);
         Assert.Matches(
             @"costs no updates.*\nBottleneck: .*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 ", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}", answer);
@@ -53,22 +54,23 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (fast, slow) = (Plan([.. question, "--set", "backbone.rate=10Mbit/s", "--set", "plan.runs=200"]).Result.Out,
             Plan([.. question, "--set", "backbone.rate=1Mbit/s", "--set", "plan.runs=8"]).Result.Out);
 
-        Assert.StartsWith("Use 1 shard", fast, StringComparison.Ordinal);
-        Assert.InRange(Count(slow, @"^Best.*: (\d) shards"), 2, 4);
+        Assert.StartsWith("Use two-layer with 1 shard", fast, StringComparison.Ordinal);
+        Assert.InRange(Count(slow, @"^Best.* with (\d) shards"), 2, 4);
         Assert.Equal(
-            Count(slow, @"^Best.*: (\d) shards"),
+            Count(slow, @"^Best.* with (\d) shards"),
             Count(fast, @"\n! With links of 1 Mbit/s instead of 10: (\d) shards"));
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(23)]
-    public void The_limit_of_runs_is_kept_exactly_and_ends_with_the_best_so_far(int runs)
+    [InlineData(1, "Best so far")]
+    [InlineData(23, "Likely answer")]
+    public void The_limit_of_runs_is_kept_exactly_and_ends_with_the_best_so_far(int runs, string opening)
     {
         var (result, folder) = Plan([.. Question, "--set", $"plan.runs={runs}", "--threads", "3"]);
 
         Assert.Equal(4, result.ExitCode);
-        Assert.StartsWith("Best so far, not confirmed: 1 shard of 8 validators.", result.Out, StringComparison.Ordinal);
+        Assert.Matches($"^{opening}, not confirmed: two-layer with 1 shard of 8 validators", result.Out);
+        Assert.Equal(runs == 1, result.Out.Contains("Inconclusive", StringComparison.Ordinal));
         Assert.Equal(
             runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());
         Assert.Equal(result.Out, Plan(Path.Combine(folder, "config.yaml"), "--threads", "1").Result.Out);
@@ -99,10 +101,25 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         var early = Run(cut, stop.Token);
 
         Assert.Matches(@"Interrupted after \d runs\.", File.ReadAllText(Path.Combine(cut, "report.html")));
-        Assert.Matches(@"(?s)^Best so far.* --resume.* \d runs so far\.", string.Join(' ', early.Findings));
+        Assert.Matches(@"(?s)^[\w ]+, not confirmed:.* --resume.* \d runs so far\.", string.Join(' ', early.Findings));
         Assert.Equal(
             Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));
+    }
+
+    [Fact]
+    public void The_likely_answer_is_shown_once_while_the_plan_still_runs()
+    {
+        var scenario = OperatorQuestion.Expand(
+            ScenarioReader.ReadText("plan: {devices: 8, sites: 8, deadline: 10 s, runs: 12}", "q.yaml")).Scenario!;
+        var shown = new List<string>();
+
+        new StudyPipeline(TimeProvider.System).Run(
+            new PlanExperiment(scenario, new TickingClock()) { Show = (sentences, _) => shown.AddRange(sentences) },
+            new() { Threads = 1, Location = new() { Output = Path.Combine(study.NewFolder(), "results") } },
+            new Progress<ExperimentProgress>(), CancellationToken.None);
+
+        Assert.Single(shown, text => text.StartsWith("Likely answer, not confirmed: ", StringComparison.Ordinal));
     }
 
     [Fact]

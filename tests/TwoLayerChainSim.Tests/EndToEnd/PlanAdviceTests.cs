@@ -26,8 +26,8 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^No number of shards meets your 8 s deadline .* 6\.4 MB that trains in 1[01].* Confirmed ways to meet "
-                + @"it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Assumed: ",
+            @"^Two-layer misses your 8 s deadline .* FLchain is too slow as well .* 6\.4 MB that trains in 1[01].* "
+                + @"Confirmed ways to meet it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Assumed: ",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -43,7 +43,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         // A plan that starts from a remedy reaches the same conclusion by its own test.
         var remedied = Plan([.. arguments, "--set", changes["local-training"]["settings"], "--set", "plan.runs=160"]);
-        Assert.StartsWith("Use 1 shard", remedied.Answer, StringComparison.Ordinal);
+        Assert.StartsWith("Use two-layer with 1 shard", remedied.Answer, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
             @"^With 1 site down, episodes take [\d.]+ s and miss your 1 s deadline\. With all sites up, it is met by "
-                + "1 shard .*onfirmed ways? to meet it: .*a leader timeout of ",
+                + "two-layer with 1 shard .*onfirmed ways? to meet it: .*a leader timeout of ",
             answer);
         Assert.Contains(
             "target 1 s", File.ReadAllText(Path.Combine(folder, "figures", "deadline.svg")), StringComparison.Ordinal);

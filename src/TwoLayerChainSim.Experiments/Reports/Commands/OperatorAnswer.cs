@@ -17,39 +17,16 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     /// <summary>The first target of an operator's question is its deadline.</summary>
     private readonly PlanTarget _deadline = study.Targets[0];
 
-    /// <summary>The main sentence; null if the general one of <see cref="PlanAnswer"/> applies.</summary>
-    public string? Headline
-    {
-        get
-        {
-            var isAnyOpen = state.Candidates.Any(candidate => candidate.Verdict == PlanVerdict.Open);
-            var deadline = $"your {DeadlineText} deadline";
-            var targets = study.Scenario.Settings.Plan.Targets.Length > 1
-                ? $"{deadline} and the other targets"
-                : deadline;
-            if (state.Best is null)
-            {
-                var subject = IsAboutShards(chosen) ? "No number of shards" : "No candidate";
-                return $"{subject} meets {targets} {(isAnyOpen ? "so far" : "(95 % confidence)")}.";
-            }
-
-            var isConfirmed = chosen.Verdict == PlanVerdict.Answer;
-            if (state.Outage is { } outage && outage.Seconds > _deadline.LimitSeconds)
-            {
-                return $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {deadline}. "
-                    + $"With all sites up, it is met by {FullName(chosen)} "
-                    + (isConfirmed ? "(95 % confidence)." : "(not confirmed).");
-            }
-
-            return isConfirmed
-                ? $"Use {FullName(chosen)}: the cheapest option {(isAnyOpen ? "so far " : "")}that meets {targets} "
-                    + "(95 % confidence)."
-                : null;
-        }
-    }
+    public OperatorVerdict Verdict { get; } = new(study, state, chosen);
 
     /// <summary>The sentences that follow the headline in the short answer.</summary>
-    public IEnumerable<string> Summary => [DescribeDelay(), DescribeRemedies(), DescribeHeadroom()];
+    public IEnumerable<string> Summary =>
+    [
+        DescribeDelay(),
+        IsAboutBackhaul(chosen) && state.Best == state.Candidates[0] ? "Slower links were not tried." : string.Empty,
+        DescribeRemedies(),
+        DescribeHeadroom(),
+    ];
 
     /// <summary>The model, the remedies and the headroom, for the long answer.</summary>
     public IEnumerable<StudyFinding> Findings =>
@@ -69,6 +46,16 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
                 yield return new StudyFinding(
                     "assumed-model", Importance.Caveat,
                     "The assumed model is very small. Give the size of yours, for example with --parameters 1.6M.");
+            }
+
+            var design = new PlanDesign(study.ScenarioOf(chosen));
+            if (Recommended.Any(remedy => remedy.Step.Changes.Any(change => change.Key == "scheme"))
+                && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
+            {
+                yield return new StudyFinding(
+                    "unchecked-updates", Importance.Caveat,
+                    $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates"
+                        + (other.HasShards ? "." : "; --set aggregation.check=reference adds one."));
             }
 
             if (!study.Scenario.Trains && Recommended.Any(remedy => remedy.Lever.AffectsLearning))
@@ -96,6 +83,12 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
             {
                 options.Add(new DeadlineOption("as planned, all sites up", [.. chosen.Samples]));
                 options.Add(new DeadlineOption($"as planned, {OutageWords}", state.Outage?.Samples ?? unchanged));
+            }
+
+            if (SlowerBackhaul is { } slower)
+            {
+                var sites = OutageWords is null ? string.Empty : ", all sites up";
+                options.Add(new DeadlineOption($"only {slower.Choices[0].Value}{sites}", [.. slower.Samples]));
             }
 
             var changes = Recommended.Concat(FoundHeadroom);
@@ -134,16 +127,12 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     private string? OutageWords =>
         study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
 
-    /// <summary>The deadline as the user wrote it, and in seconds too if it has another unit.</summary>
-    private string DeadlineText
-    {
-        get
-        {
-            var written = study.Scenario["plan.deadline"].Value.Yaml;
-            var isInSeconds = written.EndsWith(" s", StringComparison.Ordinal);
-            return isInSeconds ? written : $"{written} ({Number(_deadline.LimitSeconds)} s)";
-        }
-    }
+    /// <summary>The next slower backhaul, if the plan seeks the least one and that one misses the deadline.</summary>
+    private PlanCandidate? SlowerBackhaul =>
+        IsAboutBackhaul(chosen) && state.Best is not null
+        && state.Candidates.TakeWhile(candidate => candidate != chosen).LastOrDefault() is { Samples.Count: > 0 } slower
+            ? slower
+            : null;
 
     private string CountEpisodesInTime(ImmutableArray<PlanSample> samples)
     {
@@ -151,14 +140,17 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
         return Invariant($"{delays.Count(delay => delay <= _deadline.LimitSeconds):N0} of {delays.Length:N0}");
     }
 
-    /// <summary>Names the size of the model and the time until the last device has trained it.</summary>
+    /// <summary>Names the tasks, the size of the model and the time until the last device has trained it.</summary>
     private string DescribeModel()
     {
-        var size = OperatorQuestion.FormatModelSize(
-            ScenarioWork.Parameters(study.ScenarioOf(chosen).Settings.World.Learning));
+        var world = study.ScenarioOf(chosen).Settings.World;
+        var size = OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning));
+        var tasks = world.Tasks == 1
+            ? string.Empty
+            : Invariant($"{world.Tasks:N0} tasks of {world.DeviceCount / world.Tasks:N0} devices, each with ");
         var trainingSeconds = chosen.Samples.Average(run => run.TrainingSeconds);
         var model = OperatorQuestion.HasAssumedModel(study.Scenario) ? "an assumed model" : "a model";
-        return $"{model} of {size} that trains in {Number(trainingSeconds)} s";
+        return $"{tasks}{model} of {size} that trains in {Number(trainingSeconds)} s";
     }
 
     /// <summary>Gives the delay and the model. If the deadline is missed, it also names the longest stage.</summary>

@@ -23,7 +23,10 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         [.. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.Open)];
 
     /// <summary>The parts of the report that are specific to an operator's question; null for other plans.</summary>
-    private readonly OperatorAnswer? _operator = state.Varied is { } chosen ? new(study, state, chosen) : null;
+    private readonly OperatorAnswer? _operator =
+        OperatorQuestion.IsAsked(study.Scenario) && (state.Varied ?? state.Best) is { } chosen
+            ? new(study, state, chosen)
+            : null;
 
     public PlanTables Tables { get; } = new(study.Targets, state);
 
@@ -45,6 +48,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <summary>A short progress text with the best candidate so far.</summary>
     public string SoFar => $"run {state.Runs}, best so far: {(state.Best is { } best ? Names(best) : "none")}";
 
+    /// <summary>The verdict on an operator's question while it is likely but not confirmed; otherwise null.</summary>
+    public string? LikelyAnswer => _operator is { Verdict.IsLikelyMet: true } ? _operator.Verdict.Text : null;
+
     /// <summary>
     /// The sentences that are known before any run: the capacity of a chain, the left-out candidates, and the study's
     /// remarks on what it assumes.
@@ -65,10 +71,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             "capture", study.HasAttackers ? Importance.Caveat : Importance.Detail,
             (state.Best ?? state.Varied)?.Safety is { } safety ? Safety(safety) : string.Empty),
         .. _operator?.Findings ?? [],
+        .. StudyFinding.From("unconfirmed", Importance.Caveat, DescribeMissingConfirmation()),
         .. _operator?.Caveats ?? [],
         .. StudyFinding.From(
             "inconclusive", Importance.Caveat,
-            _open.Length > 0 ? $"Inconclusive: {Names(_open)} may meet the targets." : ""),
+            Doubtful is [_, ..] doubtful ? $"Inconclusive: {Names(doubtful)} may meet the targets." : ""),
         .. StudyFinding.From("refused-candidate", Importance.Detail, Refused),
         .. StudyFinding.From("lower-bound", Importance.Detail, LowerBound),
 
@@ -76,7 +83,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         .. StudyFinding.From(
             "open-candidate",
             Importance.Caveat,
-            _open.Where(candidate => candidate.HasFailed || !state.IsInterrupted)
+            _open.Where(candidate => candidate.HasFailed || (!state.IsInterrupted && Doubtful.Contains(candidate)))
                 .Take(MaxSentences).Select(DescribeOpenCandidate)),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
 
@@ -85,6 +92,14 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             .Take(MaxSentences).Select(DescribeAssumption),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
+
+    /// <summary>
+    /// The open candidates that cast doubt on the verdict. A quick plan leaves all open, and a likely answer can only
+    /// be replaced by a cheaper one.
+    /// </summary>
+    private PlanCandidate[] Doubtful => study.IsQuick ? []
+        : LikelyAnswer is not null ? [.. _open.TakeWhile(candidate => candidate != state.Best)]
+        : _open;
 
     /// <summary>The decision, the numbers behind it, and the rows of the candidates nearest to it.</summary>
     private StudyAnswer Decision
@@ -116,7 +131,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     };
 
     /// <summary>The main sentence. Without an answer, it names the cheapest promising open candidate, if any.</summary>
-    private string Recommendation => _operator?.Headline ?? (_answer, state.Best) switch
+    private string Recommendation => _operator?.Verdict.Text ?? (_answer, state.Best) switch
     {
         ({ } answer, _) => $"Use {FullName(answer)}: the cheapest option {(_open.Length > 0 ? "so far " : "")}"
             + "that meets every target (95 % confidence).",
@@ -259,10 +274,25 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    private string DescribeResults(PlanCandidate candidate)
+    private string DescribeResults(PlanCandidate candidate) =>
+        Capitalise(string.Join("; ", study.Targets.Select(target => Achieved(target, candidate))));
+
+    /// <summary>Says what a quick or likely answer lacks, and how to get it; empty for other answers.</summary>
+    private string DescribeMissingConfirmation()
     {
-        var text = string.Join("; ", study.Targets.Select(target => Achieved(target, candidate)));
-        return char.ToUpperInvariant(text[0]) + text[1..];
+        if (study.IsQuick)
+        {
+            return "A few runs can miss rare slow episodes. To confirm the answer, leave out --quick (plan.confirm).";
+        }
+
+        if (LikelyAnswer is null)
+        {
+            return string.Empty;
+        }
+
+        var advice = state.IsInterrupted ? "resume the plan" : "raise plan.runs";
+        var runs = state.Best!.Samples.Count;
+        return Invariant($"Its {runs:N0} runs are too few for 95 % confidence; to confirm it, {advice}.");
     }
 
     /// <summary>Creates the verdict on the outage. A missed deadline here does not change the exit code.</summary>

@@ -10,10 +10,16 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class PlanWords
 {
     private const string Shards = "gmuc.shards";
+    private const string Backhaul = "backbone.rate";
 
     /// <summary>Lists candidates by their varied values, such as "1, 2 or 3 shards".</summary>
     public static string Names(params IReadOnlyList<PlanCandidate> candidates)
     {
+        if (candidates[0].SoleDesign is { } design)
+        {
+            return design;
+        }
+
         if (candidates[0].Choices is [var (key, _)])
         {
             return Describe(key, Phrases.Join(candidates.Select(candidate => candidate.Choices[0].Value), "or"));
@@ -26,7 +32,7 @@ internal static class PlanWords
     /// <summary>Names a candidate in a CSV file, with values in SI units.</summary>
     public static string Identify(PlanCandidate candidate) => candidate.Key.Swept switch
     {
-        [{ Key: Shards }] => Names(candidate),
+        [{ Key: Shards } shards] => Describe(Shards, shards.Value),
         [var only] => $"{only}",
         var all => $"({string.Join(", ", all)})",
     };
@@ -87,13 +93,19 @@ internal static class PlanWords
     public static string Percent(double share) => Invariant($"{share:0 %}");
 
     /// <summary>Returns whether the number of shards is the only key that varies.</summary>
-    public static bool IsAboutShards(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Shards }];
+    public static bool IsAboutShards(PlanCandidate candidate) =>
+        candidate is { SoleDesign: null, Key.Swept: [{ Key: Shards }] };
+
+    /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
+    public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
+
+    public static string Capitalise(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
     private static string Describe(string key, string value) => key switch
     {
         Shards => value == "1" ? "1 shard" : $"{value} shards",
         "network.mec-nodes" => value == "1" ? "1 MEC node" : $"{value} MEC nodes",
-        "backbone.rate" => $"{value} between sites",
+        Backhaul => $"{value} between sites",
         _ => $"{key} = {value}",
     };
 }

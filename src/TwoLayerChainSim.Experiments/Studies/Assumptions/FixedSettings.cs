@@ -27,6 +27,7 @@ internal static class FixedSettings
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
             "compare.edge", "compare.what-if", "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
+            "plan.confirm",
             "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "stress.byzantine-mec-nodes",
             "stress.malicious-devices", "stress.misbehaviours", "stress.targets", "stress.taken", "stress.trials",
             "stress.suite", "stress.attacks", "stress.partitions", "stress.max-accuracy-loss",

@@ -11,6 +11,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// </summary>
 internal sealed class LeverCatalog(ResolvedScenario scenario)
 {
+    public const string OtherChainName = "other-chain";
+
     private const string CompressionName = "compression";
     private const string SamplingName = "sampling";
 
@@ -29,11 +31,14 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     private double Parameters => ScenarioWork.Parameters(_world.Learning);
 
     /// <summary>Lists the remedies in the order in which they are recommended.</summary>
-    /// <remarks>Radio spectrum comes last because an operator can rarely get more of it.</remarks>
+    /// <remarks>
+    /// Changes that keep all updates come before those that can cost accuracy. Radio spectrum comes last because an
+    /// operator can rarely get more of it.
+    /// </remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateShorterTimeout(), CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(),
-        CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
+        CreateShorterTimeout(), CreateOtherChain(), CreateFasterBackhaul(), CreateCutOff(), CreateCompression(),
+        CreateSampling(), CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(), CreateMoreSpectrum(),
     ];
 
     /// <summary>
@@ -122,6 +127,21 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         var steps = timeouts.Where(seconds => seconds < current)
             .Select(seconds => CreateStep(Key, seconds, Invariant($"a leader timeout of {seconds} s"), "s"));
         return new PlanLever("leader-timeout", [.. steps]) { AffectsLearning = false };
+    }
+
+    /// <summary>Creates the lever whose only step is the other chain, unless the plan varies the scheme.</summary>
+    private PlanLever CreateOtherChain()
+    {
+        const string Key = "scheme";
+        var design = new PlanDesign(scenario);
+        if (OperatorSetup.IsVaried(scenario, Key) || design.FindOtherChain() is not { } other)
+        {
+            return new PlanLever(OtherChainName, Steps: []);
+        }
+
+        var step = new PlanVariation(
+            $"{Key}-{other.Scheme}", $"{other.Name} instead of {design.Name}", new ScenarioOverride(Key, other.Scheme));
+        return new PlanLever(OtherChainName, [step]) { AffectsLearning = false };
     }
 
     private PlanLever CreateFasterBackhaul()

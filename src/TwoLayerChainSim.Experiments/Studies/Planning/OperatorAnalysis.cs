@@ -20,7 +20,7 @@ internal sealed class OperatorAnalysis(
     /// <summary>Estimates the number of runs of the analysis, given whether the search finds an answer.</summary>
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
     {
-        var adviceRuns = hasAnswer ? PlanAdvisor.TypicalHeadroomRuns : PlanAdvisor.TypicalRemedyRuns;
+        var adviceRuns = PlanAdvisor.ExpectRuns(scenario, hasAnswer);
         return OperatorQuestion.IsAsked(scenario) ? adviceRuns + PlanSensitivity.ExpectedRuns(scenario) : 0;
     }
 
@@ -70,7 +70,8 @@ internal sealed class OperatorAnalysis(
 
         // If no episode was late, the plan stopped early or misses another target. Remedies help with neither.
         // Otherwise the advisor finds the deadline that can be met without a change, and then the remedies.
+        var isLikelyAnswer = study.IsQuick && chosen.LooksGood;
         var hasLateEpisodes = chosen.Samples.Any(run => _deadline.Score(run) < 1);
-        return hasLateEpisodes ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
+        return hasLateEpisodes && !isLikelyAnswer ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
     }
 }

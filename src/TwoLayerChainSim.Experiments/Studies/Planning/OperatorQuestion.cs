@@ -36,9 +36,11 @@ internal static class OperatorQuestion
     private static readonly string[] ModelKeys =
         ["environment", "learning.model", "learning.hidden-units", "learning.program"];
 
+    private static readonly (string Key, string Value) TimingOnly = ("learning.mode", "timing-only");
+
     private static readonly (string Key, string Value)[] CommonAssumptions =
     [
-        ("environment", EnvironmentCatalog.Metro.Name), ("learning.mode", "timing-only"),
+        ("environment", EnvironmentCatalog.Metro.Name), TimingOnly,
         ("network.placement", "uniform"),
         ("load.tasks", "1"),
         ("gmuc.chains", "area"), // Each shard is the chain of one group of sites.
@@ -56,6 +58,12 @@ internal static class OperatorQuestion
         [
             ("backbone.largest-component", "true"), ("backbone.missing-position", "median-of-neighbours"),
         ];
+
+    /// <summary>The value of <c>plan.vary</c> that asks for the least backhaul: 1 Mbit/s to 100 Gbit/s.</summary>
+    /// <remarks>The search takes the first of equally priced candidates, so the rates need no price.</remarks>
+    public static string LeastBackhaul { get; } = "['backbone.rate="
+        + "1 Mbit/s,2 Mbit/s,5 Mbit/s,10 Mbit/s,20 Mbit/s,50 Mbit/s,100 Mbit/s,200 Mbit/s,500 Mbit/s,"
+        + "1 Gbit/s,2 Gbit/s,5 Gbit/s,10 Gbit/s,20 Gbit/s,50 Gbit/s,100 Gbit/s']";
 
     /// <summary>Returns whether the scenario sets any part of an operator's question.</summary>
     public static bool IsAsked(ResolvedScenario scenario)
@@ -90,7 +98,8 @@ internal static class OperatorQuestion
 
         // A shard needs 3f + 1 sites to survive the outage of f of them.
         var minShardSize = Math.Max(MinSites, (3 * plan.Outages) + 1);
-        var shards = ShardCounts.Where(count => count == 1 || sites / count >= minShardSize);
+        var hasShards = new PlanDesign(scenario).HasShards;
+        var shards = ShardCounts.Where(count => count == 1 || (hasShards && sites / count >= minShardSize));
 
         var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal))
             .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}");
@@ -137,6 +146,13 @@ internal static class OperatorQuestion
         ScenarioOverride Derive(string source, string key, string value) =>
             new(key, value, IsWritten(scenario, source) ? $"{scenario[source].Origin}" : AssumedOrigin);
     }
+
+    /// <summary>
+    /// Returns the assumption that a scenario with many tasks needs before it is expanded. Without it, the scenario is
+    /// rejected for a lack of training samples, although the question trains nothing.
+    /// </summary>
+    public static IEnumerable<ScenarioOverride> AssumeTimingOnly(ResolvedScenario scenario) =>
+        IsAsked(scenario) ? Assume(scenario, TimingOnly) : [];
 
     /// <summary>Returns the report title of an expanded question.</summary>
     public static string Title(ResolvedScenario scenario) =>

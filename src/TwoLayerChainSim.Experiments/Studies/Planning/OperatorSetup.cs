@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -23,7 +24,7 @@ internal static class OperatorSetup
             ($"a model of {model}", ["learning.parameters"]),
             .. ListMain(scenario),
             .. DescribeCells(scenario).Select(cells => (cells, (string[])["backbone.file"])),
-            ($"{GetText(scenario, CommitteeKey)} devices validate in each cell", [CommitteeKey]),
+            .. DescribeValidators(scenario).Select(validators => (validators, (string[])[CommitteeKey])),
             (world.D2d.Enabled ? "D2D links" : "no D2D links", ["d2d.enabled"]),
         ]);
         return $"Assumed: {parts}. config.yaml lists every value, and --set changes any.";
@@ -41,9 +42,30 @@ internal static class OperatorSetup
     [
         ($"radio and phones of {GetText(scenario, "environment")}", ["environment"]),
         (DescribeLinks(scenario), ["environment", "backbone.file", "backbone.delay-mean", "backbone.rate"]),
-        ($"{GetText(scenario, "gmuc.consensus")} among the sites", ["gmuc.consensus"]),
+        .. DescribeChain(scenario),
         (DescribeAttackers(scenario), ["attacks.malicious-fraction", "attacks.malfunctioning-mec-nodes"]),
     ];
+
+    private static IEnumerable<(string Text, string[] Keys)> DescribeChain(ResolvedScenario scenario)
+    {
+        const string ShardsKey = "gmuc.shards";
+        var design = new PlanDesign(scenario);
+        if (design.ConsensusKey is { } key)
+        {
+            yield return ($"{GetText(scenario, key)} among the sites", [key]);
+        }
+
+        if (design.HasShards)
+        {
+            var shards = scenario.Settings.World.Shards;
+            yield return (shards == 1 ? "1 shard" : $"{shards} shards", [ShardsKey]);
+        }
+    }
+
+    private static IEnumerable<string> DescribeValidators(ResolvedScenario scenario) =>
+        scenario.Settings.Scheme == TwoLayerScheme.Entry.Name
+            ? [$"{GetText(scenario, CommitteeKey)} devices validate in each cell"]
+            : [];
 
     /// <summary>Joins the phrases none of whose keys the plan varies.</summary>
     private static string JoinFixed(ResolvedScenario scenario, (string Text, string[] Keys)[] phrases) => string.Join(

@@ -31,17 +31,21 @@ internal sealed class PlanAdvisor(
     Func<PlanVariation, int, IEnumerable<PlanSample>> runs)
 {
     /// <summary>The usual number of runs that the search for remedies takes.</summary>
-    public const int TypicalRemedyRuns = 300;
+    private const int TypicalRemedyRuns = 300;
+
+    /// <summary>The same if the remedies are only estimated.</summary>
+    private const int TypicalQuickRemedyRuns = 40;
 
     /// <summary>The usual number of runs that the search for the headroom takes.</summary>
-    public const int TypicalHeadroomRuns = 95;
+    private const int TypicalHeadroomRuns = 95;
 
     /// <summary>
-    /// The maximum number of confirmed remedies. Further remedies are only estimated, which saves time.
+    /// The maximum number of confirmed remedies. Further remedies are only estimated, which saves time. A quick plan
+    /// stops after as many estimated ones.
     /// </summary>
-    private const int MaxConfirmed = 3;
+    private const int MaxRemedies = 3;
 
-    /// <summary>Pairs of changes are tried as long as fewer than this number of remedies are confirmed.</summary>
+    /// <summary>Pairs of changes are tried as long as fewer than this number of remedies are found.</summary>
     private const int MinRemedies = 2;
 
     /// <summary>
@@ -51,15 +55,22 @@ internal sealed class PlanAdvisor(
 
     private readonly LeverCatalog _levers = new(scenario);
 
+    private readonly bool _confirms = scenario.Settings.Plan.Confirm;
+
+    /// <summary>Estimates the number of runs that the advice takes, given whether the search finds an answer.</summary>
+    public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer) => scenario.Settings.Plan.Confirm
+        ? (hasAnswer ? TypicalHeadroomRuns : TypicalRemedyRuns)
+        : (hasAnswer ? 0 : TypicalQuickRemedyRuns);
+
     /// <summary>Finds the deadline that can be met without any change, and then the remedies.</summary>
     /// <param name="searched">The earlier runs of the candidate, whose replications are not used again.</param>
     public PlanAdvice AdviseOnMissedDeadline(IReadOnlyCollection<PlanSample> searched)
     {
         var firstNewReplication = searched.Max(run => run.Replication) + 1;
         var noChange = new PlanVariation("unchanged", Words: "no change");
-        ImmutableArray<PlanSample> unchanged =
-            [.. RunWithOutage(noChange, firstNewReplication).Take(RunsForAchievableDeadline)];
-        if (unchanged.Length < RunsForAchievableDeadline)
+        var count = _confirms ? RunsForAchievableDeadline : PlanSearch.LikelyRuns;
+        ImmutableArray<PlanSample> unchanged = [.. RunWithOutage(noChange, firstNewReplication).Take(count)];
+        if (unchanged.Length < count)
         {
             return new PlanAdvice { Unchanged = unchanged };
         }
@@ -67,7 +78,7 @@ internal sealed class PlanAdvisor(
         return FindRemedies(unchanged) with
         {
             Unchanged = unchanged,
-            AchievableSeconds = unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay),
+            AchievableSeconds = _confirms ? unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay) : null,
         };
     }
 
@@ -77,14 +88,25 @@ internal sealed class PlanAdvisor(
     {
         var search = new LeverSearch(targets, baseline, RunWithOutage);
         var results = new List<LeverResult>();
-        int CountConfirmed() => results.Count(result => result.Status == LeverStatus.Confirmed);
+        var sought = _confirms ? LeverStatus.Confirmed : LeverStatus.Estimated;
+        int CountFound() => results.Count(result => result.Status == sought);
 
         void Try(IEnumerable<PlanLever> levers)
         {
+            if (!_confirms)
+            {
+                foreach (var lever in levers.TakeWhile(_ => CountFound() < MaxRemedies))
+                {
+                    results.AddRange(search.Estimate(lever) is { } estimate ? [estimate] : []);
+                }
+
+                return;
+            }
+
             // All estimates come first, so that an interrupted plan still names them.
             foreach (var estimate in levers.Select(search.Estimate).OfType<LeverResult>().ToArray())
             {
-                var isWorthConfirming = estimate.Status == LeverStatus.Estimated && CountConfirmed() < MaxConfirmed;
+                var isWorthConfirming = estimate.Status == LeverStatus.Estimated && CountFound() < MaxRemedies;
                 results.Add(isWorthConfirming ? search.Confirm(estimate) : estimate);
             }
         }
@@ -94,7 +116,7 @@ internal sealed class PlanAdvisor(
         // If both training and transfers take too long, a change to one of them cannot suffice.
         PlanLever[] insufficient =
             [.. results.Where(result => result.Status == LeverStatus.Insufficient).Select(result => result.Lever)];
-        foreach (var second in _levers.ListSecondChanges().TakeWhile(_ => CountConfirmed() < MinRemedies))
+        foreach (var second in _levers.ListSecondChanges().TakeWhile(_ => CountFound() < MinRemedies))
         {
             Try(insufficient.Where(lever => lever.Name != second.LeverName).Select(lever => lever.CombineWith(second)));
         }

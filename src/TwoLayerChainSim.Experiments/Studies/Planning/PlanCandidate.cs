@@ -63,6 +63,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
 
+    /// <summary>The name of the design if it leaves an operator nothing to choose, as FLchain does.</summary>
+    public string? SoleDesign { get; init; }
+
     /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }
 

@@ -7,7 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// </remarks>
 /// <param name="work">The estimated seconds per run of each candidate; measured times rescale them.</param>
 /// <param name="budget">The maximum number of runs of the search.</param>
-internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, ImmutableArray<double> work, int budget)
+/// <param name="isQuick">True if the search ends with the likely answer.</param>
+internal sealed class PlanForecast(
+    ImmutableArray<PlanTarget> targets, ImmutableArray<double> work, int budget, bool isQuick = false)
 {
     /// <summary>The minimum number of runs of each candidate for tables and figures, if the budget allows.</summary>
     public const int RunsToShow = 5;
@@ -51,16 +53,22 @@ internal sealed class PlanForecast(ImmutableArray<PlanTarget> targets, Immutable
         var counts = new int[work.Length];
 
         var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
-        search.Run();
-
-        for (var k = 0; k < counts.Length; k++)
-        {
-            counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
-        }
+        var best = isQuick ? search.FindLikely() : Confirm();
 
         // The later runs are counted for the answer or, if there is none, for the cheapest candidate (index 0).
-        counts[search.Best ?? 0] += countLaterRuns(search.Best is not null);
+        counts[best ?? 0] += countLaterRuns(best is not null);
         return counts;
+
+        int? Confirm()
+        {
+            search.Run();
+            for (var k = 0; k < counts.Length; k++)
+            {
+                counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
+            }
+
+            return search.Best;
+        }
 
         IEnumerable<ImmutableArray<double>> Replay(int candidate, int replication)
         {

@@ -26,6 +26,9 @@ internal sealed class PlanSearch(
     int count, ImmutableArray<Demand> demands, Func<int, int, IEnumerable<ImmutableArray<double>>> runs, int budget,
     double error = 0.05)
 {
+    /// <summary>The number of runs on which a likely answer rests.</summary>
+    public const int LikelyRuns = 5;
+
     private const int Batch = 20;
 
     /// <summary>The number of runs that a trial must have before the search may skip it as too close to call.</summary>
@@ -53,7 +56,7 @@ internal sealed class PlanSearch(
     {
         // The guess is count if no candidate looks good. Guessing begins with the cheapest candidate, because a
         // candidate that misses the demands takes only a few runs, and one that meets them takes up to a whole batch.
-        var guess = BoundarySearch.Gallop(start: 0, count, IsGoodOnAverage);
+        var guess = BoundarySearch.Gallop(start: 0, count, k => IsGoodOnAverage(k, Batch));
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
             ComputeErrorShare(k, guess)))];
@@ -84,24 +87,31 @@ internal sealed class PlanSearch(
         }
     }
 
+    /// <summary>
+    /// Returns the cheapest candidate whose first few runs meet the demands on average, or null. It tests nothing, so
+    /// <see cref="Best"/> stays null.
+    /// </summary>
+    public int? FindLikely() =>
+        Enumerable.Range(0, count).Where(k => IsGoodOnAverage(k, LikelyRuns)).Select(k => (int?)k).FirstOrDefault();
+
     private IEnumerable<int> ListUndecidedBelow(int end) =>
         Enumerable.Range(0, end).Where(k => _trials[k].Meets is null);
 
     /// <summary>
     /// Returns whether the first batch of runs meets the demands on average. Stops once the result is settled.
     /// </summary>
-    private bool IsGoodOnAverage(int candidate)
+    private bool IsGoodOnAverage(int candidate, int batch)
     {
         var sums = new double[demands.Length];
-        var runsLeft = Batch;
-        foreach (var scores in runs(candidate, 0).Take(Math.Min(Batch, budget - Spent)))
+        var runsLeft = batch;
+        foreach (var scores in runs(candidate, 0).Take(Math.Min(batch, budget - Spent)))
         {
             runsLeft--;
             RecordRun(candidate, scores);
             sums = [.. sums.Zip(scores, (sum, score) => sum + score)];
 
             // The largest score sum that any demand still lacks. Each remaining run can add at most 1 to it.
-            var shortfall = sums.Zip(demands, (sum, demand) => (Batch * demand.Least) - sum).Max();
+            var shortfall = sums.Zip(demands, (sum, demand) => (batch * demand.Least) - sum).Max();
             if (shortfall <= 0 || shortfall > runsLeft)
             {
                 return shortfall <= 0;

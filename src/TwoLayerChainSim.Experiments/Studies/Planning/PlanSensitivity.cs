@@ -25,6 +25,7 @@ internal sealed class PlanSensitivity(
     ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen,
     Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
 {
+    /// <summary>A quick plan needs as many, because only a few random outages hit a leader.</summary>
     private const int OutageRuns = 40;
 
     /// <summary>The runs per changed assumption and candidate, each paired with an unchanged run.</summary>
@@ -38,7 +39,7 @@ internal sealed class PlanSensitivity(
     {
         // Most changed assumptions leave the answer as it is, and so need runs of only one candidate.
         var outageRuns = scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0;
-        var assumptions = PlanVariation.OfAssumptions(scenario, areWorse: true).Count();
+        var assumptions = ListAssumptions(scenario, areWorse: true).Count();
         return outageRuns + (PairedRuns * assumptions);
     }
 
@@ -72,7 +73,7 @@ internal sealed class PlanSensitivity(
     {
         var isMet = _baselineSeconds <= deadline.LimitSeconds;
         var effects = new List<AssumptionEffect>();
-        foreach (var variation in PlanVariation.OfAssumptions(scenario, areWorse: isMet))
+        foreach (var variation in ListAssumptions(scenario, areWorse: isMet))
         {
             var chosenSeconds = Estimate(chosen, variation);
 
@@ -102,6 +103,10 @@ internal sealed class PlanSensitivity(
                 .ThenByDescending(effect => Math.Abs(effect.Seconds - _baselineSeconds)),
         ];
     }
+
+    /// <summary>Lists the assumptions to change. A quick plan changes none, as that would take most runs.</summary>
+    private static IEnumerable<PlanVariation> ListAssumptions(ResolvedScenario scenario, bool areWorse) =>
+        scenario.Settings.Plan.Confirm ? PlanVariation.OfAssumptions(scenario, areWorse) : [];
 
     /// <summary>Estimates a candidate's delay quantile after a change; NaN if no run is left.</summary>
     /// <remarks>

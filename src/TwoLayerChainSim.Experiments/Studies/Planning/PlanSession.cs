@@ -46,7 +46,7 @@ internal sealed class PlanSession
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
-            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved);
+            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved, study.IsQuick);
     }
 
     /// <summary>The state before any run.</summary>
@@ -102,9 +102,25 @@ internal sealed class PlanSession
             (k, first) => RunAndRecord(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             _budget.Runs - _reserved);
-        EnsureRuns(candidates: FirstLook, minimum: 1);
-        search.Run();
-        EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
+        if (_study.IsQuick)
+        {
+            // The snapshot recognises the likely answer by its runs.
+            _ = search.FindLikely();
+        }
+        else
+        {
+            if (OperatorQuestion.IsAsked(_study.Scenario))
+            {
+                // The cheapest candidate gets these runs in any case. Making them first shows a likely answer sooner.
+                _ = RunAndRecord(k: 0, first: 0).Take(PlanSearch.LikelyRuns)
+                    .TakeWhile(run => _study.Targets.All(target => target.Score(run) >= target.Least)).Count();
+            }
+
+            EnsureRuns(candidates: FirstLook, minimum: 1);
+            search.Run();
+            EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
+        }
+
         var analysis = new OperatorAnalysis(
             _study, (candidate, variation, first) => RunVariation(candidate, variation, first).Select(ReportProgress));
         var state = analysis.AddTo(Snapshot(runs, search));

@@ -74,6 +74,9 @@ internal sealed class PlanStudy
     /// <summary>The targets that are evaluated on runs, that is, all except the capture probability.</summary>
     public ImmutableArray<PlanTarget> Targets { get; }
 
+    /// <summary>True if the plan ends with the likely answer, and confirms nothing.</summary>
+    public bool IsQuick => !_settings.Confirm;
+
     /// <summary>True if the scenario or a target is about attackers, so that the risk of capture matters.</summary>
     public bool HasAttackers => _maxCapture is not null
         || _settings.ByzantineMecNodes != new PlanSettings().ByzantineMecNodes
@@ -127,10 +130,10 @@ internal sealed class PlanStudy
     {
         var original = candidate.Key;
         SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
-        var key = new RunKey(original.Scenario, original.Scheme, swept, replication: 0, original.Seed);
         try
         {
             var changed = ScenarioOf(candidate).Changed(variation.Changes);
+            var key = new RunKey(original.Scenario, changed.Settings.Scheme, swept, replication: 0, original.Seed);
             return Runner.Prepare(Scenario, [new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed))]).Runs[0];
         }
         catch (InputException)
@@ -164,6 +167,7 @@ internal sealed class PlanStudy
             // This assumes that each task has its own chain. If tasks share chains, it is computed again below.
             Safety = ChainSafety.Compute(point.Scenario, shared: []),
             LimitSeconds = Targets.Min(target => target.LimitSeconds),
+            SoleDesign = FindSoleDesign(point),
         };
         if (factory.OverloadReason is { } overload)
         {
@@ -206,6 +210,12 @@ internal sealed class PlanStudy
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }
+
+    private string? FindSoleDesign(PlannedRun point) =>
+        OperatorQuestion.IsAsked(Scenario) && Points is [{ Key.Swept: [{ Key: "gmuc.shards", Value: "1" }] }]
+        && new PlanDesign(point.Scenario) is { HasShards: false } design
+            ? design.Name
+            : null;
 
     private double ComputePrice(PlannedRun point) =>
         _prices.Sum(price => price.Each * point.Scenario[price.Key].Value.Number);

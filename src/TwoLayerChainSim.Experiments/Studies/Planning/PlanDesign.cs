@@ -1,0 +1,64 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The design for which an operator plans, and the other chain that could replace it.</summary>
+internal sealed class PlanDesign(ResolvedScenario scenario)
+{
+    private readonly SchemeEntry _entry = SchemeCatalog.Find(scenario.Settings.Scheme);
+
+    public string Scheme => _entry.Name;
+
+    /// <summary>The name within a sentence. Only an acronym, as in FLchain, keeps its capital.</summary>
+    public string Name
+    {
+        get
+        {
+            var label = _entry.Style.Label;
+            var hasAcronym = label.Split(' ')[0].Skip(1).Any(char.IsUpper);
+            return hasAcronym || label.Length == 0 ? label : char.ToLowerInvariant(label[0]) + label[1..];
+        }
+    }
+
+    /// <summary>The key of the protocol by which the sites agree; null if they keep no chain.</summary>
+    public string? ConsensusKey => _entry.Committees
+        .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
+        .FirstOrDefault(committee => committee.Members.Contains(FaultTarget.MecNodes))?.Consensus;
+
+    /// <summary>Whether <c>gmuc.shards</c> divides the design's chain. FLchain has one channel per task.</summary>
+    public bool HasShards => ConsensusKey is not (null or "flchain.consensus");
+
+    /// <summary>Whether the design has a quality check, which rejects poisoned updates.</summary>
+    public bool ChecksUpdates =>
+        _entry.Check(scenario.Settings.World, scenario.Settings.Schemes) != QualityCheck.None;
+
+    private bool TrustsSingleNode =>
+        _entry.Trust(scenario.Settings.World, scenario.Settings.Schemes)?.IncludesSingleNode ?? true;
+
+    /// <summary>Returns FLchain for two-layer, and two-layer for FLchain.</summary>
+    /// <returns>
+    /// Null for other designs, and if the scenario's settings would make the change a sacrifice: the other chain would
+    /// have to trust a single node, or one of the two has no common episodes.
+    /// </returns>
+    public PlanDesign? FindOtherChain()
+    {
+        var (twoLayer, flChain) = (TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name);
+        var scheme = Scheme == flChain ? twoLayer
+            : Scheme == twoLayer || Scheme == TwoLayerScheme.Capped.Name ? flChain
+            : null;
+        if (scheme is null || scenario.Settings.Schemes.FlChain.Mode != FlChainMode.Synchronous
+            || scenario.With(new ScenarioOverride("scheme", scheme)).Scenario is not { } changed)
+        {
+            return null;
+        }
+
+        var other = new PlanDesign(changed);
+        return other.TrustsSingleNode && !TrustsSingleNode ? null : other;
+    }
+}
