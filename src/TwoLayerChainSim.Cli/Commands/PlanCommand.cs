@@ -13,6 +13,12 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
 {
     private const string Example = "plan --devices 200 --sites 8 --deadline 10s --outages 1";
     private const string ModelSizeKey = "plan.model-size";
+    private const string RateKey = "backbone.rate";
+    private const string VaryKey = "plan.vary";
+    private const string TasksKey = "load.tasks";
+
+    /// <summary>The value of <c>--backhaul</c> that asks for the least sufficient rate.</summary>
+    private const string Least = "least";
 
     /// <summary>The maximum of <c>--parameters</c>, which is that of the key <c>learning.parameters</c>.</summary>
     private const double MaximumParameters = 1e9;
@@ -34,6 +40,19 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
     private static readonly Option<string?> Parameters = SharedOptions.CreateTextOption(
         "--parameters", "Parameters of the model, such as 1.6M; replaces --model-size", "n");
 
+    /// <summary>The key also accepts 0, which gives each shard a task and so multiplies the devices.</summary>
+    private static readonly Option<long?> Tasks = SharedOptions.CreateIntegerOption(
+        "--tasks", $"Learning tasks among which the devices are divided (key {TasksKey})", minimum: 1, maximum: 1000);
+
+    private static readonly Option<string?> Backhaul = SharedOptions.CreateTextOption(
+        "--backhaul", $"Rate between sites, such as 100Mbit/s (key {RateKey}); '{Least}' finds the least that suffices",
+        "rate");
+
+    private static readonly Option<bool> Quick = new(SharedOptions.Quick.Name)
+    {
+        Description = "Gives the likely answer from a few runs, unconfirmed and with exit code 4 (key plan.confirm)",
+    };
+
     private static readonly Option<string?> Time =
         SharedOptions.CreateTextOption(
             "--time", "Stops after this time, such as 5min, with the best answer so far", "time");
@@ -50,8 +69,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var command = new CommandWithExample(
             "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
             [
-                .. QuestionOptions.Select(entry => entry.Option), Parameters, Time, SharedOptions.Set,
-                SharedOptions.Seed, SharedOptions.Format, SharedOptions.Verbose,
+                .. QuestionOptions.Select(entry => entry.Option), Parameters, Tasks, Backhaul, Quick, Time,
+                SharedOptions.Set, SharedOptions.Seed, SharedOptions.Format, SharedOptions.Verbose,
                 SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
                 SharedOptions.Progress,
                 SharedOptions.Engine, DryRun,
@@ -64,7 +83,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         string name, string description, string placeholder, string key) =>
             (SharedOptions.CreateTextOption(name, $"{description} (key {key})", placeholder), key);
 
-    private static ScenarioReadResult ReadScenario(string? file, ParseResult parsed)
+    private static List<ScenarioOverride> ListOverrides(ParseResult parsed)
     {
         var overrides = SharedOptions.GetOverrides(parsed).ToList();
         foreach (var (option, key) in QuestionOptions)
@@ -86,14 +105,74 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             overrides.Add(new ScenarioOverride(ModelSizeKey, $"{bits} bit", Parameters.Name));
         }
 
-        if (file is not null)
+        if (parsed.GetValue(Quick))
         {
-            return OperatorQuestion.Expand(ScenarioReader.ReadFile(file, overrides));
+            overrides.Add(new ScenarioOverride("plan.confirm", "false", Quick.Name));
         }
 
+        if (parsed.GetValue(Backhaul) is { } rate)
+        {
+            overrides.Add(ParseBackhaul(rate, overrides));
+        }
+
+        return overrides;
+    }
+
+    private static ScenarioOverride ParseBackhaul(string text, List<ScenarioOverride> others)
+    {
+        if (text != Least)
+        {
+            return text is [>= '0' and <= '9', ..]
+                ? new ScenarioOverride(RateKey, text, Backhaul.Name)
+                : throw new InputException(
+                    $"{Backhaul.Name}: found '{text}'; allowed: {Least}, or a rate such as 100Mbit/s");
+        }
+
+        return others.FirstOrDefault(change => change.Key is RateKey or VaryKey) is { Key: { } key }
+            ? throw new InputException($"{Backhaul.Name} {Least} varies the rate, which --set {key} prevents; keep one")
+            : new ScenarioOverride(VaryKey, OperatorQuestion.LeastBackhaul, Backhaul.Name);
+    }
+
+    /// <summary>Rejects options that contradict the expanded scenario.</summary>
+    private static void CheckOptions(ResolvedScenario scenario, ParseResult parsed)
+    {
+        var (plan, world) = (scenario.Settings.Plan, scenario.Settings.World);
+        var leastDevices = world.Tasks * world.CellsPerTask;
+        if (parsed.GetValue(Tasks) is { } tasks && world.DeviceFile is null && plan.Devices > 0
+            && plan.Devices < leastDevices)
+        {
+            throw new InputException(
+                $"{Tasks.Name}: found {tasks}, but each task needs a device at each of its {world.CellsPerTask} sites; "
+                    + $"give at most {plan.Devices / world.CellsPerTask} tasks, at least {leastDevices} devices, or "
+                    + "fewer sites per task with --set load.task-cells=N");
+        }
+
+        if (parsed.GetValue(Backhaul) is not null && BackboneFile.CountUnratedLinks(scenario) == 0)
+        {
+            throw new InputException(
+                $"{Backhaul.Name} has no effect, because {Path.GetFileName(world.BackboneFile)} gives every link its "
+                    + "own rate; remove the rates from the file, or leave the option out");
+        }
+    }
+
+    private static ScenarioReadResult ReadScenario(string? file, ParseResult parsed)
+    {
         // Without a file, the options change a scenario that has only a name. Messages call this text "plan".
-        var read = ScenarioReader.ReadText(text: "name: plan", file: "plan", overrides);
-        if (read.Scenario is { Settings.Plan.Vary.IsEmpty: true } scenario && !OperatorQuestion.IsAsked(scenario))
+        ScenarioReadResult Read(List<ScenarioOverride> changes) => file is null
+            ? ScenarioReader.ReadText(text: "name: plan", file: "plan", changes)
+            : ScenarioReader.ReadFile(file, changes);
+
+        var overrides = ListOverrides(parsed);
+        var read = Read(overrides);
+        if (parsed.GetValue(Tasks) is { } tasks && read.Scenario is { } withoutTasks)
+        {
+            var change = new ScenarioOverride(TasksKey, $"{tasks}", Tasks.Name);
+            read = Read([.. overrides, change, .. OperatorQuestion.AssumeTimingOnly(withoutTasks)]);
+        }
+
+        if (file is null && read.Scenario is { } scenario && !OperatorQuestion.IsAsked(scenario)
+            && (scenario.Settings.Plan.Vary.IsEmpty
+                || (parsed.GetValue(Backhaul) == Least && scenario.Settings.Plan.Targets.IsEmpty)))
         {
             throw new InputException(scenario.Settings.World.BackboneFile is null
                 ? $"plan needs a scenario file or a question, such as: twolayerchain {Example}"
@@ -155,6 +234,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             return ExitCodes.BadInput;
         }
 
+        CheckOptions(scenario, parsed);
         ScenarioSource.PrintDiagnostics([.. FaultWarnings.Collect(scenario, [scenario.Settings.Scheme])]);
         ScenarioSource.PrintCorrections(scenario, PlanStudy.ListCandidates(scenario));
         if (parsed.GetValue(DryRun))

@@ -1,0 +1,81 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The design in the verdict of plan, and its options for tasks, the backhaul and a quick answer.</summary>
+[Trait("Category", "EndToEnd")]
+public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
+{
+    private static readonly string[] Small = ["--devices", "24", "--sites", "4"];
+
+    [Fact]
+    public void The_other_chain_is_named_in_the_verdict_and_its_runs_carry_its_name()
+    {
+        // FLchain sends every update to every site, which slow links cannot carry.
+        var (result, answer, folder) =
+            Plan([.. Small, "--deadline", "8s", "--backhaul", "1Mbit/s", "--set", "scheme=flchain", "--quick"]);
+
+        Assert.Equal(4, result.ExitCode);
+        Assert.Matches(
+            @"^Likely answer, not confirmed: FLchain misses your 8 s deadline\. Two-layer with 1 shard likely meets it"
+                + @".*\(1\) two-layer instead of FLchain",
+            answer);
+        Assert.InRange(result.Out.Split('\n').Length, 10, 30);
+        var runs = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).ToLookup(row => row["variation"]);
+        Assert.Equal(["two-layer"], runs["scheme-two-layer"].Select(row => row["scheme"]).Distinct());
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
+
+    [Fact]
+    public void A_quick_answer_takes_five_runs_is_not_confirmed_and_repeats_from_its_config()
+    {
+        var (result, answer, folder) =
+            Plan([.. Small, "--deadline", "10s", "--tasks", "3", "--quick", "--threads", "3"]);
+
+        Assert.Equal(4, result.ExitCode);
+        Assert.Matches(
+            "^Likely answer, not confirmed: two-layer with 1 shard .* 3 tasks of 8 devices.* 5 runs", answer);
+        Assert.DoesNotContain("Inconclusive", answer, StringComparison.Ordinal);
+        var again = Plan([Path.Combine(folder, "config.yaml"), "--threads", "1"]);
+        Assert.Equal(
+            File.ReadAllText(Path.Combine(folder, "metrics.csv")),
+            File.ReadAllText(Path.Combine(again.Folder, "metrics.csv")));
+    }
+
+    [Fact]
+    public void The_least_backhaul_meets_the_deadline_and_the_next_slower_one_does_not()
+    {
+        var (_, answer, _) = Plan([.. Small, "--deadline", "2s", "--backhaul", "least", "--quick"]);
+
+        var rates = Regex.Match(answer, @"with (\d+) Mbit/s between sites.* 5 of 5 .* only (\d+) Mbit/s .* 0 of 1");
+        Assert.True(rates.Success, answer);
+        string AskWith(Group rate) => Plan(
+            [.. Small, "--deadline", "2s", "--backhaul", $"{rate}Mbit/s", "--quick", "--set", "plan.runs=6"]).Answer;
+        Assert.Contains("not confirmed: two-layer with 1 shard", AskWith(rates.Groups[1]), StringComparison.Ordinal);
+        Assert.Contains("not confirmed: two-layer misses", AskWith(rates.Groups[2]), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--tasks: found '0'", "--tasks", "0")]
+    [InlineData("at most 6 tasks, at least 28 devices", "--tasks", "7")]
+    [InlineData("at most 6 tasks, at least 4000 devices", "--tasks", "1000")]
+    [InlineData("allowed: least, or a rate", "--backhaul", "lowest")]
+    [InlineData("keep one", "--backhaul", "least", "--set", "backbone.rate=1Gbit/s")]
+    public void An_invalid_option_names_the_way_out(string message, params string[] options)
+    {
+        var (result, _, folder) = Plan([.. Small, "--deadline", "1s", .. options]);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains(message, result.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(folder));
+    }
+
+    /// <summary>Runs the command. The answer is its output on one line.</summary>
+    private (CliResult Result, string Answer, string Folder) Plan(string[] arguments)
+    {
+        var folder = Path.Combine(study.NewFolder(), "results");
+        var result = InProcessCli.RunAsTyped(["plan", .. arguments, "--output", folder, "--progress", "off"]);
+        return (result, Regex.Replace(result.Out, @"\s+", " "), folder);
+    }
+}
