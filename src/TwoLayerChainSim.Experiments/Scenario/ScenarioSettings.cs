@@ -94,6 +94,9 @@ internal sealed record ScenarioSettings
     internal IEnumerable<string> NamedSchemes =>
         Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Append(Scheme).Distinct();
 
+    /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
+    internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
+
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 
     /// <summary>Builds the settings from the resolved values of a scenario.</summary>

@@ -21,7 +21,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         compare:
           delay-schemes: [two-layer, flchain, vanilla-ideal]
           delay-devices: [2]
-          city-sites: [8, 1, 6]
+          city-sites: [1, 6, 8]
           city-devices: 6
           delay-replications: 3
           warm-up: 1

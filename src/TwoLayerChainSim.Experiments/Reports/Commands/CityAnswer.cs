@@ -103,7 +103,7 @@ internal sealed class CityAnswer
                 new("Backbone", design => FormatBytes(MeasureLastEpisode(design.Id, Backbone))),
                 new("Downlink", design => FormatBytes(MeasureLastEpisode(design.Id, Downlink))),
                 new("Energy", design => FormatEnergy(design.Id)),
-                new("Must trust", design => CityStudy.FindTrust(_designs[design.Id].Scenario)?.Parties ?? "unknown"),
+                new("Must trust", design => _designs[design.Id].Scenario.Settings.Trust?.Parties ?? "unknown"),
             ],
             Measure(Sites).OrderBy(design => AtLargest.Designs.All(rival => rival.Id != design.Id))
                 .ThenBy(design => design.Mean));

@@ -69,7 +69,7 @@ internal sealed class ComparisonAnswer(
         DesignResult[] delays, IReadOnlyCollection<PlannedRun> verdictRuns, string accuracy)
     {
         Trust? FindTrust(DesignResult design) =>
-            CityStudy.FindTrust(verdictRuns.First(run => run.Key.Scheme == design.Id).Scenario);
+            verdictRuns.First(run => run.Key.Scheme == design.Id).Scenario.Settings.Trust;
         var ranking = RankRivals(delays, RankingScale.Delay);
         var best = ranking.Designs[0];
         var safer = ranking.Designs.FirstOrDefault(design => FindTrust(design) is { IncludesSingleNode: false });

@@ -78,7 +78,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
 
         if (chosen.SoleDesign is not null)
         {
-            return $"{Capitalise(Option)} meets {targets} (95 % confidence).";
+            return $"{Phrases.Capitalise(Option)} meets {targets} (95 % confidence).";
         }
 
         return $"Use {Option}: the cheapest option {(IsAnyOpen ? "so far " : "")}that meets {targets} "
@@ -99,7 +99,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
             _ when IsAboutBackhaul(chosen) => $"{_design.Name} misses {targets} with any backhaul{tried}",
             _ => $"{_design.Name} misses {targets} with every candidate{tried}",
         };
-        return !IsAnyOpen ? $"{Capitalise(miss)} (95 % confidence)."
+        return !IsAnyOpen ? $"{Phrases.Capitalise(miss)} (95 % confidence)."
             : IsLikelyMissed ? $"{Likely} {miss}."
             : $"So far, not confirmed: {miss}.";
     }
@@ -114,7 +114,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
         }
 
         var shards = Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
-        var name = Capitalise(other.Name) + (other.HasShards ? $" with {shards}" : string.Empty);
+        var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {shards}" : string.Empty);
         var seconds = _deadline.Measure(result.Samples);
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
         return result.Status switch

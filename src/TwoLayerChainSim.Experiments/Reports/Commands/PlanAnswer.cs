@@ -275,7 +275,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     }
 
     private string DescribeResults(PlanCandidate candidate) =>
-        Capitalise(string.Join("; ", study.Targets.Select(target => Achieved(target, candidate))));
+        Phrases.Capitalise(string.Join("; ", study.Targets.Select(target => Achieved(target, candidate))));
 
     /// <summary>Says what a quick or likely answer lacks, and how to get it; empty for other answers.</summary>
     private string DescribeMissingConfirmation()

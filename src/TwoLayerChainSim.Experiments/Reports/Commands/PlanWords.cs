@@ -99,8 +99,6 @@ internal static class PlanWords
     /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
     public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
 
-    public static string Capitalise(string text) => char.ToUpperInvariant(text[0]) + text[1..];
-
     private static string Describe(string key, string value) => key switch
     {
         Shards => value == "1" ? "1 shard" : $"{value} shards",

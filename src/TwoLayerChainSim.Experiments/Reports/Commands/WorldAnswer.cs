@@ -49,8 +49,6 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
         };
     }
 
-    private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
-
     private string DescribeShares()
     {
         var counts = _wins.Select(wins => $"{(wins.Key == Tie ? "nobody" : legend.Label(wins.Key))} in {wins.Count()}");
@@ -117,7 +115,7 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
             var other => (other, 1.0),
         };
         var column = range.Title.Replace(' ', '_');
-        return (new FigureAxis(column, Capitalize(range.Title), unit, IsLogarithmic: true), size);
+        return (new FigureAxis(column, Phrases.Capitalise(range.Title), unit, IsLogarithmic: true), size);
     }
 
     private ResultTable BuildCsvTable() => ResultTable.Of<(DrawnWorld World, ProbeResult Result)>(
@@ -126,7 +124,7 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
         [
             new("world", "integer", "Its number, which is also the replication of its runs.", row => row.World.Number),
             .. search.Ranges.Select((range, index) => new Column<(DrawnWorld World, ProbeResult Result)>(
-                range.Key, "number", $"{Capitalize(range.Title)}, in SI units.",
+                range.Key, "number", $"{Phrases.Capitalise(range.Title)}, in SI units.",
                 row => row.World.Values[index].Number)),
             .. search.Question.Designs.Values.Select(id => new Column<(DrawnWorld World, ProbeResult Result)>(
                 $"delay_{id}", "number", $"Delay of {legend.Label(id)} in s.",

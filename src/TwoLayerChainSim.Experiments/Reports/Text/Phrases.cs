@@ -16,6 +16,8 @@ internal static class Phrases
         return Join(all.Length > limit ? [.. all[..limit], $"{all.Length - limit} more"] : all);
     }
 
+    public static string Capitalise(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+
     /// <summary>Returns "2" or "2 to 5.5".</summary>
     public static string FormatRange(IEnumerable<double> values)
     {

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -38,7 +37,7 @@ internal static class CityStudy
         return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
     }
 
-    /// <summary>Creates the study. Its axes are the designs and the sites, in ascending order.</summary>
+    /// <summary>Creates the study. Its axes are the designs and the sites.</summary>
     /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>
     public static Study Create(ResolvedScenario scenario)
     {
@@ -50,7 +49,7 @@ internal static class CityStudy
         }
 
         var compare = scenario.Settings.Compare;
-        int[] sites = [.. compare.CitySites.Distinct().Order()];
+        var sites = compare.CitySites;
         var sizes = new Axis("network.mec-nodes", [.. sites.Select(count => $"{count}")])
         {
             Source = $"{scenario[SitesKey].Origin}: {SitesKey}",
@@ -67,15 +66,11 @@ internal static class CityStudy
         };
     }
 
-    /// <summary>Returns whom the design of a scenario must trust; null if that is unknown.</summary>
-    public static Trust? FindTrust(ResolvedScenario scenario) =>
-        SchemeCatalog.Find(scenario.Settings.Scheme).Trust(scenario.Settings.World, scenario.Settings.Schemes);
-
     /// <summary>Returns the ids of the designs that trust no single node, or of all if fewer than two do.</summary>
     public static string[] SelectEqualTrust(IEnumerable<PlannedRun> runs)
     {
         PlannedRun[] designs = [.. runs.DistinctBy(run => run.Key.Scheme)];
-        PlannedRun[] equal = [.. designs.Where(run => FindTrust(run.Scenario) is not { IncludesSingleNode: true })];
+        PlannedRun[] equal = [.. designs.Where(run => run.Scenario.Settings.Trust is not { IncludesSingleNode: true })];
         return [.. (equal.Length > 1 ? equal : designs).Select(run => run.Key.Scheme)];
     }
 

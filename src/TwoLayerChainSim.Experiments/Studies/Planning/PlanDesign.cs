@@ -38,8 +38,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     public bool ChecksUpdates =>
         _entry.Check(scenario.Settings.World, scenario.Settings.Schemes) != QualityCheck.None;
 
-    private bool TrustsSingleNode =>
-        _entry.Trust(scenario.Settings.World, scenario.Settings.Schemes)?.IncludesSingleNode ?? true;
+    private bool TrustsSingleNode => scenario.Settings.Trust?.IncludesSingleNode ?? true;
 
     /// <summary>Returns FLchain for two-layer, and two-layer for FLchain.</summary>
     /// <returns>

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
@@ -9,7 +8,8 @@ public class DesignChoiceTests
 {
     private const string AtEdge = "aggregation.at-edge=true";
 
-    private static readonly string[] City = ["environment=metro-5g", "network.mec-nodes=4", "movement.churn=0"];
+    private static readonly string[] City =
+        ["environment=metro-5g", "network.mec-nodes=4", "movement.churn=0", "learning.parameters=1000000"];
 
     [Theory]
     [InlineData("flchain", "consensus.early-broadcast=false")]
@@ -65,7 +65,7 @@ public class DesignChoiceTests
     [InlineData("vanilla-plain", 2 * 3)] // Three means go to the server, and three models return.
     public void With_edge_averaging_each_cell_sends_one_model(string scheme, int copies)
     {
-        const double modelBits = 32 * 1_663_370.0;
+        const double modelBits = 32e6;
         var report = SchemeRuns.Run(scheme, [.. City, AtEdge]).Last;
 
         Assert.Equal(16, report.Counts.Aggregated);
@@ -128,7 +128,7 @@ public class DesignChoiceTests
     [InlineData("the server", "scheme=vanilla-plain")]
     public void Trust_follows_the_choices(string parties, params string[] settings)
     {
-        Assert.Equal(parties, CityStudy.FindTrust(SchemeRuns.Scenario(settings))!.Parties);
+        Assert.Equal(parties, SchemeRuns.Scenario(settings).Settings.Trust!.Parties);
     }
 
     private static double GetSeconds(string scheme, string[] settings) =>
