@@ -47,6 +47,9 @@ internal static class CrossoverSearch
 
         var ahead = new LeadAtValue(assumption.GetNumber(question.Baseline), baseline.ComputeLead(winner));
         var behind = GetLead(reversal.Alternative, reversal.Ranking);
+
+        // A large city averages over so many devices that one run locates the crossover.
+        var replications = question.IsAboutCity ? 1 : question.Replications;
         for (var step = 0; step < Bisections; step++)
         {
             if (isWhole && Math.Abs(ahead.Number - behind.Number) <= 1)
@@ -60,7 +63,7 @@ internal static class CrossoverSearch
                 : (ahead.Number + behind.Number) / 2;
             var alternative = assumption.CreateAlternative(question.Baseline, middle);
 
-            if (measure([new Probe(alternative, designs, question.Replications)])[0].Ranking is not { } ranking)
+            if (measure([new Probe(alternative, designs, replications)])[0].Ranking is not { } ranking)
             {
                 return null;
             }

@@ -84,8 +84,13 @@ internal sealed partial class RankingQuestion(
     public IEnumerable<Assumption> ListAssumptions() => AssumptionCatalog.All
         .Where(assumption => assumption.Affects.HasFlag(Subject) && ListChangedDesigns(assumption).Any());
 
+    /// <summary>Lists the single changes. The comparison itself varies the sites of a city.</summary>
     public ImmutableArray<Alternative> ListAlternatives() =>
-        [.. ListAssumptions().SelectMany(assumption => assumption.ListAlternatives(Baseline))];
+    [
+        .. ListAssumptions()
+            .Where(assumption => !IsAboutCity || assumption.Key is not ("network.mec-nodes" or "gmuc.shard-mec-nodes"))
+            .SelectMany(assumption => assumption.ListAlternatives(Baseline)),
+    ];
 
     public IEnumerable<string> ListChangedDesigns(Assumption assumption) =>
         BaselineRuns.Where(run => CanChange(assumption, run)).Select(run => run.Key.Scheme).Distinct();
@@ -172,6 +177,7 @@ internal sealed partial class RankingQuestion(
         return study.PlanRuns().Select(run => run with
         {
             Key = new RunKey(run.Key.Scenario, run.Key.Scheme, labels, run.Key.Replication, run.Key.Seed),
+            SkipsSetUp = true,
         });
     }
 }

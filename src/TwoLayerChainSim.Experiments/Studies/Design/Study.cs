@@ -19,6 +19,9 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     /// <summary>The first episodes, which the means over the run's episodes leave out.</summary>
     public int WarmUpEpisodes { get; init; }
 
+    /// <summary>True if the one-off set-up is not simulated, because the study keeps none of its metrics.</summary>
+    public bool SkipsSetUp { get; init; }
+
     public bool Trains => Trials is null && Scenario.Trains;
 
     public RunPurpose Purpose => RunPurpose.Of(Key);

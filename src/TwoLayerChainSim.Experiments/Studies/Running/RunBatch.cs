@@ -96,7 +96,8 @@ internal sealed class RunBatch
         var setUp = Array.Empty<Measurement>();
 
         // A scheme's one-time setup is a separate simulation, so it can run in parallel with the episodes.
-        var simulations = SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp ? 2 : 1;
+        var hasSetUp = SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp && !planned.SkipsSetUp;
+        var simulations = hasSetUp ? 2 : 1;
         ParallelLoop.For(
             simulations,
             index =>
