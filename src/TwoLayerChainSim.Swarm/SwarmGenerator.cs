@@ -13,7 +13,10 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
     /// <summary>
     /// The generator's version, to be increased whenever a seed gives a different record than before.
     /// </summary>
-    public const int Version = 3;
+    public const int Version = 4;
+
+    /// <summary>The last version that changed the generator's draws. Later ones only add constant fields.</summary>
+    private const int VersionOfDraws = 3;
 
     // Committee sizes to draw from. Repeated values are drawn more often.
     private static readonly int[] Sizes = [1, 2, 3, 4, 4, 4, 4, 4, 5, 6, 7, 7, 10];
@@ -43,7 +46,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
 
     public SwarmRecord Draw(ulong seed)
     {
-        var draws = new SwarmDraws(new RandomStream(StableHash.Combine(seed, Version)));
+        var draws = new SwarmDraws(new RandomStream(StableHash.Combine(seed, VersionOfDraws)));
         var name = draws.OneOf(protocols);
         var replicas = draws.OneOf(draws.IsRare(LargeOneIn) ? LargeSizes : Sizes);
         var meanDelay = draws.LogUniform(1_000, 1_000_000);
@@ -55,6 +58,7 @@ internal sealed class SwarmGenerator(IReadOnlyList<string> protocols)
         var record = new SwarmRecord
         {
             Seed = seed,
+            SeedsCommittee = true,
             Protocol = name,
             Replicas = replicas,
             Heights = Math.Min(draws.OneOf(HeightCounts), maxHeights),

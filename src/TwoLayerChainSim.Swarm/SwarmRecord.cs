@@ -41,6 +41,12 @@ internal sealed record SwarmRecord
 
     public ulong Seed { get; init; }
 
+    /// <summary>
+    /// True if <see cref="Seed"/> also decides the committee's own draws: Raft's timeouts and the proposers of proof of
+    /// stake. Default false, with which they come from seed 0, as in records that were written without this field.
+    /// </summary>
+    public bool SeedsCommittee { get; init; }
+
     public string Protocol { get; init; } = "pbft";
 
     [Between(1, ReplicasMax)]
