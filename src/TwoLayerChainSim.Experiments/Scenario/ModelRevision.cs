@@ -17,6 +17,7 @@ internal static class ModelRevision
     public const int Current = 3;
 
     private const string CheckTime = "the computing time of update checks";
+    private const string LocalVoters = "the choice of devices and voters in local chains";
     private const string TwoLayer = "scheme=two-layer";
     private const string MecNodeTrains =
         $"{TwoLayer} and two-layer.reference-trainer=mec-node and two-layer.quality-check=reference";
@@ -44,6 +45,13 @@ internal static class ModelRevision
         new(2, "the reference update after a malfunction",
             $"{MecNodeTrains} and attacks.malfunctioning-mec-nodes!=0"),
         new(2, "the validation work that incentives pay for", $"{MecNodeTrains} and incentive!=none"),
+        new(3, LocalVoters, "scheme=two-layer-capped"),
+        new(3, LocalVoters, $"{TwoLayer} and two-layer.lmuc-committee!=all or two-layer.selected-devices!=all"),
+
+        // An incentive can set deadlines, and make voters abstain.
+        new(3, "the count of local blocks that lack voters",
+            "scheme=two-layer|two-layer-capped and collection.deadline!=0 or collection.share!=1 "
+                + "or collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
     ];
 
     /// <summary>

@@ -23,6 +23,15 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// </summary>
     public ImmutableArray<int> Idle { get; init; } = [];
 
+    /// <summary>True if a seat in the committee is vacant and a device is left that may take it.</summary>
+    internal bool CanFillSeats => FullDevices.Length < Seats && !Reserves.IsEmpty;
+
+    /// <summary>The number of full devices before any was left out.</summary>
+    private int Seats { get; init; }
+
+    /// <summary>The selected devices that may vote but have no seat, best first.</summary>
+    private ImmutableArray<(int Device, double Reputation)> Reserves { get; init; } = [];
+
     /// <summary>Returns a copy in which some devices neither train nor vote.</summary>
     /// <param name="isOut">Returns true for a device to leave out.</param>
     public CellSelection Without(Func<int, bool> isOut)
@@ -40,6 +49,22 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
             Reputations = [.. keptIndices.Select(i => Reputations[i])],
             OnProbation = OnProbation,
             Idle = Idle,
+            Seats = Seats,
+            Reserves = [.. Reserves.Where(reserve => !isOut(reserve.Device))],
+        };
+    }
+
+    /// <summary>Returns a copy in which the best reserves that delivered an update take the vacant seats.</summary>
+    internal CellSelection FillSeats(IReadOnlySet<int> delivered)
+    {
+        var substitutes =
+            Reserves.Where(reserve => delivered.Contains(reserve.Device)).Take(Seats - FullDevices.Length).ToArray();
+        (int Device, double Reputation)[] voters = [.. FullDevices.Zip(Reputations).Concat(substitutes).Order()];
+        return this with
+        {
+            FullDevices = [.. voters.Select(voter => voter.Device)],
+            Reputations = [.. voters.Select(voter => voter.Reputation)],
+            Reserves = [.. Reserves.Except(substitutes)],
         };
     }
 
@@ -47,10 +72,11 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// <param name="mec">The cell's MEC node, whose view of the reputations is used.</param>
     /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
     /// <param name="episode">The number of the episode to select for.</param>
+    /// <param name="drawLot">Returns a device's random number, which ranks devices of equal reputation.</param>
     /// <param name="newcomers">The devices with a new identity that are still on probation; null for none.</param>
     internal static CellSelection SelectByReputation(
         int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation,
-        int episode, Newcomers? newcomers = null)
+        int episode, Func<int, ulong> drawLot, Newcomers? newcomers = null)
     {
         var reputations = devices.ToDictionary(device => device, device => book.Reputation(mec, device));
         bool ReachesThreshold(int device) => reputations[device] >= options.SelectionThreshold;
@@ -60,7 +86,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         int[] ranked =
         [
             .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))
-                .OrderByDescending(device => reputations[device]).ThenBy(device => device)
+                .OrderByDescending(device => reputations[device]).ThenBy(drawLot)
                 .Take(options.SelectedDevices ?? int.MaxValue),
         ];
         int[] trusted = [.. ranked.Where(IsTrusted)];
@@ -73,6 +99,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
             OnProbation = [.. ranked.Except(trusted)],
             Idle = [.. devices.Except(ranked).Where(IsTrusted).Order()],
             Reputations = [.. fullDevices.Select(device => reputations[device])],
+            Seats = fullDevices.Length,
+            Reserves = [.. eligibleVoters.Skip(fullDevices.Length).Select(device => (device, reputations[device]))],
         };
     }
 }

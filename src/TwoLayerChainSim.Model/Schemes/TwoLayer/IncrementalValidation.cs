@@ -15,11 +15,11 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 internal sealed class IncrementalValidation(LocalRound round, QualityCheck check)
 {
     private readonly Simulator _simulator = round.Episode.World.Simulator;
-    private readonly Dictionary<int, SimTime> _trainedAtByDevice = [];
+    private readonly Dictionary<int, SimTime> _readyAtByDevice = [];
     private readonly List<(LocalUpdate Update, SimTime At)> _arrivals = [];
 
-    /// <summary>Records that a device has finished its training now.</summary>
-    public void RecordTrained(int device) => _trainedAtByDevice[device] = _simulator.Now;
+    /// <summary>Records that a device can start now: it has trained or, as a substitute, has the updates.</summary>
+    public void RecordReady(int device) => _readyAtByDevice[device] = _simulator.Now;
 
     /// <summary>Records that an update has reached all full devices now.</summary>
     public void RecordArrival(LocalUpdate update) => _arrivals.Add((update, _simulator.Now));
@@ -46,7 +46,7 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
         foreach (var device in round.FullDevices)
         {
             var frequencyHz = episode.Participation.ConsensusHz(device);
-            var doneAt = _trainedAtByDevice.GetValueOrDefault(device, episode.StartedAt);
+            var doneAt = _readyAtByDevice.GetValueOrDefault(device, episode.StartedAt);
             foreach (var job in jobs)
             {
                 doneAt = SimTime.Max(doneAt, job.ReleasedAt) + SimDuration.FromSeconds(job.Cycles / frequencyHz);

@@ -15,7 +15,7 @@ internal sealed class LocalRadio
     private readonly TrafficMeter _traffic;
     private readonly ImmutableArray<int> _devices;
     private readonly D2dNetwork? _d2d;
-    private readonly LinkChoice? _linkChoice;
+    private readonly D2dSchedule? _schedule;
     private readonly Dictionary<int, int> _relayedMessagesByDevice = [];
 
     /// <summary>
@@ -30,6 +30,7 @@ internal sealed class LocalRadio
     /// it is sent. If the count has grown by the end of a hop, the message is not forwarded.
     /// </summary>
     private int _abortCount;
+    private LinkChoice? _linkChoice;
 
     /// <summary>Schedules the D2D channels of the selected devices and of the idle devices that may relay.</summary>
     public LocalRadio(SimulatedWorld world, int cell, CellSelection selection, Episode episode)
@@ -43,11 +44,11 @@ internal sealed class LocalRadio
             : selection.Selected;
         if (world.Options.D2d.Enabled)
         {
-            var schedule = world.AssignD2dChannels(cell, _devices, episode.Number);
-            _d2d = world.CreateD2d(cell, schedule, episode.Number);
-            var choosesLinks = world.Options.D2d.LinkChoice == D2dUse.Faster;
-            _linkChoice = choosesLinks ? new LinkChoice(world, cell, selection, schedule) : null;
+            _schedule = world.AssignD2dChannels(cell, _devices, episode.Number);
+            _d2d = world.CreateD2d(cell, _schedule, episode.Number);
         }
+
+        EstimateLinks(selection);
     }
 
     /// <summary>The number that stands for the MEC node as a sender or receiver.</summary>
@@ -74,6 +75,15 @@ internal sealed class LocalRadio
             }
 
             return airtime;
+        }
+    }
+
+    /// <summary>Bases the choice of links on a selection's voters. The estimated queues start empty.</summary>
+    public void EstimateLinks(CellSelection selection)
+    {
+        if (_schedule is not null && _world.Options.D2d.LinkChoice == D2dUse.Faster && !selection.FullDevices.IsEmpty)
+        {
+            _linkChoice = new LinkChoice(_world, _cell, selection, _schedule);
         }
     }
 

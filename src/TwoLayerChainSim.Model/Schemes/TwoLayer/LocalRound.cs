@@ -6,7 +6,10 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <param name="Radio">The links among those devices and their MEC node.</param>
 internal sealed record LocalRound(Episode Episode, CellSelection Selection, LocalRadio Radio)
 {
-    /// <summary>The devices that take part. Those whose updates are late are removed before validation.</summary>
+    /// <summary>
+    /// The devices that take part. Before validation, those whose updates are late are removed, and substitutes take
+    /// their seats in the committee.
+    /// </summary>
     public CellSelection Selection { get; set; } = Selection;
 
     /// <summary>The selected devices that also validate updates and vote.</summary>

@@ -68,6 +68,22 @@ public class StoredConfigTests
         Assert.Contains("ergodic", swept, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("scheme", "two-layer-capped", true)]
+    [InlineData("two-layer.lmuc-committee", "1", true)]
+    [InlineData("two-layer.selected-devices", "1", true)]
+    [InlineData("collection.deadline", "45 s", true)]
+    [InlineData("collection.share", "0.5", true)]
+    [InlineData("learning.deadline", "45 s", true)]
+    [InlineData("scheme", "flchain", false)]
+    [InlineData("collection.sample", "0.5", false)]
+    public void The_correction_of_local_voters_concerns_limits_and_late_devices(string key, string value, bool warns)
+    {
+        var warnings = ListCorrectionWarnings(ReadReleasedConfig(2), new ScenarioOverride(key, value));
+
+        Assert.Equal(warns, warnings.Any(warning => warning.Contains("voters", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Scenarios_of_this_build_or_of_a_person_get_no_warning()
     {

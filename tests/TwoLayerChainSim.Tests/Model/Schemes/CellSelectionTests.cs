@@ -36,8 +36,8 @@ public class CellSelectionTests
             {
                 book.Record(0, 0, accepted: true);
                 var options = new TwoLayerOptions { SelectionThreshold = (100 + percent) / 200.0 };
-                Assert.Single(
-                    CellSelection.SelectByReputation(0, [0], book, options, new Probation(1_000_000), 1).Selected);
+                Assert.Single(CellSelection
+                    .SelectByReputation(0, [0], book, options, new Probation(1_000_000), 1, DrawLot).Selected);
             }
         });
 
@@ -57,9 +57,22 @@ public class CellSelectionTests
     }
 
     [Fact]
-    public void Equal_reputations_are_ranked_by_device_number() =>
+    public void A_vacant_seat_goes_to_the_best_reputed_device_that_delivered()
+    {
+        var book = Ranked();
+        var selection = Select(book, new() { LocalCommittee = 2 }).Without(device => device == 1);
+
+        var refilled = selection.FillSeats(new HashSet<int> { 0, 2, 3 });
+
+        Assert.Equal([0, 3], refilled.FullDevices.AsEnumerable());
+        Assert.Equal([book.Reputation(0, 0), book.Reputation(0, 3)], refilled.Reputations.AsEnumerable());
+        Assert.Equal([2, 3], selection.FillSeats(new HashSet<int> { 2, 3 }).FullDevices.AsEnumerable());
+    }
+
+    [Fact]
+    public void Equal_reputations_are_ranked_by_lot() =>
         Assert.Equal(
-            [0, 1],
+            [2, 3],
             Select(new ReputationBook(1, [1, 1, 1, 1], new()), new() { SelectedDevices = 2 }).Selected.AsEnumerable());
 
     [Fact]
@@ -97,5 +110,8 @@ public class CellSelectionTests
     }
 
     private static CellSelection Select(ReputationBook book, TwoLayerOptions options) =>
-        CellSelection.SelectByReputation(0, Devices, book, options, new Probation(1_000_000), episode: 1);
+        CellSelection.SelectByReputation(0, Devices, book, options, new Probation(1_000_000), episode: 1, DrawLot);
+
+    /// <summary>The highest device number wins a tie.</summary>
+    private static ulong DrawLot(int device) => (ulong)(100 - device);
 }
