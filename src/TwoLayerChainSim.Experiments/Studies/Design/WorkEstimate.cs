@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -12,19 +13,32 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="MemoryBytes">The peak memory for images and models.</param>
 internal readonly record struct WorkEstimate(double Events, double TrainedSamples = 0, double MemoryBytes = 0)
 {
-    // Typical speeds of one processor core.
-    private const double EventsPerSecond = 2e6;
+    // Typical speeds of one processor core. An event of a scheme includes its share of the work on radio links and
+    // ledgers, which a consensus trial does not have.
+    private const double EventsPerSecond = 6e5;
+    private const double TrialEventsPerSecond = 2e6;
     private const double SamplesPerSecond = 2e5;
 
+    /// <summary>The time for the coherence blocks of one device's transfers in an episode.</summary>
+    private const double FadingSecondsPerDevice = 5e-5;
+
     // The costs of a local chain, fitted to runs with 200 to 500 devices in a cell.
-    private const double SecondsPerMessageAndHearer = 4e-8;
+    private const double SecondsPerMessageAndHearer = 2e-8;
     private const double BytesPerDevicePair = 300;
     private const double BytesPerLocalMessage = 400;
 
-    // Simulation events per consensus message: on a global chain, on a local chain, and if a MEC node relays it.
+    // Simulation events per consensus message: on a global chain, on a local chain, and if MEC nodes relay it, as one
+    // copy per cell or per receiver.
     private const double EventsPerMessage = 2;
     private const double EventsPerLocalMessage = 3.5;
+    private const double EventsPerMulticastMessage = 3;
     private const double EventsPerRelayedMessage = 7;
+
+    /// <summary>The speed at which the events are simulated, if it is not that of a scheme.</summary>
+    private double? OwnEventsPerSecond { get; init; }
+
+    /// <summary>The processor time for block fading, which takes few events.</summary>
+    private double FadingSeconds { get; init; }
 
     /// <summary>
     /// The extra processor time if several learning tasks share the MEC nodes (<c>load.tasks</c> above 0). Such a run
@@ -34,7 +48,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
     /// <summary>
     /// The processor time for drawing the fading and the delay of each D2D message at each device that hears it. It
-    /// grows with the cube of the devices in a cell, and dominates above about 100.
+    /// grows with the cube of the devices in a cell, and dominates above about 300.
     /// </summary>
     private double HearingSeconds { get; init; }
 
@@ -42,8 +56,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     public double LocalChainBytes { get; private init; }
 
     /// <summary>The approximate time on one core, used for progress and to start long runs first.</summary>
-    public double Seconds =>
-        SharingSeconds + HearingSeconds + (Events / EventsPerSecond) + (TrainedSamples / SamplesPerSecond);
+    public double Seconds => SharingSeconds + HearingSeconds + FadingSeconds
+        + (Events / (OwnEventsPerSecond ?? EventsPerSecond)) + (TrainedSamples / SamplesPerSecond);
 
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)
@@ -60,7 +74,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         CommitteeGroup[] committeeGroups =
             [.. scheme.Committees.SelectMany(kind => CommitteeGroup.List(scenario, plan, kind))];
         var consensusEvents = committeeGroups.Sum(group => EstimateCommitteeEvents(scenario, group));
-        var events = episodes * (scheme.Cost(plan) + consensusEvents);
+        var events = episodes * (scheme.Cost(plan) + BroadcastWork.EstimateEvents(scheme, plan) + consensusEvents);
         WorkEstimate estimate = scenario.Trains
             ? new WorkEstimate(
                 events,
@@ -74,11 +88,16 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             estimate = group.Kind.IsRelayed ? estimate : estimate.AddLocalChains(scenario, group);
         }
 
-        // Shared MEC nodes cost an extra 1.5 microseconds per event and 35 microseconds per device and episode. Both
+        if (world.Radio.Fading == FadingMode.Block)
+        {
+            estimate = estimate with { FadingSeconds = FadingSecondsPerDevice * episodes * plan.Devices };
+        }
+
+        // Shared MEC nodes cost an extra 0.3 microseconds per event and 35 microseconds per device and episode. Both
         // numbers are fitted to runs of 72 to 8,000 devices.
         return plan.World.Load.Tasks == 0
             ? estimate
-            : estimate with { SharingSeconds = (1.5e-6 * events) + (35e-6 * episodes * plan.Devices) };
+            : estimate with { SharingSeconds = (0.3e-6 * events) + (35e-6 * episodes * plan.Devices) };
     }
 
     /// <summary>Estimates all consensus trials of a point of the command <c>stress</c>.</summary>
@@ -95,7 +114,10 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             _ => CountMessages(twoLayer.Gmuc.Consensus, world.ShardSize)
                 + (world.ShardSize * CountMessages(twoLayer.LocalConsensus, world.DevicesPerMec + 1)),
         };
-        return new WorkEstimate(EventsPerMessage * point.Trials * (1 + messages)); // The 1 keeps the estimate above 0.
+
+        // The 1 keeps the estimate above 0.
+        var events = EventsPerMessage * point.Trials * (1 + messages);
+        return new WorkEstimate(events) { OwnEventsPerSecond = TrialEventsPerSecond };
     }
 
     /// <summary>Adds the time and memory that grow faster than the events as the cells get larger.</summary>
@@ -117,10 +139,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var committee = group.Kind;
         var world = scenario.Settings.World;
 
-        // A relayed message is expensive only if the relay sends a separate copy to each receiver.
-        var isRelayedPerReceiver = committee.IsRelayed && world.Chain.Relay == RelayedCopies.Each;
-        var perDirectMessage = committee.Layer == ChainLayers.Global ? EventsPerMessage : EventsPerLocalMessage;
-        var perMessage = isRelayedPerReceiver ? EventsPerRelayedMessage : perDirectMessage;
+        var perRelayed = world.Chain.Relay == RelayedCopies.Each ? EventsPerRelayedMessage : EventsPerMulticastMessage;
+        var perDirect = committee.Layer == ChainLayers.Global ? EventsPerMessage : EventsPerLocalMessage;
+        var perMessage = committee.IsRelayed ? perRelayed : perDirect;
 
         return group.Count * perMessage * CountMessages(scenario[committee.Consensus].Value.Text, group.Members);
     }

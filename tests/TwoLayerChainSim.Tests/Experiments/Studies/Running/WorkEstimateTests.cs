@@ -42,6 +42,24 @@ public class WorkEstimateTests
         }
     }
 
+    [Theory]
+    [InlineData("flchain")]
+    [InlineData("flchain-edge")]
+    [InlineData("blockfl-pow")]
+    public void The_messages_of_an_early_broadcast_are_estimated(string scheme)
+    {
+        string[] settings =
+        [
+            "environment=metro-5g", "network.mec-nodes=30", "network.devices-per-mec=20", "episodes=1",
+            "learning.parameters=1663370", "learning.operations=150000000", $"scheme={scheme}",
+        ];
+
+        var estimate = WorkEstimate.EstimateRun(SchemeRuns.Scenario(settings));
+
+        var measured = SchemeRuns.Run(scheme, settings).Run.World.Simulator.ExecutedEvents;
+        Assert.InRange(estimate.Events / measured, 0.5, 2);
+    }
+
     [Fact]
     public void Trained_samples_are_estimated()
     {
