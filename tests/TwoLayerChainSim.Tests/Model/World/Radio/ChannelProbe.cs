@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Tests.Model.World.Radio;
 /// <summary>A channel on its own, with a record of what it announced.</summary>
 internal sealed class ChannelProbe : IEventHandler
 {
-    public ChannelProbe(ChannelOptions options, IOccupancyListener? listener = null)
+    public ChannelProbe(ChannelOptions options, IOccupancyListener? listener = null, IEventCalendar? calendar = null)
     {
-        Simulator = new();
+        Simulator = new(calendar);
         Channel = new(Simulator, options, listener, (sender, airtime) => Airtime[sender] =
             Airtime.GetValueOrDefault(sender) + airtime);
     }
