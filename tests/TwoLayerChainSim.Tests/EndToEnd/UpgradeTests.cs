@@ -118,7 +118,9 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(null, "run", "--dry-run")]
     [InlineData(null, "run", "--dry-run", "--set", "compare.edge=metro-5g")] // Only compare uses that key.
     [InlineData(null, "plan", "--dry-run", "--time", "1s", "--set", "plan.vary=[gmuc.shards=1]", "--set", Target)]
-    [InlineData(Environments, "compare", "--dry-run", "--set", "compare.edge=metro-5g")]
+    [InlineData(
+        Environments, "compare", "--dry-run", "--set", "compare.edge=metro-5g",
+        "--set", "compare.delay-schemes=[two-layer, flchain]")]
     [InlineData(Environments, "run", "--dry-run", "--quick", "--set", "environment=campus")]
     [InlineData(Environments, "sweep", "--dry-run", "--axis", "environment=feng2022,campus", "--scheme", "flchain")]
     [InlineData(

@@ -107,7 +107,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         return new SharedUpdates(arrived, provider);
     }
 
-    /// <summary>Lets a voting MEC node check and average the updates. As in other schemes, it needs all first.</summary>
+    /// <summary>Lets a voting MEC node check and average the updates. As elsewhere, it needs all first.</summary>
     private void QueueWorkOfMecNode(Episode episode, IReadOnlyList<LocalUpdate> arrived)
     {
         if (options.HasMecVotes)

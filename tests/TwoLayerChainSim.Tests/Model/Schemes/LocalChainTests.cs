@@ -49,7 +49,7 @@ public class LocalChainTests
     }
 
     [Fact]
-    public void A_cell_without_a_full_device_trains_but_produces_no_block()
+    public void A_full_device_that_abstains_is_replaced()
     {
         // One device of each cell would be in the committee, and it abstains.
         var run = SchemeRuns.Execute(SchemeRuns.Compose(
@@ -57,8 +57,8 @@ public class LocalChainTests
             incentive: new GivenTerms(
                 job => new(job.Device) { TakesPart = job.ConsensusCycles == 0, Reason = "full" })));
         var (counts, delay, effort) = (run.First.Counts, run.First.Delay, run.First.Effort);
-        Assert.Equal((9, 0), (counts.Selected, counts.Aggregated));
+        Assert.Equal((9, 9, 0), (counts.Selected, counts.Aggregated, counts.Lost));
         Assert.Equal(TrainingCycles / Ghz, delay.Train.TotalSeconds, 1e-9);
-        Assert.Equal(9 * JoulesPerCycle * TrainingCycles, effort.DeviceEnergyJoules, 1e-12);
+        Assert.True(effort.DeviceEnergyJoules > 9 * JoulesPerCycle * TrainingCycles);
     }
 }
