@@ -13,14 +13,14 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="MemoryBytes">The peak memory for images and models.</param>
 internal readonly record struct WorkEstimate(double Events, double TrainedSamples = 0, double MemoryBytes = 0)
 {
-    // Typical speeds of one processor core. An event of a scheme includes its share of the work on radio links and
-    // ledgers, which a consensus trial does not have.
-    private const double EventsPerSecond = 6e5;
-    private const double TrialEventsPerSecond = 2e6;
+    // Typical speeds of one processor core. An event of a chain includes its share of the work on links and ledgers,
+    // which a plain event does not have.
+    private const double EventsPerSecond = 4.5e5;
+    private const double PlainEventsPerSecond = 2e6;
     private const double SamplesPerSecond = 2e5;
 
     /// <summary>The time for the coherence blocks of one device's transfers in an episode.</summary>
-    private const double FadingSecondsPerDevice = 5e-5;
+    private const double FadingSecondsPerDevice = 7e-5;
 
     // The costs of a local chain, fitted to runs with 200 to 500 devices in a cell.
     private const double SecondsPerMessageAndHearer = 2e-8;
@@ -34,8 +34,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     private const double EventsPerMulticastMessage = 3;
     private const double EventsPerRelayedMessage = 7;
 
-    /// <summary>The speed at which the events are simulated, if it is not that of a scheme.</summary>
-    private double? OwnEventsPerSecond { get; init; }
+    /// <summary>The part of <see cref="Events"/> for consensus trials and devices' training and transfers.</summary>
+    private double PlainEvents { get; init; }
 
     /// <summary>The processor time for block fading, which takes few events.</summary>
     private double FadingSeconds { get; init; }
@@ -57,7 +57,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
     /// <summary>The approximate time on one core, used for progress and to start long runs first.</summary>
     public double Seconds => SharingSeconds + HearingSeconds + FadingSeconds
-        + (Events / (OwnEventsPerSecond ?? EventsPerSecond)) + (TrainedSamples / SamplesPerSecond);
+        + ((Events - PlainEvents) / EventsPerSecond) + (PlainEvents / PlainEventsPerSecond)
+        + (TrainedSamples / SamplesPerSecond);
 
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)
@@ -88,10 +89,13 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             estimate = group.Kind.IsRelayed ? estimate : estimate.AddLocalChains(scenario, group);
         }
 
-        if (world.Radio.Fading == FadingMode.Block)
+        // An upload that has the whole band to itself lasts only a few coherence blocks.
+        var hasManyBlocks = world.Radio.Fading == FadingMode.Block && world.Radio.Contention != Contention.Fifo;
+        estimate = estimate with
         {
-            estimate = estimate with { FadingSeconds = FadingSecondsPerDevice * episodes * plan.Devices };
-        }
+            PlainEvents = Math.Min(events, episodes * EpisodeCost.Transfers(plan)),
+            FadingSeconds = hasManyBlocks ? FadingSecondsPerDevice * episodes * plan.Devices : 0,
+        };
 
         // Shared MEC nodes cost an extra 0.3 microseconds per event and 35 microseconds per device and episode. Both
         // numbers are fitted to runs of 72 to 8,000 devices.
@@ -117,7 +121,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
         // The 1 keeps the estimate above 0.
         var events = EventsPerMessage * point.Trials * (1 + messages);
-        return new WorkEstimate(events) { OwnEventsPerSecond = TrialEventsPerSecond };
+        return new WorkEstimate(events) { PlainEvents = events };
     }
 
     /// <summary>Adds the time and memory that grow faster than the events as the cells get larger.</summary>
