@@ -7,7 +7,7 @@ description: Two-layer blockchain against FLchain, BlockFL and vanilla FL
 environment: feng2022         # t = 0.1 s to store a block, N(2t, 1.1t) between MEC nodes, N(0.5t, 0.25t) over D2D
 seed: 1
 episodes: 30
-replications: 4
+replications: 3
 
 network:
   mec-nodes: 3                # f = 0: claims about Byzantine MEC nodes need at least 4

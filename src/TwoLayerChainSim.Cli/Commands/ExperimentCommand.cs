@@ -61,7 +61,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
-            var settings = SharedOptions.GetSettings(parsed, experiment.Runs);
+            var settings = SharedOptions.GetSettings(parsed, experiment.IsSearch ? null : experiment.Runs);
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 

@@ -12,7 +12,7 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
     /// <summary>The share of messages below which D2D counts as almost unused.</summary>
     private const double MinD2dShare = 0.05;
 
-    private const double FarBehindFactor = 2;
+    private const double FarBehindFactor = 1.5;
 
     private static readonly Metric D2dShare = MetricCatalog.Find("d2d_share");
 

@@ -20,8 +20,8 @@ internal static class Comparison
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
-    /// <summary>The estimated events of one episode, about half a second, above which a design is too costly.</summary>
-    private const double MaxEventsPerEpisode = 1e6;
+    /// <summary>The most events per device and episode for an added size, as in PBFT among 250 devices.</summary>
+    private const double MaxEventsPerDevice = 1500;
 
     /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
     private const double MaxEventsPerNodePair = 100;
@@ -183,7 +183,8 @@ internal static class Comparison
         var isAddedSize = run.Purpose == RunPurpose.Delay
             && run.Scenario[SizesKey].Origin == new ValueOrigin(DevicesKey)
             && settings.World.DevicesPerMec > new CompareSettings().DelayDevices[^1];
-        var limit = MaxEventsPerEpisode + (MaxEventsPerNodePair * Math.Pow(settings.World.MecNodes, 2));
+        var limit = (MaxEventsPerDevice * settings.World.DeviceCount)
+            + (MaxEventsPerNodePair * Math.Pow(settings.World.MecNodes, 2));
         return (isAddedSize || run.Purpose == RunPurpose.City) && run.Size.Events > limit * settings.Episodes;
     }
 
