@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Each variant changes one choice of the one before it, from FLchain to two-layer.
+# Each variant changes one choice of the one before it, from FLchain to two-layer, which is step 5.
 name: flchain-to-two-layer
 description: Which of two-layer's choices make it faster than FLchain in a large city, and what do the others cost?
 environment: metro-5g
@@ -16,9 +16,9 @@ compare:
   warm-up: 2
   variants:
     FLchain: {scheme: flchain}
-    One mean per cell: {scheme: flchain, aggregation.at-edge: true}
-    Phones vote on it:
+    Step 1 (one mean): {scheme: flchain, aggregation.at-edge: true}
+    Step 2 (phones vote):
       {scheme: two-layer, two-layer.certificate-check: false, two-layer.selection-threshold: 0, d2d.enabled: false}
-    Certificates: {scheme: two-layer, two-layer.selection-threshold: 0, d2d.enabled: false}
-    Reputation: {scheme: two-layer, d2d.enabled: false}
-    D2D (two-layer): {scheme: two-layer}
+    Step 3 (certificate): {scheme: two-layer, two-layer.selection-threshold: 0, d2d.enabled: false}
+    Step 4 (reputation): {scheme: two-layer, d2d.enabled: false}
+    Step 5 (D2D): {scheme: two-layer}

@@ -57,6 +57,17 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_winner_that_does_less_work_gets_a_caveat()
+    {
+        var (answer, _) = Compare(
+            "--variant", "All: scheme=flchain", "--variant", "Half: scheme=flchain, collection.sample=0.5");
+
+        Assert.Contains(
+            answer.GetProperty("caveats").EnumerateArray(),
+            caveat => caveat.GetString()!.StartsWith("Half aggregates only", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void The_mean_of_a_run_leaves_out_the_warm_up()
     {
         var delays = ReadCsv(Compare().Folder, "metrics.csv")

@@ -90,8 +90,8 @@ public class LearningRelationTests
     public void Schemes_without_attacks_and_checks_learn_the_same_model()
     {
         // All of them are FedAvg over the same devices, data and streams; in crowdsensing the edge servers train. The
-        // mean of means is the same but for the rounding.
-        var models = SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing").Select(scheme =>
+        // mean of means differs by rounding; see DesignChoiceTests.
+        var models = SchemeRuns.AllSchemes.Except(["crowdsensing", "flchain-edge"]).Select(scheme =>
             SchemeRuns.Run(scheme, [.. Small, "two-layer.quality-check=none", "two-layer.cross-chain=updates"])
                 .Model().Digest);
         Assert.Single(models.Distinct());

@@ -30,6 +30,7 @@ public class SensitivityTests
         ["plan.outages"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.model-size"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
+        ["plan.confirm"] = "says when it stops; see PlanOptionTests",
         ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",

@@ -18,7 +18,7 @@ public class WorldRelationTests
     /// <summary>
     /// FLchain is left out where MEC nodes without devices count: its channel is kept by all of them.
     /// </summary>
-    public static TheoryData<string> SchemesOfAShard => [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "flchain")];
+    public static TheoryData<string> SchemesOfAShard => [.. SchemeRuns.AllSchemes.Except(["flchain", "flchain-edge"])];
 
     [Theory]
     [MemberData(nameof(SchemesOfAShard))]

@@ -13,7 +13,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private const int MaxClosest = 5;
 
     /// <summary>The share of the slower design's updates below which a faster one is said to do less work.</summary>
-    private const double MinUpdateShare = 0.75;
+    internal const double MinUpdateShare = 0.75;
 
     private IEnumerable<Row> Rows =>
         reviews.SelectMany(review => review.Results, (review, result) => new Row(review, result));

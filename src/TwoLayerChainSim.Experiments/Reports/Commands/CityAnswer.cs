@@ -89,6 +89,14 @@ internal sealed class CityAnswer
             + DescribeSmallerSizes(_sizes[..first], best.Id);
     }
 
+    /// <summary>Returns a caveat if the fastest design aggregates far fewer updates than the next.</summary>
+    public string DescribeLessWork() => AtLargest.Designs is [var best, var next, ..]
+        && MeasureLastEpisode(best.Id, Metrics.Aggregated) is var ofBest
+        && MeasureLastEpisode(next.Id, Metrics.Aggregated) is var ofNext
+        && ofBest < AssumptionAnswer.MinUpdateShare * ofNext
+            ? FormattableString.Invariant($"{Label(best.Id)} aggregates only {ofBest:0} updates instead of {ofNext:0}.")
+            : string.Empty;
+
     /// <summary>Builds the table of the largest city: the ranked designs first, each group by delay.</summary>
     public ResultTable BuildTable()
     {

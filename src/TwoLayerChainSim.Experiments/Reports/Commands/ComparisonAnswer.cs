@@ -53,6 +53,7 @@ internal sealed class ComparisonAnswer(
             ? new StudyAnswer(city.DescribeVerdict(), city.BuildTable())
             {
                 Explanation = accuracy.Length > 0 ? [accuracy] : [],
+                Findings = [.. StudyFinding.From("less-work", Importance.Caveat, city.DescribeLessWork())],
             }
             : ConcludeAtOneSize(delays, verdictRuns, accuracy) with
             {

@@ -27,7 +27,7 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
         var failed = search.Results.Where(entry => entry.Result.Ranking is null).ToArray();
         var failures = failed.Length == 0
             ? ""
-            : $"{failed.Length} of {search.Results.Length} worlds have no result; one because of "
+            : $"{failed.Length} of {search.Results.Length} worlds have no result; in the first, "
                 + $"{failed[0].Result.Problem}.";
         content = content with
         {

@@ -131,9 +131,9 @@ public class ProgramAttackTests
             return File.ReadLines(study.PathOf("rows.txt")).Max(int.Parse);
         }
 
-        // In crowdsensing, the MEC nodes train instead of the devices.
+        // In crowdsensing, the MEC nodes train instead of the devices. With edge averaging, a row is a cell's mean.
         var schemes = SchemeCatalog.Entries.Select(entry => entry.Name).Where(name => !name.Contains("crowdsensing"));
-        Assert.All(schemes, scheme => Assert.Equal(16, CountRows(scheme)));
+        Assert.All(schemes, scheme => Assert.Equal(scheme == "flchain-edge" ? 4 : 16, CountRows(scheme)));
     }
 
     [PythonTheory]

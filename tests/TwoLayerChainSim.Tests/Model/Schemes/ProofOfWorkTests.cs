@@ -54,7 +54,7 @@ public class ProofOfWorkTests
         Assert.Equal(3, run.First.Counts.Forks);
         Assert.Equal(1, run.First.Counts.Lost);
         Assert.Equal(0, run.First.Counts.Aggregated);
-        Assert.Equal("no progress since 0 s", Assert.Single(run.Verdicts).Problem);
+        Assert.StartsWith("no progress since 0 s: every race forked", Assert.Single(run.Verdicts).Problem);
         Assert.Equal(0, run.Verdicts[0].Blocks);
     }
 

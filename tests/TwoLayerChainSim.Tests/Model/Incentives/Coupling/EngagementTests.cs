@@ -132,9 +132,12 @@ public class EngagementTests
         {
             Assert.Equal(2, run.Reports.Count);
             Assert.All(terms.Works, work => Assert.Empty(work.Used));
+
+            // A local block is due only if devices train.
+            bool LacksVoters(ChainVerdict verdict) => scheme is "blockfl-bft" or "blade-fl"
+                || (run == late.Run && verdict.Chain.StartsWith("lmuc", StringComparison.Ordinal));
             Assert.All(run.Verdicts, verdict => Assert.Equal(
-                scheme is "blockfl-bft" or "blade-fl" ? VerdictKind.NoProgress : VerdictKind.SafeAndLive,
-                verdict.Kind));
+                LacksVoters(verdict) ? VerdictKind.NoProgress : VerdictKind.SafeAndLive, verdict.Kind));
         }
 
         Assert.Null(abstaining.Run.First.Incentive.MeanTrainingHz);
@@ -142,14 +145,14 @@ public class EngagementTests
     }
 
     [Fact]
-    public void The_local_chain_stops_when_its_full_devices_abstain()
+    public void Substitutes_keep_the_local_chain_going_when_its_full_devices_abstain()
     {
         var run = SchemeRuns.Execute(SchemeRuns.Compose(
             "two-layer", ["two-layer.lmuc-committee=1"],
             incentive: new GivenTerms(
                 job => new(job.Device) { TakesPart = job.ConsensusCycles == 0, Reason = "full" })));
 
-        Assert.Equal((9, 0), (run.First.Counts.Selected, run.First.Counts.Aggregated));
+        Assert.Equal((9, 9), (run.First.Counts.Selected, run.First.Counts.Aggregated));
     }
 
     [Fact]
