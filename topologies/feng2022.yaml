@@ -35,5 +35,6 @@ compare:
   stated-delays: true         # ... and one of delay under the paper's conditions ...
   edge: metro-5g              # ... and everything else with measured links, phones and model,
   partition: dirichlet        # and with non-IID data
-  what-if:                    # the setting that decides most in compare --assumptions
+  what-if:                    # two of the alternatives with which compare --assumptions finds the lead gone
+    updates of 8 bits: {compression.bits: 8}
     10 Gbit/s between sites: {backbone.rate: 10 Gbit/s}

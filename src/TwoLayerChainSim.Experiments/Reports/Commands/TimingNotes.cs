@@ -67,7 +67,6 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
         }
 
         var percent = most.Mean < 0.01 ? "under 1" : EstimateText.Significant(100 * most.Mean, digits: 1);
-        return $"D2D carries {percent} % of the messages of {legend.Label(most.Id)}. It helps without multicast, and "
-            + "with a wide band of its own in slow or crowded cells.";
+        return $"D2D carries {percent} % of local messages; it helps in cells without multicast.";
     }
 }

@@ -68,7 +68,7 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
                 group whatIf.Name by whatIf.Ranking.Winner into names
                 let subject = names.Key is null ? "No design is clearly" : $"{legend.Label(names.Key)} is"
                 select $"{subject} the fastest with {string.Join(", or with ", names)}.";
-            yield return new StudyFinding("boundary", Importance.Caveat, string.Join(' ', sentences));
+            yield return new StudyFinding(StudyAnswer.BoundaryId, Importance.Caveat, string.Join(' ', sentences));
         }
 
         foreach (var figure in delayFigures)

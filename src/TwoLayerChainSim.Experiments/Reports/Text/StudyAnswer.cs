@@ -16,12 +16,15 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public const string BackdoorId = "backdoor";
 
+    /// <summary>The id of the caveat that names the what-ifs with another winner.</summary>
+    public const string BoundaryId = "boundary";
+
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
     /// <summary>The ids of the most serious caveats, in order.</summary>
     private static readonly string[] UrgentIds =
-        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId];
+        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId, BoundaryId];
 
     public static StudyAnswer None { get; } = new(string.Empty);
 

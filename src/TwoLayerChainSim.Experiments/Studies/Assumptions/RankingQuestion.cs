@@ -130,7 +130,7 @@ internal sealed partial class RankingQuestion(
         .DistinctBy(run => run.Key);
 
     /// <summary>Returns no runs for an invalid change, so that the other changes can still be examined.</summary>
-    private static IEnumerable<PlannedRun> PlanIfValid(Func<ImmutableArray<PlannedRun>> plan)
+    private static ImmutableArray<PlannedRun> PlanIfValid(Func<ImmutableArray<PlannedRun>> plan)
     {
         try
         {

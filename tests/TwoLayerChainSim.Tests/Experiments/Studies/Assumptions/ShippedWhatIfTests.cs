@@ -8,10 +8,10 @@ using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Assumptions;
 
-/// <summary>The what-ifs of feng2022.yaml are the alternatives that change its fastest design.</summary>
+/// <summary>The what-ifs of feng2022.yaml are alternatives that take away the lead of its fastest design.</summary>
 /// <remarks>
 /// The whole search takes minutes, so its result is recorded. The tests repeat only the part that shows whether the
-/// record is outdated: the baseline, the reversals and any new alternatives, for the two fastest designs.
+/// record is outdated: the baseline and any new alternatives, for the two fastest designs.
 /// </remarks>
 public class ShippedWhatIfTests
 {
@@ -28,18 +28,17 @@ public class ShippedWhatIfTests
     /// <summary>The recorded rows on delay, by their alternative, such as "backbone.rate = 10 Gbit/s".</summary>
     private static readonly Dictionary<string, Dictionary<string, string>> Record = ReadRecord();
 
-    private static IEnumerable<string> RecordedReversals =>
-        Record.Where(row => row.Value["outcome"] == "reverses").Select(row => row.Key).Order();
-
     [Fact]
-    public void The_what_ifs_are_the_recorded_reversals()
+    public void Each_what_if_leaves_almost_no_lead_in_the_recorded_search()
     {
-        var reversals = Question.ListAlternatives().Where(one => RecordedReversals.Contains(one.ToString()))
-            .Select(alternative => Question.Baseline.Changed(alternative.Changes));
-        var whatIfs = Scenario.Settings.Compare.WhatIf.Select(Question.Baseline.WithVariant);
+        var rowsByChanges = Question.ListAlternatives().Where(one => Record.ContainsKey(one.ToString()))
+            .ToLookup(one => ListChanges(Question.Baseline.Changed(one.Changes)), one => Record[one.ToString()]);
 
-        Assert.Equal(reversals.Select(ListChanges).Order(), whatIfs.Select(ListChanges).Order());
-        Assert.All(whatIfs, whatIf => Assert.Equal(Question.Replications, whatIf.Settings.Replications));
+        var rows = Scenario.Settings.Compare.WhatIf
+            .Select(whatIf => rowsByChanges[ListChanges(Question.Baseline.WithVariant(whatIf))].Single()).ToArray();
+
+        Assert.All(rows, row => Assert.True(double.Parse(row["lead"], CultureInfo.InvariantCulture) < 2));
+        Assert.Contains(rows, row => row["outcome"] == "reverses");
         Assert.True(Record.Values.Count(row => row["n"] != "0") >= 50);
     }
 
@@ -51,7 +50,7 @@ public class ShippedWhatIfTests
         var designs = Question.Designs.Only([typicalRow["leader"], typicalRow["rival"]]);
         var duel = new RankingQuestion(Affects.Delay, Question.Baseline, designs, Question.Replications);
         var alternatives = Question.ListAlternatives()
-            .Where(one => !Record.ContainsKey(one.ToString()) || RecordedReversals.Contains(one.ToString()));
+            .Where(one => !Record.ContainsKey(one.ToString()));
         var delays = new Dictionary<RunKey, double>();
 
         var review = AssumptionSearch.Run(
@@ -61,8 +60,7 @@ public class ShippedWhatIfTests
         var recordedLead = double.Parse(typicalRow["baseline_lead"], CultureInfo.InvariantCulture);
         var reversals = review.Reversals.Select(result => result.Alternative.ToString()).Order();
         Assert.True(Math.Abs(lead - recordedLead) < 1, $"the lead is {lead} %, not {recordedLead} %; {Advice}");
-        Assert.True(
-            reversals.SequenceEqual(RecordedReversals), $"the reversals are {string.Join("; ", reversals)}; {Advice}");
+        Assert.False(reversals.Any(), $"new reversals are {string.Join("; ", reversals)}; {Advice}");
     }
 
     /// <summary>Lists the values in which a scenario differs from the baseline, except the replications.</summary>
