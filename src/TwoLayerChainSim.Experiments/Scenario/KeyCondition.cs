@@ -26,7 +26,11 @@ internal sealed class KeyCondition(string text)
     public bool HoldsIn(ResolvedScenario scenario) => Clauses.All(clause => clause.HoldsIn(scenario));
 
     /// <summary>Returns the condition in words, such as <c>learning.partition is dirichlet</c>.</summary>
-    public override string ToString() => string.Join(" and ", Parse(text));
+    public override string ToString() => Describe([.. Parse(text)]);
+
+    /// <summary>Joins clauses in words. A comma shows that "or" binds more tightly.</summary>
+    public static string Describe(KeyClause[] clauses) =>
+        string.Join(clauses.Any(clause => clause.Terms.Length > 1) ? ", and " : " and ", clauses.AsEnumerable());
 
     private static IEnumerable<KeyClause> Parse(string text) =>
         text.Length == 0 ? [] : text.Split(" and ").Select(clause => new KeyClause(clause));

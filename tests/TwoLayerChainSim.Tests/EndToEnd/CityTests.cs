@@ -56,15 +56,18 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             answer.GetProperty("verdict").GetString());
     }
 
-    [Fact]
-    public void A_winner_that_does_less_work_gets_a_caveat()
+    [Theory]
+    [InlineData("collection.sample=0.5", "Other aggregates only")]
+    [InlineData("collection.deadline=1 s", "Other aggregates no updates.")]
+    [InlineData("aggregation.at-edge=true", "Other must trust every MEC node; FLchain trusts no single node.")]
+    public void A_winner_on_unequal_terms_gets_a_caveat(string change, string expected)
     {
-        var (answer, _) = Compare(
-            "--variant", "All: scheme=flchain", "--variant", "Half: scheme=flchain, collection.sample=0.5");
+        var (answer, _) =
+            Compare("--variant", "FLchain: scheme=flchain", "--variant", $"Other: scheme=flchain, {change}");
 
         Assert.Contains(
             answer.GetProperty("caveats").EnumerateArray(),
-            caveat => caveat.GetString()!.StartsWith("Half aggregates only", StringComparison.Ordinal));
+            caveat => caveat.GetString()!.StartsWith(expected, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -45,9 +45,9 @@ internal sealed class CityAnswer
     /// <summary>The runs that the table describes, one of each design.</summary>
     public IReadOnlyCollection<PlannedRun> TableRuns => _designs.Values;
 
-    private int Sites => _sizes[^1].Sites;
+    public Ranking AtLargest => _sizes[^1].Ranking;
 
-    private Ranking AtLargest => _sizes[^1].Ranking;
+    private int Sites => _sizes[^1].Sites;
 
     /// <summary>Returns the answer about the city; null if the study has none, or none of its runs finished.</summary>
     public static CityAnswer? Create(MetricTable table, IReadOnlyList<PlannedRun> runs, Legend legend)
@@ -89,13 +89,19 @@ internal sealed class CityAnswer
             + DescribeSmallerSizes(_sizes[..first], best.Id);
     }
 
-    /// <summary>Returns a caveat if the fastest design aggregates far fewer updates than the next.</summary>
-    public string DescribeLessWork() => AtLargest.Designs is [var best, var next, ..]
-        && MeasureLastEpisode(best.Id, Metrics.Aggregated) is var ofBest
-        && MeasureLastEpisode(next.Id, Metrics.Aggregated) is var ofNext
-        && ofBest < AssumptionAnswer.MinUpdateShare * ofNext
-            ? FormattableString.Invariant($"{Label(best.Id)} aggregates only {ofBest:0} updates instead of {ofNext:0}.")
-            : string.Empty;
+    /// <summary>Returns a caveat if the fastest design aggregates no updates, or far fewer than the next.</summary>
+    public string DescribeLessWork()
+    {
+        double[] updates = [.. AtLargest.Designs.Select(design => MeasureLastEpisode(design.Id, Metrics.Aggregated))];
+        var best = Label(AtLargest.Designs[0].Id);
+        return updates switch
+        {
+            [0, ..] => $"{best} aggregates no updates.",
+            [var own, var next, ..] when own < AssumptionAnswer.MinUpdateShare * next =>
+                FormattableString.Invariant($"{best} aggregates only {own:0} updates instead of {next:0}."),
+            _ => string.Empty,
+        };
+    }
 
     /// <summary>Builds the table of the largest city: the ranked designs first, each group by delay.</summary>
     public ResultTable BuildTable()

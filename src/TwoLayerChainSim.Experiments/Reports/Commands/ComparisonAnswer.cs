@@ -49,36 +49,34 @@ internal sealed class ComparisonAnswer(
             RankRivals(accuracies, RankingScale.Accuracy), isOneDeployment ? null : trainedSize);
         var mainFigure = figures.FirstOrDefault(figure => figure.Id is OverviewFigure.Id or ComparisonFigures.CityId)
             ?? figures.LastOrDefault(figure => figure.Rows?.Metric == Metrics.Delay);
+        var ranking = city?.AtLargest ?? RankRivals(delays, RankingScale.Delay);
         var answer = city is not null
             ? new StudyAnswer(city.DescribeVerdict(), city.BuildTable())
             {
                 Explanation = accuracy.Length > 0 ? [accuracy] : [],
                 Findings = [.. StudyFinding.From("less-work", Importance.Caveat, city.DescribeLessWork())],
             }
-            : ConcludeAtOneSize(delays, verdictRuns, accuracy) with
+            : new StudyAnswer($"{DescribeDelays(ranking)} {accuracy}".TrimEnd())
             {
                 Table = BuildTable(delays, isOneDeployment ? accuracies : [], timed, trainingRun),
                 Additions = SetupText.DescribeTimedSize(scenario, timed),
             };
         return (answer with { FigureId = mainFigure?.Id })
+            .With(StudyFinding.From("unequal-trust", Importance.Caveat, DescribeUnequalTrust(ranking, verdictRuns)))
             .With(StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()))
             .With(new TimingNotes(table, scenario, legend).List(verdictRuns));
     }
 
-    /// <summary>States the fastest design, with a caveat if it must trust a single node and a rival need not.</summary>
-    private StudyAnswer ConcludeAtOneSize(
-        DesignResult[] delays, IReadOnlyCollection<PlannedRun> verdictRuns, string accuracy)
+    /// <summary>Returns a caveat if the fastest design must trust a single node and a rival need not.</summary>
+    private string DescribeUnequalTrust(Ranking ranking, IReadOnlyCollection<PlannedRun> verdictRuns)
     {
         Trust? FindTrust(DesignResult design) =>
             verdictRuns.First(run => run.Key.Scheme == design.Id).Scenario.Settings.Trust;
-        var ranking = RankRivals(delays, RankingScale.Delay);
         var best = ranking.Designs[0];
         var safer = ranking.Designs.FirstOrDefault(design => FindTrust(design) is { IncludesSingleNode: false });
-        var caveat = FindTrust(best) is { IncludesSingleNode: true } trust && safer is not null
+        return FindTrust(best) is { IncludesSingleNode: true } trust && safer is not null
             ? $"{Label(best)} must trust {trust.Parties}; {Label(safer)} trusts no single node."
             : string.Empty;
-        return new StudyAnswer($"{DescribeDelays(ranking)} {accuracy}".TrimEnd())
-            .With(StudyFinding.From("unequal-trust", Importance.Caveat, caveat));
     }
 
     /// <summary>

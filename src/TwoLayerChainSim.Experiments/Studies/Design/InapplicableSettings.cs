@@ -60,7 +60,7 @@ internal static class InapplicableSettings
             var unmet = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0]);
             return new ScenarioDiagnostic(
                 Severity.Warning, value.Origin, value.Key.Path,
-                $"has no effect here, only where {string.Join(" and ", unmet)}");
+                $"has no effect here, only where {KeyCondition.Describe([.. unmet])}");
         }
     }
 

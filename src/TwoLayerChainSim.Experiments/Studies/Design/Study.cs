@@ -155,7 +155,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
 
         var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
 
-        // A variant may shorten its runs, but each keeps an episode to measure.
+        // A what-if may shorten its runs, but each keeps an episode to measure.
         var warmUp = Math.Min(WarmUpEpisodes, point.Settings.Episodes - 1);
         return Enumerable.Range(0, Replications)
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
