@@ -45,6 +45,7 @@ internal static class ReportStyle
         .brief .verdict { font-size: 1.2rem; font-weight: 600; line-height: 1.35; margin: 0 0 .5rem; }
         .brief table { width: 100%; margin: 0; }
         .brief tbody th { white-space: normal; }
+        .brief table:has(th:nth-child(6)) :is(th, td) { padding: .25rem .3rem; font-size: .8rem; }
         .brief caption { font-weight: 400; color: var(--soft); }
         .brief .soft, .brief figcaption { font-size: .85rem; }
         .brief > figure.wide { grid-column: auto; }
