@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import numbers
+import re
 import struct
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Callable
 
 import numpy as np
 from numpy.typing import NDArray
 
 _MAX_CLASSES = 256
 _LABEL_RULE = "labels must be whole numbers from 0 to 255, or at most 256 different words or integers"
+
+# PyTorch's errors for code that expects an array and gets a tensor.
+_EXPECTS_ARRAY = re.compile(r"expected np\.ndarray|'Tensor' object has no attribute")
 
 
 @dataclass
@@ -29,6 +33,37 @@ class Split:
         if hasattr(self.samples, "shape"):
             return self.samples[indices]
         return [self.samples[index] for index in indices.tolist()]
+
+    def is_numeric(self) -> bool:
+        """Returns whether the samples are a numpy array or a pandas table of numbers."""
+        if hasattr(self.samples, "iloc"):
+            return bool(np.asarray(self.samples.iloc[:1]).dtype.kind in "biuf")
+        return isinstance(self.samples, np.ndarray) and self.samples.dtype.kind in "biuf"
+
+
+class SampleFormat:
+    """Finds out whether a function of the user's needs its own samples as a tensor.
+
+    The first call tries the samples as they are, because many programs convert them with `torch.from_numpy`.
+    """
+
+    def __init__(self, may_convert: bool) -> None:
+        self._needs_tensor: bool | None = None if may_convert else False
+
+    def apply(self, call: Callable[[bool], Any]) -> Any:
+        """Returns the result of `call`, whose argument says whether to pass a tensor."""
+        if self._needs_tensor is not None:
+            return call(self._needs_tensor)
+        try:
+            result, self._needs_tensor = call(False), False
+        except Exception as error_with_array:
+            try:
+                result, self._needs_tensor = call(True), True
+            except Exception as error_with_tensor:
+                raise (
+                    error_with_array if _EXPECTS_ARRAY.search(str(error_with_tensor)) else error_with_tensor
+                ) from None
+        return result
 
 
 @dataclass

@@ -17,12 +17,11 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _pipe
+from . import _aggregation, _copies, _pipe
 from ._flower_values import AppError, Arrays, Layout, Metrics, Skeleton, find_accuracy, find_loss, join
-from ._serve import READS_MALICIOUS_FLAG, Task, read_malicious_flag, task
+from ._serve import HAS_STATISTICS, READS_MALICIOUS_FLAG, encode_places, read_malicious_flag
+from ._task import Task, task
 
-_VERSION = 1
-_AGGREGATES = 1
 _KEEPS_STATE = 256
 
 # The simulator sums sample counts in 32 bits. The strategy still gets the number that the client reported.
@@ -132,6 +131,7 @@ class Session:
         """Answers requests until the simulator closes the pipe."""
         handlers = {
             "H": self._introduce,
+            "C": _copies.Copier(self._pipe).answer,
             "Q": self._try_out,
             "D": self._load_data,
             "M": self._load_model,
@@ -145,9 +145,9 @@ class Session:
             handlers[kind](body)
 
     def _introduce(self, _: bytearray) -> None:
-        flags = _AGGREGATES | _KEEPS_STATE | READS_MALICIOUS_FLAG
-        head = struct.pack("<iidiii", _VERSION, self._layout.size, self._operations, flags, 0, 0)
-        self._pipe.answer("H", head, self._model)
+        flags = _aggregation.FLAG | _KEEPS_STATE | READS_MALICIOUS_FLAG | HAS_STATISTICS | _copies.FLAG
+        head = struct.pack("<iidiii", _pipe.VERSION, self._layout.size, self._operations, flags, 0, 0)
+        self._pipe.answer("H", head, self._model, encode_places(self._layout.statistics))
 
     def _try_out(self, _: bytearray) -> None:
         """Trains one device to learn where the app gets its data. The simulator discards this process afterwards."""

@@ -11,6 +11,8 @@ from typing import Any, Union
 import numpy as np
 from numpy.typing import NDArray
 
+from ._state import is_running_statistic
+
 Arrays = dict[str, NDArray[Any]]
 Vector = NDArray[np.float32]
 Metrics = Mapping[str, Any]
@@ -55,6 +57,10 @@ class Layout:
                 "the initial model has no floating-point array; the simulator needs a model of a fixed size, "
                 "so trees and models that start empty are not supported"
             )
+        statistics = _find_statistics(initial)
+        slots = [slot for name, slot in self._slots.items() if name in statistics]
+        self.statistics = [slice(slot.start, slot.start + math.prod(slot.shape)) for slot in slots]
+        """The places of the running means and variances in the vector."""
 
     def split(self, arrays: Arrays, source: str) -> tuple[Vector, Skeleton]:
         """Splits arrays into vector and skeleton. Matches them to the initial model by name, or else by position."""
@@ -79,6 +85,18 @@ class Layout:
             vector[slot.start : slot.start + values.size] = values.ravel()
             skeleton[name] = _Slot(slot.start, slot.shape, values.dtype if values.dtype.kind == "f" else slot.dtype)
         return vector, skeleton
+
+
+def _find_statistics(arrays: Arrays) -> set[str]:
+    """Finds the means and variances of normalisation layers by name, or by their position in a list of arrays."""
+    found = {name for name in arrays if is_running_statistic(name)}
+    names, values = list(arrays), list(arrays.values())
+    for end in range(4, len(names)):
+        # PyTorch's batch normalisation has four vectors of one length (weight, bias, mean, variance) and a counter.
+        is_counter = names[end].isdigit() and values[end].dtype.kind == "i" and values[end].size == 1
+        if is_counter and all(vector.shape == (values[end - 1].size,) for vector in values[end - 4 : end]):
+            found.update(names[end - 2 : end])
+    return found
 
 
 def join(vector: NDArray[Any], skeleton: Skeleton) -> Arrays:

@@ -18,19 +18,37 @@ from typing import NoReturn
 # Seconds that the program has for a normal exit. The simulator waits twice as long before it terminates the program.
 _EXIT_TIMEOUT = 5
 
+# The process that holds the connection to the simulator, and the file descriptor of its answers.
+_program = _answers = -1
+
 
 def prepare(answers: int) -> None:
     """Sets up the process group and the signal handlers of a program that the simulator started.
 
     answers: the file descriptor of the pipe to the simulator.
     """
+    global _program, _answers
+    _program, _answers = os.getpid(), answers
     if sys.platform != "win32":
         # On Linux the simulator has already created a session, possibly for a wrapper script.
         if sys.platform != "linux":
             with suppress(OSError):
                 os.setsid()
-        atexit.register(_terminate_orphans, os.getpid(), answers)
+        atexit.register(terminate_orphans)
         os.register_at_fork(after_in_child=_restore_terminate_signal)
+    _handle_signals()
+
+
+def adopt_copy() -> None:
+    """Makes a forked copy a program of its own, which the simulator can end together with its children."""
+    global _program
+    _program = os.getpid()
+    if sys.platform != "win32":
+        os.setsid()
+    _handle_signals()
+
+
+def _handle_signals() -> None:
     if threading.current_thread() is threading.main_thread():
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # On Ctrl-C the simulator ends the program.
         if signal.getsignal(signal.SIGTERM) is signal.SIG_DFL:
@@ -47,18 +65,18 @@ def enforce_exit(is_busy: bool) -> NoReturn:
     time.sleep(_EXIT_TIMEOUT)
 
     # Native code, a thread or a child process is blocking the normal exit.
-    _flush_open_files()
+    flush_open_files()
     if sys.platform != "win32":
         _signal_family(signal.SIGKILL)
     os._exit(0)
 
 
-def _terminate_orphans(program: int, answers: int) -> None:
+def terminate_orphans() -> None:
     """Terminates the program's children if the simulator, which normally does that, was killed."""
-    if sys.platform != "win32" and os.getpid() == program:
+    if sys.platform != "win32" and os.getpid() == _program:
         # A pipe without a reader reports an error. A living simulator keeps its end open until the program is gone.
         errors = select.poll()
-        errors.register(answers, select.POLLERR)
+        errors.register(_answers, select.POLLERR)
         if errors.poll(0):
             signal.signal(signal.SIGTERM, signal.SIG_IGN)
             _signal_family(signal.SIGTERM)
@@ -82,7 +100,8 @@ def _restore_terminate_signal() -> None:
         signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
-def _flush_open_files() -> None:
+def flush_open_files() -> None:
+    """Writes the buffers of all files that Python has open."""
     for candidate in gc.get_objects():
         if type(candidate) in (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom):
             with suppress(OSError, ValueError):

@@ -2,7 +2,8 @@
 
 Each array or tensor of the model has one of three roles:
 
-- Transmitted: floats that training may change. Tied arrays, which share their memory, are transmitted once.
+- Transmitted: floats that training may change. Tied arrays, which share their memory, are transmitted once. Some are
+  statistics, such as those of batch normalisation, which the simulator leaves out of norms and distances.
 - Frozen: PyTorch parameters with `requires_grad=False`. Every process has its own copy. If the self-check
   sees training change one, the simulator restarts the program and asks it to transmit them all.
 - Local: integers, and buffers with infinite entries such as attention masks. They are reset before every call.
@@ -21,7 +22,17 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ._state import contents_of, find_state, holds_floats, is_array, is_module, is_tensor, memory_of, to_numpy
+from ._state import (
+    contents_of,
+    find_state,
+    find_statistics,
+    holds_floats,
+    is_array,
+    is_module,
+    is_tensor,
+    memory_of,
+    to_numpy,
+)
 
 # Largest relative change that loading alone can cause, by rounding to a 16-bit float.
 _ROUNDING = 1e-2
@@ -64,16 +75,18 @@ class Model:
         self._modules = [value for value in state.values() if is_module(value)]
         self._numbers = {name: value for name, value in state.items() if isinstance(value, (int, float, np.number))}
         self._storage = {name: array.data for name, array in arrays.items() if is_tensor(array)}
+        self._requires_grad = {name: arrays[name].requires_grad for name in self._storage}
         self._transmitted: list[_Weights] = []
         self._frozen: dict[str, Any] = {}
         self._local: dict[str, Any] = {}
         self._assign_roles(arrays)
         self._update = np.empty(self.size, np.float32)
         if self.size == 0:
-            raise TypeError(
-                "net must be a PyTorch module, or numpy arrays of floats: one, or a list, dictionary or object that "
-                "holds them (call fit or partial_fit once on an estimator, so that its weights exist)"
-            )
+            raise TypeError(_explain_missing_weights(net, state))
+        statistics = find_statistics(state)
+        places = [weights.place for weights in self._transmitted if weights.name in statistics]
+        self.statistics = places if len(places) < len(self._transmitted) else []
+        """The places of the statistics in the vector, in ascending order; empty if there is nothing else."""
 
     def read(self) -> NDArray[Any]:
         """Returns the current parameters as a new vector."""
@@ -86,7 +99,7 @@ class Model:
             _restore(container, contents)
         state = find_state(self.net)
         for name, storage in self._storage.items():
-            _reclaim_storage(_find(state, name, storage.shape), storage)
+            _reset_tensor(_find(state, name, storage.shape), storage, self._requires_grad[name])
         for weights in self._transmitted:
             _assign(state[weights.name], _unflatten(weights, vector))
         for name, initial in self._local.items():
@@ -144,10 +157,16 @@ class Model:
         """Returns the memory addresses of the frozen parameters."""
         return {self._storage[name].data_ptr() for name in self._frozen}
 
+    def find_changed_local_arrays(self) -> list[str]:
+        """Returns the names of the numpy arrays that the last call changed and that are not transmitted."""
+        state = find_state(self.net)
+        arrays = {name: initial for name, initial in self._local.items() if not is_tensor(initial)}
+        return [name for name, initial in arrays.items() if not np.array_equal(initial, state[name])]
+
     @contextmanager
-    def evaluating(self) -> Iterator[None]:
-        """Switches PyTorch modules to evaluation mode, without gradients, until the next `load`."""
-        for module in self._modules:
+    def evaluating(self, net: Any) -> Iterator[None]:
+        """Switches the PyTorch modules of `net` to evaluation mode, without gradients, until the next `load`."""
+        for module in filter(is_module, find_state(net).values()):
             module.eval()
         with sys.modules["torch"].no_grad() if self.uses_torch else nullcontext():
             yield
@@ -155,6 +174,15 @@ class Model:
     def convert(self, array: NDArray[Any]) -> Any:
         """Returns the array as the user's functions get it: as a tensor if the model uses PyTorch."""
         return sys.modules["torch"].from_numpy(array) if self.uses_torch else array
+
+    def to_input_tensor(self, samples: Any) -> Any:
+        """Returns numeric samples as a tensor: floats in the type of the weights, and integers in 64 bits."""
+        array = np.asarray(samples)
+        if array.dtype.kind in "iu":
+            array = array.astype(np.int64)
+        tensor = self.convert(np.require(array, requirements=["C", "W"]))
+        weights = next((tensor for tensor in self._storage.values() if holds_floats(tensor)), tensor)
+        return tensor.to(weights.dtype) if holds_floats(tensor) else tensor
 
     def _assign_roles(self, arrays: dict[str, Any]) -> None:
         # If no parameter requires a gradient, training uses no gradients and nothing is frozen.
@@ -225,6 +253,18 @@ class Model:
                 raise ValueError(f"train added the parameter {name}; create all parameters before serve")
 
 
+def _explain_missing_weights(net: Any, state: dict[str, Any]) -> str:
+    if hasattr(net, "get_params") and any(name.endswith(".n_features_in_") for name in state):
+        return (
+            f"net is a fitted {type(net).__name__} without arrays of floats; trees and stored samples are not "
+            "transmitted and cannot be averaged, so use a linear model or a neural network"
+        )
+    return (
+        "net must be a PyTorch module, or numpy arrays of floats: one, or a list, dictionary or object that "
+        "holds them (call fit or partial_fit once on an estimator, so that its weights exist)"
+    )
+
+
 def _is_parameter(value: Any) -> bool:
     return is_tensor(value) and isinstance(value, sys.modules["torch"].nn.Parameter)
 
@@ -254,12 +294,13 @@ def _restore(container: Any, contents: Any) -> None:
         container.update(contents)
 
 
-def _reclaim_storage(tensor: Any, storage: Any) -> None:
-    """Moves a tensor back to its original memory, so that loading keeps ties and overwrites nothing else."""
+def _reset_tensor(tensor: Any, storage: Any, requires_grad: bool) -> None:
+    # Back in its original memory, loading keeps ties and overwrites nothing else.
     if tensor.data_ptr() != storage.data_ptr() and (tensor.device, tensor.dtype) == (storage.device, storage.dtype):
         tensor.data = storage
     if tensor.is_leaf:
         tensor.grad = None
+        tensor.requires_grad = requires_grad
 
 
 def _find(state: dict[str, Any], name: str, shape: tuple[int, ...]) -> Any:

@@ -4,7 +4,7 @@ The simulator sends requests on standard input and reads answers from standard o
 the kind, the body's length as an unsigned 32-bit number, and the body. All numbers are little-endian, and an answer
 has the kind of its request. docs/write-your-own.md lists the kinds.
 
-Importing this module in a program that the simulator started takes over both streams and seeds the generators.
+Importing this module in a program that the simulator started takes over both streams.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ import sys
 import threading
 from contextlib import suppress
 from importlib.machinery import PathFinder
-from typing import Any, Union
+from typing import Any, Callable, Union
 
 import numpy as np
 
@@ -25,9 +25,14 @@ from . import _lifetime
 
 Buffer = Union[bytes, bytearray, memoryview, "np.ndarray[Any, Any]"]
 
+VERSION = 1
+
 _HEADER = struct.Struct("<cI")
 _STDIN, _STDOUT, _STDERR = 0, 1, 2
 _PIPE_CAPACITY = 1 << 20
+
+# The kinds of request after which the simulator may still ask for a copy of the process.
+_INTRODUCTORY_KINDS = "HFC"
 
 # The simulator sets the seed. The second variable tells child processes that their parent holds the connection.
 _SEED_VARIABLE = "TWOLAYERCHAIN_SEED"
@@ -51,6 +56,12 @@ def seed(value: int, on_cpu: bool = False) -> None:
         torch.manual_seed(value % 2**63)
 
 
+def seed_from_environment() -> None:
+    """Seeds the generators with the seed of the process, if the simulator started it."""
+    if _SEED_VARIABLE in os.environ:
+        seed(int(os.environ[_SEED_VARIABLE]))
+
+
 def is_worker() -> bool:
     """Returns whether `multiprocessing` started this process. A spawned worker imports the user's script again."""
     multiprocessing = sys.modules.get("multiprocessing")
@@ -60,9 +71,6 @@ def is_worker() -> bool:
 class _TorchSeeder:
     """An import hook that seeds PyTorch, which would otherwise draw another initial model in every process."""
 
-    def __init__(self, value: int) -> None:
-        self._value = value
-
     def find_spec(self, name: str, path: Any = None, target: Any = None) -> Any:
         spec: Any = PathFinder.find_spec(name, path, target) if name == "torch" else None
         if spec is not None and spec.loader is not None:
@@ -70,7 +78,7 @@ class _TorchSeeder:
 
             def load_and_seed(torch: Any) -> None:
                 load(torch)
-                torch.manual_seed(self._value % 2**63)
+                torch.manual_seed(int(os.environ[_SEED_VARIABLE]) % 2**63)
 
             spec.loader.exec_module = load_and_seed
         return spec
@@ -85,23 +93,25 @@ def _take_over_standard_streams() -> tuple[int, int]:
     os.dup2(_STDERR, _STDOUT)
     with open(os.devnull, "rb") as empty:
         os.dup2(empty.fileno(), _STDIN)
+    _enlarge(requests, answers)
+    return requests, answers
+
+
+def _enlarge(*pipes: int) -> None:
     if sys.platform == "linux":
         import fcntl
 
         # A model crosses a larger pipe in fewer pieces. Python 3.9 lacks the constant.
-        for pipe in (requests, answers):
+        for pipe in pipes:
             with suppress(AttributeError, OSError):
                 fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, _PIPE_CAPACITY)
-    return requests, answers
 
 
 def _connect() -> tuple[int, int] | None:
     """Prepares a process below the simulator. Returns the pipes, or None if this process has no connection."""
     if _SEED_VARIABLE not in os.environ:
         return None
-    value = int(os.environ[_SEED_VARIABLE])
-    seed(value)
-    sys.meta_path.insert(0, _TorchSeeder(value))
+    sys.meta_path.insert(0, _TorchSeeder())
     if is_worker() or _CONNECTED_VARIABLE in os.environ:
         return None
     os.environ[_CONNECTED_VARIABLE] = "1"
@@ -119,23 +129,44 @@ class Pipe:
     def __init__(self) -> None:
         if _pipes is None:
             raise SystemExit(_explain_missing_connection())
-        requests, answers = _pipes
+        self.descriptors = requests, answers = _pipes
+        self.on_end: Callable[[], object] = lambda: None
+        """Called after the last request."""
         # Unbuffered, because the listening thread would hold a buffer's lock when the interpreter exits.
         self._input = os.fdopen(requests, "rb", buffering=0, closefd=False)
         self._output = os.fdopen(answers, "wb", closefd=False)
         # None in the queue marks the end of the input.
         self._requests: queue.SimpleQueue[tuple[str, bytearray] | None] = queue.SimpleQueue()
         self._is_idle = threading.Event()
-        threading.Thread(target=self._listen, daemon=True).start()
+        self._is_listening = False
 
     def request(self) -> tuple[str, bytearray]:
         """Waits for the next request and returns its kind and body. Raises SystemExit after the last one."""
         self._is_idle.set()
-        request = self._requests.get()
+        request = self._requests.get() if self._is_listening else self._read_request()
+        if request is None:
+            self.on_end()
+        else:
+            self._is_idle.clear()
+
+        # The thread starts late, because a process with threads cannot be copied.
+        if not self._is_listening and (request is None or request[0] not in _INTRODUCTORY_KINDS):
+            self._is_listening = True
+            threading.Thread(target=self._listen, daemon=True).start()
         if request is None:
             raise SystemExit(0)
-        self._is_idle.clear()
         return request
+
+    def reconnect(self, requests: int, answers: int, errors: int) -> None:
+        """Replaces the connection of a forked copy, and its standard output and error. Closes the arguments."""
+        _enlarge(requests, answers)
+        for new, old in zip((requests, answers), self.descriptors):
+            os.dup2(new, old, inheritable=False)
+        os.dup2(errors, _STDOUT)
+        os.dup2(errors, _STDERR)
+        for descriptor in (requests, answers, errors):
+            os.close(descriptor)
+        self.on_end = lambda: None
 
     def answer(self, kind: str, *parts: Buffer) -> None:
         """Sends an answer whose body is the concatenation of the parts."""
@@ -147,13 +178,18 @@ class Pipe:
 
     def _listen(self) -> None:
         """Reads requests on a separate thread, so that the end of the input is noticed during a long training."""
-        with suppress(EOFError):
-            while True:
-                kind, length = _HEADER.unpack(self._read(_HEADER.size))
-                self._requests.put((kind.decode("latin-1"), self._read(length)))
+        for request in iter(self._read_request, None):
+            self._requests.put(request)
         self._requests.put(None)
         # The main thread may need a moment to return from its last answer.
         _lifetime.enforce_exit(is_busy=not self._is_idle.wait(timeout=1))
+
+    def _read_request(self) -> tuple[str, bytearray] | None:
+        try:
+            kind, length = _HEADER.unpack(self._read(_HEADER.size))
+            return kind.decode("latin-1"), self._read(length)
+        except EOFError:
+            return None
 
     def _read(self, count: int) -> bytearray:
         data = bytearray(count)

@@ -6,27 +6,26 @@ import math
 import re
 import struct
 import sys
-import zlib
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any, Callable
 
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _pipe
-from ._data import DataSet, Split, number_classes, number_owners, read_images
+from . import _aggregation, _copies, _pipe
+from ._data import DataSet, SampleFormat, Split, number_classes, number_owners, read_images
 from ._models import Model
 from ._operations import count_operations
 from ._state import holds_floats, is_array
-
-VERSION = 1
+from ._task import task
 
 # Flags in the answer to the `H` frame.
-_AGGREGATES = 1
 _HAS_DATA = 2
 _INSPECTS = 4
 READS_MALICIOUS_FLAG = 8
 _HAS_OWNERS = 16
+HAS_STATISTICS = 1024
 
 _METRIC_NAME = re.compile("[a-z0-9_]{1,40}")
 
@@ -36,7 +35,6 @@ _OMITTED: Any = ...
 Train = Callable[[Any, Any, Any], Any]
 Score = Callable[[Any, Any, Any], tuple[Any, ...]]
 Data = tuple[Any, Any, Any, Any]
-Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
 
 
 def serve(
@@ -64,11 +62,13 @@ def serve(
     data: your own (training samples, training labels, test samples, test labels), for `learning.data: program`.
         The simulator sees only the labels: it partitions the samples by them, and attackers change them.
         Words are numbered in sorted order; `train` and `score` get the numbers, and `task.classes` has the words.
+        With a PyTorch model, numeric samples become tensors for a function that fails on them as they are.
     owners: a name or number for each training sample of `data`, such as its writer. Each device then gets the
         samples of one owner, unless the scenario sets `learning.partition` to something other than `natural`.
     aggregate(model, updates, samples): returns the next global model as a vector. It gets numpy arrays: the current
-        model, one row per device's update, and each device's number of samples. To keep state between episodes,
-        pass a class with such a `__call__` method; each run gets its own instance.
+        model, one row per device's update, and each device's number of samples. The rows are in the order of the
+        device numbers, which `task.devices` holds. To keep state between episodes, pass a class with such a
+        `__call__` method; each run gets its own instance.
     operations: arithmetic operations of training per sample and episode, which determine the training time.
         By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
     """
@@ -85,72 +85,7 @@ def serve(
     elif data is not None or owners is not None or operations:
         raise SystemExit("serve: data, owners and operations need a model; remove them, or add net, train and score")
     else:
-        _serve_rule(_pipe.Pipe(), _Aggregator(aggregate))
-
-
-class Task:
-    """The request that `train` or `score` is serving."""
-
-    episode: int = 0
-    """Number of the episode, from 1."""
-    device: int = 0
-    """Number of the device; negative when a MEC node (edge server) trains."""
-    is_malicious: bool = False
-    """Whether `train` serves a malicious device that attacks in this episode. It is false in `score`."""
-    samples: Any = None
-    """The samples passed to `train` or `score`."""
-    labels: Any = None
-    """The labels passed to `train` or `score`."""
-    is_test: bool = False
-    """Whether `score` is called on the test set."""
-    classes: tuple[Any, ...] = ()
-    """The original label of each class if the labels of `data` had to be numbered; otherwise empty."""
-
-
-task = Task()
-
-
-class _Aggregator:
-    """Applies the user's rule. A rule that is a class gets one instance for each task of a run."""
-
-    def __init__(self, rule: Any) -> None:
-        self._rule = rule
-        self._run = -1
-        self._rule_of_task: dict[int, Aggregate] = {}
-
-    def aggregate(self, parameters: NDArray[Any], body: bytearray) -> NDArray[Any]:
-        """Returns the model that follows `parameters`, given the body of an aggregation request."""
-        run, task_number, _, count = struct.unpack_from("<4i", body)
-        senders = np.frombuffer(body, np.int32, 2 * count, offset=16).reshape(count, 2)  # Device and samples.
-        updates = np.frombuffer(body, np.float32, offset=16 + senders.nbytes).reshape(count, -1)
-        if run != self._run:
-            self._run = run
-            self._rule_of_task = {}
-        if task_number not in self._rule_of_task:
-            self._rule_of_task[task_number] = self._rule() if isinstance(self._rule, type) else self._rule
-        # The rule gets a copy: it may change its argument, and later requests may start from the same model.
-        result = self._rule_of_task[task_number](parameters.copy(), updates, senders[:, 1])
-        if result is None:
-            raise TypeError("aggregate returned None; return the next global model")
-        model = np.asarray(result, np.float32).ravel()
-        if model.size != parameters.size:
-            raise ValueError(f"aggregate returned {model.size} parameters; the model has {parameters.size}")
-        return np.ascontiguousarray(model)
-
-
-def _serve_rule(pipe: _pipe.Pipe, aggregator: _Aggregator) -> None:
-    """Answers for a program that only aggregates, which it says by reporting a model of 0 parameters."""
-    parameters = np.empty(0, np.float32)
-    while True:
-        kind, body = pipe.request()
-        if kind == "H":
-            pipe.answer("H", struct.pack("<iidiii", VERSION, 0, 0, _AGGREGATES, 0, 0))
-        elif kind == "M":
-            parameters = np.frombuffer(body, np.float32)
-        elif kind == "A":
-            # The seed leaves out the number of the run, which depends on the order in which threads start.
-            _pipe.seed(zlib.crc32(memoryview(body)[4:]), on_cpu=True)
-            pipe.answer("A", aggregator.aggregate(parameters, body))
+        _aggregation.serve_rule(_pipe.Pipe(), aggregate)
 
 
 class _Server:
@@ -169,7 +104,7 @@ class _Server:
         self._model = model
         self._train = train
         self._score = score
-        self._aggregator = None if aggregate is None else _Aggregator(aggregate)
+        self._aggregator = None if aggregate is None else _aggregation.Aggregator(aggregate, model.statistics)
         self._operations = operations
         self._measured: float | None = None  # Operations per sample; None before the first `I` frame.
         self._has_own_data = data is not None
@@ -177,6 +112,10 @@ class _Server:
         if data is not None:
             self._data = number_classes(data)
             task.classes = self._data.classes
+        may_convert = data is not None and model.uses_torch
+        self._training_format = SampleFormat(may_convert and self._data.train.is_numeric())
+        self._scoring_format = SampleFormat(may_convert and self._data.test.is_numeric())
+        self._last_scoring: bytearray | None = None
         self._owners = b""  # The number of each training sample's owner, as sent to the simulator.
         if owners is not None:
             if data is None:
@@ -187,6 +126,7 @@ class _Server:
     def run(self) -> None:
         handlers = {
             "H": self._answer_hello,
+            "C": _copies.Copier(self._pipe, self._model.net).answer,
             "D": self._receive_images,
             "M": self._receive_model,
             "T": self._answer_training,
@@ -201,15 +141,17 @@ class _Server:
 
     def _answer_hello(self, body: bytearray) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | READS_MALICIOUS_FLAG | (_AGGREGATES if self._aggregator is not None else 0)
+        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _copies.FLAG
+        flags |= _aggregation.FLAG if self._aggregator is not None else 0
         train_labels = test_labels = b""
         if self._has_own_data:
             flags |= _HAS_DATA | (_HAS_OWNERS if self._owners else 0)
             train_labels = self._data.train.labels.tobytes()
             test_labels = self._data.test.labels.tobytes()
         sizes = (len(train_labels), len(test_labels))
-        header = struct.pack("<iidiii", VERSION, self._model.size, self._operations, flags, *sizes)
-        self._pipe.answer("H", header, self._parameters, train_labels, test_labels, self._owners)
+        header = struct.pack("<iidiii", _pipe.VERSION, self._model.size, self._operations, flags, *sizes)
+        statistics = encode_places(self._model.statistics)
+        self._pipe.answer("H", header, self._parameters, train_labels, test_labels, self._owners, statistics)
 
     def _receive_images(self, body: bytearray) -> None:
         self._data = read_images(body)
@@ -218,27 +160,30 @@ class _Server:
         self._parameters = np.frombuffer(body, np.float32)
 
     def _answer_training(self, body: bytearray) -> None:
-        count = self._prepare_training(body)
-        new_model, used = self._interpret(self._train(self._model.net, task.samples, task.labels))
+        new_model, used = self._interpret(self._call_train(body, self._train))
         update = self._model.read_update(self._parameters, new_model)
-        self._pipe.answer("T", struct.pack("<i", count if used is None else used), update)
+        self._pipe.answer("T", struct.pack("<i", _count_samples(body) if used is None else used), update)
 
-    def _prepare_training(self, body: bytearray) -> int:
-        """Loads the model and fills `task` from a training request. Returns the number of samples."""
+    def _call_train(self, body: bytearray, train: Train) -> Any:
+        """Loads the model, fills `task` from a training request, and returns the result of `train`."""
         seed, task.episode, task.device, count = struct.unpack_from("<Q3i", body)
         indices = np.frombuffer(body, np.int32, count, offset=20)
         labels = np.frombuffer(body, np.uint8, count, offset=20 + indices.nbytes)
-        self._prepare(seed, self._data.train, indices, labels)
-        task.is_malicious = read_malicious_flag(body, count)
-        return int(count)
 
-    def _prepare(self, seed: int, split: Split, indices: NDArray[Any], labels: NDArray[Any]) -> None:
-        self._model.load(self._parameters)
+        def call(as_tensor: bool) -> Any:
+            self._model.load(self._parameters)
+            self._prepare(seed, self._data.train, indices, labels, as_tensor)
+            task.is_malicious = read_malicious_flag(body, count)
+            return train(self._model.net, task.samples, task.labels)
+
+        return self._training_format.apply(call)
+
+    def _prepare(self, seed: int, split: Split, indices: NDArray[Any], labels: NDArray[Any], as_tensor: bool) -> None:
         _pipe.seed(seed, self._model.on_cpu)
         samples = split.select(indices.astype(np.int64))
         if not self._has_own_data:
             samples = self._model.convert(np.divide(samples, np.float32(255), dtype=np.float32))
-        task.samples = samples
+        task.samples = self._model.to_input_tensor(samples) if as_tensor else samples
         task.labels = self._model.convert(self._data.to_user_labels(labels))
         task.is_test = split is self._data.test
         task.is_malicious = False
@@ -258,19 +203,33 @@ class _Server:
         return None, None
 
     def _answer_scoring(self, body: bytearray) -> None:
+        self._last_scoring = body
+        accuracy, loss, extras = self._call_score(body, self._parameters)
+        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), _encode_extra_metrics(extras))
+
+    def _call_score(
+        self, body: bytearray, parameters: NDArray[Any] | None, net: Any = None
+    ) -> tuple[float, float, list[Any]]:
+        """Returns the accuracy, the loss and the extra metrics of the parameters, or else of `net` as it is."""
         indices = np.frombuffer(body, np.int32, offset=4)
         split = self._data.train if indices.size > 0 else self._data.test
         if indices.size == 0:
             indices = np.arange(len(split.labels), dtype=np.int32)
-        self._prepare(0, split, indices, split.labels[indices])
-        with self._model.evaluating():
-            result = self._score(self._model.net, task.samples, task.labels)
+        net = self._model.net if net is None else net
+
+        def call(as_tensor: bool) -> Any:
+            if parameters is not None:
+                self._model.load(parameters)
+            self._prepare(0, split, indices, split.labels[indices], as_tensor)
+            with self._model.evaluating(net):
+                return self._score(net, task.samples, task.labels)
+
+        result = self._scoring_format.apply(call)
         try:
             first, second, *extras = result
-            accuracy, loss = float(first), float(second)
+            return float(first), float(second), extras
         except (TypeError, ValueError):
             raise TypeError(f"score returned {result!r:.80}; return two numbers: accuracy, mean loss") from None
-        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), _encode_extra_metrics(extras))
 
     def _answer_aggregation(self, body: bytearray) -> None:
         assert self._aggregator is not None
@@ -282,6 +241,9 @@ class _Server:
             # The training also shows the simulator whether frozen parameters change.
             needs_training = not self._operations or self._model.frozen_addresses()
             self._measured = self._measure_operations(body) if needs_training and "torch" in sys.modules else 0
+        if self._last_scoring is not None:
+            with suppress(Exception):  # A run never scores a model that was not loaded, so a failure here is harmless.
+                self._check_transmission(body, self._last_scoring)
         lines = [f"warning: {warning}" for warning in self._model.warnings]
         if task.classes:
             shown = ", ".join(f"{number} = {label!r}" for number, label in enumerate(task.classes[:20]))
@@ -289,20 +251,50 @@ class _Server:
         self._pipe.answer("I", struct.pack("<d", self._measured), "\n".join(lines).encode(errors="replace"))
 
     def _measure_operations(self, body: bytearray) -> float:
-        count = self._prepare_training(body)
+        def count(*arguments: Any) -> float:
+            return count_operations(lambda: self._train(*arguments), self._model.frozen_addresses())
+
         try:
-            total = count_operations(
-                lambda: self._train(self._model.net, task.samples, task.labels), self._model.frozen_addresses()
-            )
+            total: float = self._call_train(body, count)
         except Exception as error:  # noqa: BLE001
             # The counter relies on PyTorch internals, and must not stop a working program.
             warning = f"its operations could not be measured ({error!r:.200}); pass operations= to serve"
             self._model.warnings[warning] = None
             return 0
-        return total / count
+        return total / _count_samples(body)
+
+    def _check_transmission(self, training: bytearray, scoring: bytearray) -> None:
+        """Warns if a trained model scores differently after its parameters were read and loaded again."""
+        returned, _ = self._interpret(self._call_train(training, self._train))
+        if returned is not None and type(returned) is not type(self._model.net):
+            return  # A state_dict, which `score` does not accept.
+        transmitted = self._parameters + self._model.read_update(self._parameters, returned)
+        suspects = ", ".join(self._model.find_changed_local_arrays()[:3])
+        before = self._call_score(scoring, parameters=None, net=returned)
+        after = self._call_score(scoring, transmitted)
+        if _differ(before, after) and not _differ(after, self._call_score(scoring, transmitted)):
+            self._model.warnings[
+                f"train changes state that is not transmitted{f' ({suspects})' if suspects else ''}, so the global "
+                f"model does not learn it: accuracy {before[0]:.2f} and loss {before[1]:.3g} become {after[0]:.2f} and "
+                f"{after[1]:.3g}; only arrays of floats are transmitted, so trees cannot be averaged"
+            ] = None
 
     def _answer_frozen_checksum(self, body: bytearray) -> None:
         self._pipe.answer("F", struct.pack("<I", self._model.frozen_checksum()))
+
+
+def _count_samples(training: bytearray) -> int:
+    return int(struct.unpack_from("<i", training, offset=16)[0])
+
+
+def _differ(first: tuple[float, float, Any], second: tuple[float, float, Any]) -> bool:
+    """Returns whether two scores differ by more than the rounding to 32-bit floats can explain."""
+    return abs(first[0] - second[0]) > 0.05 or abs(first[1] - second[1]) > 1e-3 + 0.02 * abs(first[1])
+
+
+def encode_places(places: list[slice]) -> bytes:
+    """Encodes ranges of the parameter vector, each as its start and its length."""
+    return b"".join(struct.pack("<ii", place.start, place.stop - place.start) for place in places)
 
 
 def read_malicious_flag(body: bytearray, sample_count: int) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import MutableMapping
 from types import ModuleType
@@ -12,6 +13,9 @@ from numpy.typing import NDArray
 
 # Objects of these packages, such as optimisers, tables and loggers, hold no weights of their own.
 _OPAQUE_PACKAGES = ("torch", "pandas", "logging")
+
+# The attributes in which scikit-learn's Pipeline and FeatureUnion keep their fitted parts.
+_NESTED_ESTIMATORS = ("steps", "transformer_list")
 
 
 def is_tensor(value: Any) -> bool:
@@ -71,6 +75,26 @@ def find_state(net: Any) -> dict[str, Any]:
     return state
 
 
+def find_statistics(state: dict[str, Any]) -> set[str]:
+    """Returns the names of the arrays that describe the data and are not trained.
+
+    These are the buffers of PyTorch modules, also within a `state_dict`, and the arrays of scikit-learn's transformers.
+    """
+    names = {name for name in state if is_running_statistic(name)}
+    for name, value in state.items():
+        if is_module(value):
+            buffers = {id(buffer) for buffer in value.buffers()}
+            names.update(name + suffix for suffix, child in _children(value) if id(child) in buffers)
+        elif hasattr(value, "get_params") and hasattr(value, "transform") and not hasattr(value, "predict"):
+            names.update(name + suffix for suffix, _ in _children(value))
+    return names
+
+
+def is_running_statistic(name: str) -> bool:
+    """Returns whether a name is that of the mean or variance of a normalisation layer in PyTorch or Keras."""
+    return re.search("(running|moving)_(mean|var)", name) is not None
+
+
 def contents_of(value: Any) -> Any:
     """Returns the list or dictionary in which a container or object keeps its children; None if it has none."""
     if isinstance(value, (list, MutableMapping)):
@@ -90,5 +114,6 @@ def _children(value: Any) -> list[tuple[str, Any]]:
     attributes = contents_of(value) or {}
     if hasattr(value, "get_params"):
         # A scikit-learn estimator: learned attributes end in "_". The class labels are not weights.
-        return [(f".{key}", child) for key, child in attributes.items() if key.endswith("_") and key != "classes_"]
+        keys = [key for key in attributes if (key.endswith("_") and key != "classes_") or key in _NESTED_ESTIMATORS]
+        return [(f".{key}", attributes[key]) for key in keys]
     return [(f".{key}", child) for key, child in attributes.items()]

@@ -57,7 +57,7 @@ internal static class StudyFacts
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
             Notes =
                 [
-                    .. LearningPrograms.Describe(runs), .. ListNotes(scenario.Settings),
+                    .. LearningPrograms.ListNotes(runs), .. ListNotes(scenario.Settings),
                     .. ReportLimitations.DescribeUnequalChecks(runs),
                 ],
             Limitations = Limitations,

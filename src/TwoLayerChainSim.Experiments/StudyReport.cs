@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -102,6 +103,8 @@ internal sealed class StudyReport(
         return
         [
             .. UnusedMechanisms.ListWarnings(points),
+            .. StudyFinding.From("program", Importance.Caveat, LearningPrograms.ListWarnings(_runs)),
+            .. StudyFinding.From("leaked-state", Importance.Warning, FailedRuns.DescribeLeakedState(_ended)),
             .. StudyFinding.From("other-build", Importance.Caveat, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
             .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints)),
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints)),

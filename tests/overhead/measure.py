@@ -24,6 +24,7 @@ learning: {{program: ["{sys.executable}", "{Path(__file__).resolve()}", MODEL], 
 
 
 def learn(model):
+    os.environ["TWOLAYERCHAIN_FORK"] = "0"  # The simulator must be the parent, whose clock is read below.
     from twolayerchain import serve
     import torch
     from torch import nn
@@ -56,7 +57,8 @@ def measure(command, model):
         Path(folder, "study.yaml").write_text(SCENARIO.replace("MODEL", model))
         subprocess.run([*command, "run", "study.yaml", "--threads", "1", "--progress", "off"], cwd=folder, check=True,
                        stdout=subprocess.DEVNULL)
-        parameters, training, simulator, python = np.loadtxt(Path(folder, "times.txt"))[WARM_UP * DEVICES - 1 :].T
+        rows = np.loadtxt(Path(folder, "times.txt"))[:-1]  # The last training repeats the first.
+        parameters, training, simulator, python = rows[(WARM_UP - EPISODES) * DEVICES - 1 :].T
     own = 1e3 * training[1:].mean()
     steps = 1e3 * np.diff(simulator).reshape(-1, DEVICES)  # Before an episode's first training the simulator does all its other work.
     costs = steps[:, 1:].mean(), steps.mean(), 1e3 * np.diff(python).mean() - own

@@ -52,6 +52,11 @@ internal static class ModelRevision
         new(3, "the count of local blocks that lack voters",
             "scheme=two-layer|two-layer-capped and collection.deadline!=0 or collection.share!=1 "
                 + "or collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
+        new(3, "blocks that hold updates in measured environments",
+            "environment!=feng2022 and gmuc.block-content=updates"),
+        new(3, "the state between runs, the running statistics and the order of updates of learning programs",
+            "learning.program!=none"),
+        new(3, "the validation sets of natural partitions", "learning.partition=natural"),
     ];
 
     /// <summary>

@@ -2,6 +2,8 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -96,6 +98,11 @@ internal sealed record ScenarioSettings
 
     /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
+
+    /// <summary>True if the quality check or the aggregation rule reads the MEC nodes' clean samples.</summary>
+    internal bool UsesValidationSets =>
+        QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
+        || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference;
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 

@@ -157,6 +157,9 @@ public sealed record LearningOptions
     /// <summary>The facts of a program that replaces the built-in model; null if it only aggregates.</summary>
     internal ProgramFacts? ProgramModel => ProgramFacts is { OnlyAggregates: false } ? ProgramFacts : null;
 
+    /// <summary>The trainable parameters. Only the model of a user's program can have others.</summary>
+    internal TrainableParameters Trainable => ProgramFacts?.Trainable ?? TrainableParameters.All;
+
     /// <summary>Local training.</summary>
     [Section]
     public TrainingOptions Training { get; init; } = new();

@@ -38,9 +38,7 @@ internal sealed record RunActivity(
             counters.SelectMany(select).Distinct().Count();
         var checks = counters.SelectMany(counter => counter.Checks).Distinct().Order();
 
-        // A user's training program that loads its own data ignores the labels that the simulator sends it, so changing
-        // these labels has no effect.
-        var readsLabels = run.World.Options.Learning.ProgramFacts is not { LoadsOwnData: true };
+        var readsLabels = run.World.Options.Learning.ProgramFacts is not { UsesLabels: false };
         return new RunActivity(
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),

@@ -23,6 +23,7 @@ internal sealed partial record RunOutcome(RunStatus Status, string Cause = "")
 {
     private const string OverloadPrefix = "overloaded: ";
     private const string UnfinishedReason = "it was not finished";
+    private const string LeakedStateRemark = "The program kept state between its calls. ";
 
     public static RunOutcome Finished { get; } = new(RunStatus.Finished);
 
@@ -30,6 +31,9 @@ internal sealed partial record RunOutcome(RunStatus Status, string Cause = "")
 
     /// <summary>The episode in which an attack made the model of a finished run diverge; null if none did.</summary>
     public int? DivergedInEpisode { get; init; }
+
+    /// <summary>True if a user's program answered the run's first request differently at the end of the run.</summary>
+    public bool HasLeakedState { get; init; }
 
     /// <summary>The stored reason why a run has no measurements; null for a finished run.</summary>
     public string? Reason => Status switch
@@ -40,13 +44,15 @@ internal sealed partial record RunOutcome(RunStatus Status, string Cause = "")
         _ => null,
     };
 
-    /// <summary>The text with which the stored remark of the run begins; empty unless the model diverged.</summary>
-    public string RemarkPrefix =>
-        DivergedInEpisode is { } episode ? $"The model diverged under attack in episode {episode}. " : "";
+    /// <summary>The text with which the stored remark of the run begins; empty for an ordinary run.</summary>
+    public string RemarkPrefix => (HasLeakedState ? LeakedStateRemark : "")
+        + (DivergedInEpisode is { } episode ? $"The model diverged under attack in episode {episode}. " : "");
 
     /// <summary>Reads the stored reason and remark of a run.</summary>
     public static RunOutcome Parse(string? reason, string remark = "") => reason switch
     {
+        null when remark.StartsWith(LeakedStateRemark, StringComparison.Ordinal) =>
+            Parse(reason, remark[LeakedStateRemark.Length..]) with { HasLeakedState = true },
         null when Divergence().Match(remark) is { Success: true } found =>
             Finished with { DivergedInEpisode = int.Parse(found.Groups[1].Value, CultureInfo.InvariantCulture) },
         null => Finished,

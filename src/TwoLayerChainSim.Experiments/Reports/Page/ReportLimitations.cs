@@ -3,7 +3,6 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning.Aggregation;
-using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -80,7 +79,7 @@ internal static class ReportLimitations
         var label = SchemeStyle.Get(settings.Scheme).Label;
         var ruleText = rule.NeedsReference ? $", rule: {rule.Name}" : string.Empty;
         var text = $"{label} (check: {KeyChoice.Word(check.ToString())}{ruleText})";
-        return (text, UsesCleanData: QualityOptions.HasSamples(check) || rule.NeedsReference);
+        return (text, UsesCleanData: settings.UsesValidationSets);
     }
 
     private static bool IsSingle(int replications) => replications == 1;

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The messages about runs that failed, were overloaded or diverged.</summary>
+/// <summary>The messages about runs that failed, were overloaded, diverged or depend on leaked state.</summary>
 internal static class FailedRuns
 {
     /// <summary>The id of the findings that <see cref="ListWarnings"/> returns.</summary>
@@ -38,6 +38,13 @@ internal static class FailedRuns
             : $"The model diverged under attack in {schemes}. These runs count as results; "
                 + "updates that were not finite were dropped.";
     }
+
+    /// <summary>Warns if a user's program passed state from one device to another; otherwise empty.</summary>
+    public static string DescribeLeakedState(IEnumerable<ReplicationResult> results) =>
+        results.Any(result => result.Outcome.HasLeakedState)
+            ? "The program keeps state between calls: its first request gave another update at the end of the run. "
+                + "Create optimisers and schedulers inside train, and derive schedules from task.episode."
+            : string.Empty;
 
     /// <summary>
     /// Returns one warning for each distinct error of each scheme or variant. It gives the number of runs with that

@@ -24,7 +24,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>The ids of the most serious caveats, in order.</summary>
     private static readonly string[] UrgentIds =
-        ["interrupted", FailedRuns.FindingId, "overload", "diverged", BackdoorId, BoundaryId];
+        ["interrupted", FailedRuns.FindingId, "overload", "program", "diverged", BackdoorId, BoundaryId];
 
     public static StudyAnswer None { get; } = new(string.Empty);
 

@@ -42,8 +42,8 @@ internal static class UnusedMechanisms
 
         if (point.HasLabelAttack && point.Counts.All(run => run.LabelTamperers == 0))
         {
-            var cause = point.ProgramLoadsOwnData
-                ? "the program loads its own data"
+            var cause = point.ProgramLoadsOwnData ? "the program loads its own data"
+                : point.Settings.World.Learning.ProgramFacts is { IgnoresLabels: true } ? "train ignores its labels"
                 : FindWhyNoDeviceAttacked(point) ?? "it changed no label that was trained on";
             yield return new Inactive($"label attack ({attacks.LabelAttack})", cause);
         }

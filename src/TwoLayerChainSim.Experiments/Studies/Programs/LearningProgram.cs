@@ -3,10 +3,10 @@ using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>A user's learning program and the pool of its running processes.</summary>
+/// <summary>A user's learning program and its running processes.</summary>
 /// <remarks>
-/// Most programs keep no state between requests, so any idle process can serve any run. The pool grows on demand. A
-/// program that keeps state, such as a Flower app, gets its processes from <c>StartExclusive</c> instead.
+/// The program is started once. If it can fork, that process, the <em>original</em>, only makes copies of itself, and
+/// no copy serves two runs. Otherwise every process is started anew, and the runs share those that train.
 /// </remarks>
 /// <param name="seed">Seed of the study, from which the program may draw its data.</param>
 /// <param name="timeout">Time allowed for each answer.</param>
@@ -17,10 +17,20 @@ internal sealed class LearningProgram(
     private const long MaxCachedParameters = 1 << 26;
 
     private readonly Lock _gate = new();
-    private readonly List<ProgramProcess> _idle = [];
+    private readonly Lock _copyGate = new();
     private readonly List<ProgramProcess> _all = [];
     private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
     private bool _isStopped;
+    private ProcessPool? _sharedPool;
+
+    /// <summary>The process that makes copies; null if the program makes none.</summary>
+    private ProgramProcess? _original;
+
+    /// <summary>A started process that has not trained yet.</summary>
+    private ProgramProcess? _unused;
+
+    /// <summary>True once a copy has failed to run the program's script again.</summary>
+    private volatile bool _needsNewProcessForSeed;
 
     /// <summary>True if new processes must include their frozen layers in the model that they transmit.</summary>
     /// <remarks>
@@ -47,12 +57,15 @@ internal sealed class LearningProgram(
     /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
-    /// <summary>Starts the program, asks it to describe itself, and checks that first process.</summary>
-    /// <param name="check">Completes the program's facts. It may train, so the process is discarded afterwards.</param>
+    /// <summary>The program's reason for making no copies; empty if it makes them or does not offer to.</summary>
+    public string CopyObstacle { get; private set; } = "";
+
+    /// <summary>Starts the program, asks it to describe itself, and checks it.</summary>
+    /// <param name="check">Completes the program's facts.</param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
-    public ProgramFacts Introduce(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
+    public ProgramFacts Introduce(Func<ProgramHello, ProgramFacts> check)
     {
-        var facts = IntroduceProcess(check);
+        var facts = check(StartOriginal());
         if (!facts.TrainsFrozenLayers)
         {
             return facts;
@@ -60,13 +73,15 @@ internal sealed class LearningProgram(
 
         // The check saw "frozen" layers change. Start again, this time with them as part of the transmitted model.
         _transmitsFrozenLayers = true;
-        return IntroduceProcess(check);
+        _original?.Dispose();
+        _original = null;
+        return check(StartOriginal());
     }
 
     /// <summary>Returns the initial model of a replication.</summary>
     /// <remarks>
-    /// Only the program knows which parameters are random and which are pretrained, so a new process is started with
-    /// <paramref name="modelSeed"/> to create the model. That process is then ended: a process draws its data from the
+    /// Only the program knows which parameters are random and which are pretrained, so its script runs again with
+    /// <paramref name="modelSeed"/> to create the model. That process is then ended: a script draws its data from the
     /// same seed, and training must use the data drawn from the study's seed.
     /// </remarks>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
@@ -86,55 +101,52 @@ internal sealed class LearningProgram(
         return _initialModels.GetOrAdd(modelSeed, key => new Lazy<float[]>(() => DrawInitialModel(key))).Value;
     }
 
-    /// <summary>Runs a request on a process of the pool. The process is removed if the request fails.</summary>
-    /// <param name="model">The model that the request needs; a process that already holds it is preferred.</param>
-    public T RunOnPooledProcess<T>(float[] model, Func<ProgramProcess, T> request)
+    /// <summary>Returns the processes for one run: a pool of its own if the program makes copies.</summary>
+    public ProcessPool OpenPool() => _sharedPool ?? new ProcessPool(this, isShared: false);
+
+    /// <summary>Returns a process with the seed of the study that has not trained. <see cref="Remove"/> ends it.</summary>
+    /// <exception cref="ProgramException">The program does not answer correctly.</exception>
+    public ProgramProcess StartWorker()
     {
-        var process = Reserve(model);
-        try
+        cancellation.ThrowIfCancellationRequested();
+        if ((Interlocked.Exchange(ref _unused, null) ?? TryCopy(environment: null)) is { } ready)
         {
-            var result = request(process);
-            Return(process);
-            return result;
+            return ready;
         }
-        catch
+
+        return RequireSameFrozenLayers(Start(CreateEnvironment(seed, TypicalDevices)));
+    }
+
+    /// <summary>Checks that the seed determines the frozen parameters, which copies merely inherit.</summary>
+    /// <exception cref="ProgramException">They differ when the script runs again.</exception>
+    public void CheckFrozenLayers()
+    {
+        const uint ChecksumOfNothing = 0;
+        if (_original is not null && _frozenChecksum is not (null or ChecksumOfNothing))
         {
-            Remove(process);
-            throw;
+            Remove(RequireSameFrozenLayers(StartWithSeed(seed, TypicalDevices).Process));
         }
     }
 
-    /// <summary>Reserves an idle process, or starts one, until <see cref="Return"/> or <see cref="Remove"/>.</summary>
-    /// <param name="model">A process that already holds this model is preferred.</param>
-    public ProgramProcess Reserve(float[]? model)
+    /// <summary>Runs the program's script with another seed. The caller ends it with <see cref="Remove"/>.</summary>
+    /// <exception cref="ProgramException">The program does not answer correctly.</exception>
+    public (ProgramProcess Process, ProgramHello Hello) StartWithSeed(ulong modelSeed, int devices)
     {
-        lock (_gate)
+        var environment = CreateEnvironment(modelSeed, devices);
+        if (!_needsNewProcessForSeed && TryCopy(environment) is { } copy)
         {
-            cancellation.ThrowIfCancellationRequested();
-            if (_idle.Count > 0)
+            try
             {
-                var process = _idle.Find(candidate => candidate.LastSentParameters == model) ?? _idle[0];
-                _idle.Remove(process);
-                return process;
+                return RequestHello(copy);
+            }
+            catch (ProgramException)
+            {
+                // Some calls of libraries work only once in a process. A real error recurs in the new process.
+                _needsNewProcessForSeed = true;
             }
         }
 
-        return StartWorker();
-    }
-
-    /// <summary>
-    /// Starts a process outside the pool, for one task of a program that keeps state. The caller ends it with
-    /// <see cref="Remove"/>.
-    /// </summary>
-    public ProgramProcess StartExclusive(ulong modelSeed, int devices) => Start(modelSeed, devices);
-
-    /// <summary>Puts a working process back into the pool.</summary>
-    public void Return(ProgramProcess process)
-    {
-        lock (_gate)
-        {
-            _idle.Add(process);
-        }
+        return RequestHello(Start(environment));
     }
 
     /// <summary>Ends a process that failed or is no longer needed.</summary>
@@ -149,7 +161,7 @@ internal sealed class LearningProgram(
     }
 
     /// <summary>
-    /// Kills all processes, including those started later. A thread that is waiting for an answer gets an exception.
+    /// Ends all working processes, including later ones. A thread that is waiting for an answer gets an exception.
     /// </summary>
     public void Stop()
     {
@@ -161,9 +173,13 @@ internal sealed class LearningProgram(
     }
 
     /// <inheritdoc/>
-    public void Dispose() => Parallel.ForEach(_all, process => process.Dispose());
+    public void Dispose()
+    {
+        Parallel.ForEach(_all, process => process.Dispose());
+        _original?.Dispose(); // Last, because it also ends its copies.
+    }
 
-    private static Dictionary<string, string> CreateEnvironment(ulong processSeed, int devices)
+    private Dictionary<string, string> CreateEnvironment(ulong processSeed, int devices)
     {
         var packageFolder = Path.Combine(AppContext.BaseDirectory, "python");
         var userPath = Environment.GetEnvironmentVariable("PYTHONPATH");
@@ -184,31 +200,46 @@ internal sealed class LearningProgram(
             variables[name] = Environment.GetEnvironmentVariable(name) ?? "1";
         }
 
+        if (_transmitsFrozenLayers)
+        {
+            variables["TWOLAYERCHAIN_TRANSMIT_FROZEN"] = "1";
+        }
+
         return variables;
     }
 
-    private ProgramFacts IntroduceProcess(Func<ProgramProcess, ProgramHello, ProgramFacts> check)
+    private ProgramHello StartOriginal()
     {
-        var process = Start(seed);
-        try
+        var (first, hello) = RequestHello(Start(CreateEnvironment(seed, TypicalDevices)));
+        _firstModel = hello.InitialModel;
+        _frozenChecksum = hello.SupportsInspection ? ProgramHello.RequestFrozenChecksum(first) : null;
+        ProcessFamily? copy = null;
+        if (hello.MakesCopies && OperatingSystem.IsLinux())
         {
-            var hello = ProgramHello.Request(process, command);
-            _firstModel = hello.InitialModel;
-            _frozenChecksum = hello.SupportsInspection ? ProgramHello.RequestFrozenChecksum(process) : null;
-            return check(process, hello);
+            (copy, CopyObstacle) = ProcessCopy.Request(first, command.Folder, environment: null, cancellation);
         }
-        finally
+
+        _sharedPool = copy is null ? new ProcessPool(this, isShared: true) : null;
+        _unused = copy is null ? first : Register(new ProgramProcess(command, copy, timeout, cancellation));
+        if (copy is not null)
         {
-            Remove(process);
+            // Stop must not signal the original: its exit handlers would overwrite the logs of its copies.
+            lock (_gate)
+            {
+                _all.Remove(first);
+                _original = first;
+            }
         }
+
+        return hello;
     }
 
     private float[] DrawInitialModel(ulong modelSeed)
     {
-        var process = Start(modelSeed);
+        var (process, hello) = StartWithSeed(modelSeed, TypicalDevices);
         try
         {
-            var model = ProgramHello.Request(process, command).InitialModel;
+            var model = hello.InitialModel;
             if (model.Length != _firstModel.Length)
             {
                 throw process.CreateFailure(
@@ -226,24 +257,45 @@ internal sealed class LearningProgram(
         }
     }
 
-    /// <summary>
-    /// Starts a process for the pool. Frozen parameters are never sent to a process, so it must create the same ones as
-    /// the first process did.
-    /// </summary>
-    private ProgramProcess StartWorker()
+    /// <summary>Returns a copy of the original; null if the caller must start a new process instead.</summary>
+    private ProgramProcess? TryCopy(IReadOnlyDictionary<string, string>? environment)
     {
-        var process = Start(seed);
+        lock (_copyGate)
+        {
+            try
+            {
+                return _original is not null
+                    && ProcessCopy.Request(_original, command.Folder, environment, cancellation).Copy is { } copy
+                        ? Register(new ProgramProcess(command, copy, timeout, cancellation))
+                        : null;
+            }
+            catch (ProgramException)
+            {
+                _original!.Dispose();
+                _original = null;
+                return null;
+            }
+        }
+    }
+
+    /// <summary>Frozen parameters are never sent, so a process must create the same ones as the first did.</summary>
+    private ProgramProcess RequireSameFrozenLayers(ProgramProcess process) => RemoveOnFailure(process, _ =>
+        _frozenChecksum is not { } expected || ProgramHello.RequestFrozenChecksum(process) == expected
+            ? process
+            : throw process.CreateFailure(
+                ProgramHello.Activity,
+                "its frozen layers differ from process to process; import twolayerchain before you build net, "
+                    + "so that their random weights are seeded"));
+
+    private (ProgramProcess, ProgramHello) RequestHello(ProgramProcess process) =>
+        RemoveOnFailure(process, _ => (process, ProgramHello.Request(process, command)));
+
+    /// <summary>Runs a request, and ends the process if it fails.</summary>
+    public T RemoveOnFailure<T>(ProgramProcess process, Func<ProgramProcess, T> request)
+    {
         try
         {
-            if (_frozenChecksum is { } expected && ProgramHello.RequestFrozenChecksum(process) != expected)
-            {
-                throw process.CreateFailure(
-                    ProgramHello.Activity,
-                    "its frozen layers differ from process to process; import twolayerchain before you build net, "
-                        + "so that their random weights are seeded");
-            }
-
-            return process;
+            return request(process);
         }
         catch
         {
@@ -252,15 +304,11 @@ internal sealed class LearningProgram(
         }
     }
 
-    private ProgramProcess Start(ulong processSeed, int? devices = null)
-    {
-        var environment = CreateEnvironment(processSeed, devices ?? TypicalDevices);
-        if (_transmitsFrozenLayers)
-        {
-            environment["TWOLAYERCHAIN_TRANSMIT_FROZEN"] = "1";
-        }
+    private ProgramProcess Start(IReadOnlyDictionary<string, string> environment) =>
+        Register(new ProgramProcess(command, environment, timeout, cancellation));
 
-        var process = new ProgramProcess(command, environment, timeout, cancellation);
+    private ProgramProcess Register(ProgramProcess process)
+    {
         lock (_gate)
         {
             _all.Add(process);

@@ -39,13 +39,11 @@ internal sealed class LearningPrograms : IDisposable
     /// <summary>Receives the notes and warnings about each program when it is introduced; null to drop them.</summary>
     public Action<string>? Notify { get; init; }
 
-    /// <summary>Returns the notes and warnings about the programs of some runs, as sentences for a report.</summary>
-    public static IEnumerable<string> Describe(IEnumerable<PlannedRun> runs) => runs
-        .Select(run => run.Scenario.Settings.World.Learning.ProgramFacts)
-        .OfType<ProgramFacts>()
-        .SelectMany(facts => facts.Warnings.Concat(facts.Notes))
-        .Distinct()
-        .Select(text => $"{text}.");
+    /// <summary>Returns the notes about the programs of some runs, as sentences for a report.</summary>
+    public static IEnumerable<string> ListNotes(IEnumerable<PlannedRun> runs) => List(runs, facts => facts.Notes);
+
+    /// <summary>Returns the warnings about the programs of some runs, as sentences for an answer.</summary>
+    public static IEnumerable<string> ListWarnings(IEnumerable<PlannedRun> runs) => List(runs, facts => facts.Warnings);
 
     /// <summary>Introduces the program of a scenario, unless that has been done.</summary>
     /// <returns>The scenario with the program's facts and hash; the scenario itself if it has no program.</returns>
@@ -66,13 +64,8 @@ internal sealed class LearningPrograms : IDisposable
         var hashed = _hashes.VerifyAndRecord(scenario);
         var facts = GetOrStart(hashed).Facts;
         ValidateFit(scenario, facts);
-        if (facts.KeepsState)
-        {
-            facts = AddMismatches(scenario, facts);
-        }
-
         var fitted = facts.Data is null ? hashed : FitDefaultsToData(hashed, facts.Data);
-        var introduced = fitted.WithProgramFacts(facts);
+        var introduced = fitted.WithProgramFacts(AddMismatches(fitted, facts));
         WarnOfIgnoredKeys(introduced);
 
         // Resolving the keys again restores the defaults of the built-in model.
@@ -96,12 +89,17 @@ internal sealed class LearningPrograms : IDisposable
     }
 
     /// <summary>Creates the trainer for one run of an introduced scenario; null if no program trains.</summary>
-    /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
     /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
-    public ITrainer? CreateTrainer(ResolvedScenario scenario, WorldOptions world, DigitData data, int threads) =>
-        FindEntry(scenario) is (var program, { OnlyAggregates: false } facts)
-            ? new ProgramTrainer(program, facts, data, threads, CanCorruptModel(world))
-            : null;
+    public ProgramTrainer? CreateTrainer(ResolvedScenario scenario, SimulatedWorld world, DigitData data, int threads)
+    {
+        if (FindEntry(scenario) is not (var program, { OnlyAggregates: false } facts))
+        {
+            return null;
+        }
+
+        var repeatsFirstRequest = world.Streams.Replication == 0 && !facts.GaveDifferentUpdates;
+        return new ProgramTrainer(program, facts, data, threads, repeatsFirstRequest, CanCorruptModel(world.Options));
+    }
 
     /// <summary>
     /// Creates the program's own aggregation for one run. Returns null if a built-in rule aggregates, or if the program
@@ -138,6 +136,14 @@ internal sealed class LearningPrograms : IDisposable
             entry.Program.Dispose();
         }
     }
+
+    private static IEnumerable<string> List(
+        IEnumerable<PlannedRun> runs, Func<ProgramFacts, IEnumerable<string>> selectTexts) => runs
+        .Select(run => run.Scenario.Settings.World.Learning.ProgramFacts)
+        .OfType<ProgramFacts>()
+        .SelectMany(selectTexts)
+        .Distinct()
+        .Select(text => $"{text}.");
 
     private static (ProgramCommand Command, ulong Seed) GetKey(ResolvedScenario scenario) =>
         (scenario.Settings.World.Learning.Program, scenario.Seed);
@@ -198,13 +204,16 @@ internal sealed class LearningPrograms : IDisposable
         return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
     }
 
-    /// <summary>
-    /// Adds a warning for each setting of the scenario that does not fit a program that keeps state, and reports each
-    /// warning once.
-    /// </summary>
+    /// <summary>Adds a warning for each setting that does not fit the program, and reports each one once.</summary>
     private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)
     {
-        string[] mismatches = [.. SessionTrial.FindMismatches(scenario, facts)];
+        // The answer has a caveat of its own for an attack that never acted.
+        if (ProgramMismatches.DescribeIgnoredLabelAttack(scenario, facts) is { } ignoredAttack)
+        {
+            WarnOnce(ignoredAttack);
+        }
+
+        string[] mismatches = [.. ProgramMismatches.Find(scenario, facts)];
         Array.ForEach(mismatches, WarnOnce);
         return facts with { Warnings = [.. facts.Warnings, .. mismatches] };
     }
@@ -262,10 +271,16 @@ internal sealed class LearningPrograms : IDisposable
         {
             using var stopOnCancellation = _cancellation.Register(program.Stop);
 
-            facts = program.Introduce((process, hello) => ProgramIntroduction.Complete(scenario, process, hello));
+            facts = program.Introduce(hello => ProgramIntroduction.Complete(scenario, program, hello));
         }
-        catch (ProgramException exception)
+        catch (Exception exception)
         {
+            program.Dispose();
+            if (exception is not ProgramException)
+            {
+                throw;
+            }
+
             var error =
                 new ScenarioDiagnostic(Severity.Error, scenario[ProgramKey].Origin, ProgramKey, exception.Message);
             throw new InputException([error], exception);

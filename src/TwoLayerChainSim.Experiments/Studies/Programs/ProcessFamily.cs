@@ -5,12 +5,12 @@ using System.Runtime.InteropServices;
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A child process and all processes that it starts, which can be ended even after the child is gone.
+/// A process, the leader, and all processes that it starts, which can be ended even after the leader is gone.
 /// </summary>
 /// <remarks>
-/// On Unix the child leads its own process group, which its descendants inherit. The <c>setsid</c> program creates the
-/// group; where that is missing (macOS), the simulator's Python package does so inside the child. On Linux, descendants
-/// that leave the group are tracked by process id. On Windows, only the descendants of a running child can be ended.
+/// On Unix the leader has its own process group, which its descendants inherit. The <c>setsid</c> program creates the
+/// group; where that is missing (macOS), the simulator's Python package does so inside the leader. On Linux, descendants
+/// that leave the group are tracked by process id. On Windows, only the descendants of a running leader can be ended.
 /// </remarks>
 internal sealed class ProcessFamily : IDisposable
 {
@@ -24,6 +24,10 @@ internal sealed class ProcessFamily : IDisposable
     /// that reuses the id.
     /// </summary>
     private readonly Dictionary<int, string> _descendants = [];
+    private readonly int _id;
+
+    /// <summary>The leader if it is a child of the simulator; null if a program has forked it.</summary>
+    private readonly Process? _child;
     private bool _isKilled;
 
     /// <summary>Starts a process in a new process group.</summary>
@@ -38,20 +42,41 @@ internal sealed class ProcessFamily : IDisposable
             start.FileName = setsid;
         }
 
-        Leader = Process.Start(start)!;
+        _child = Process.Start(start)!;
+        _id = _child.Id;
+        Input = _child.StandardInput.BaseStream;
+        Output = _child.StandardOutput.BaseStream;
+        Errors = _child.StandardError;
+        Exit = WaitForExitAsync(_child);
     }
 
-    /// <summary>The child process, which leads the process group. The group has the same id.</summary>
-    public Process Leader { get; }
+    /// <summary>Takes over a process that a program has forked, and that leads its own process group.</summary>
+    public ProcessFamily(int id, Stream input, Stream output, Stream errors, Task<int?> exit)
+    {
+        _id = id;
+        Input = input;
+        Output = output;
+        Errors = new StreamReader(errors);
+        Exit = exit;
+    }
 
-    /// <summary>Remembers the child's current descendants; they cannot be found once it has exited.</summary>
+    public Stream Input { get; }
+
+    public Stream Output { get; }
+
+    public StreamReader Errors { get; }
+
+    /// <summary>Completes when the leader has exited, with its exit code if that is known.</summary>
+    public Task<int?> Exit { get; }
+
+    /// <summary>Remembers the leader's current descendants; they cannot be found once it has exited.</summary>
     public void TrackDescendants()
     {
         lock (_gate)
         {
             if (OperatingSystem.IsLinux() && !_isKilled)
             {
-                TrackChildren(Leader.Id);
+                TrackChildren(_id);
             }
         }
     }
@@ -62,7 +87,7 @@ internal sealed class ProcessFamily : IDisposable
         TrackDescendants();
         lock (_gate)
         {
-            if (!_isKilled && (OperatingSystem.IsWindows() || SendSignal(-Leader.Id, TerminateSignal) != 0))
+            if (!_isKilled && (OperatingSystem.IsWindows() || SendSignal(-_id, TerminateSignal) != 0))
             {
                 Kill();
             }
@@ -82,10 +107,15 @@ internal sealed class ProcessFamily : IDisposable
                 return;
             }
 
+            if (!Exit.IsCompleted)
+            {
+                TrackDescendants();
+            }
+
             _isKilled = true;
             try
             {
-                Leader.Kill(entireProcessTree: true);
+                _child?.Kill(entireProcessTree: true);
             }
             catch (Exception exception)
                 when (exception is InvalidOperationException or Win32Exception or AggregateException)
@@ -95,7 +125,7 @@ internal sealed class ProcessFamily : IDisposable
 
             if (!OperatingSystem.IsWindows())
             {
-                _ = SendSignal(-Leader.Id, KillSignal);
+                _ = SendSignal(-_id, KillSignal);
                 foreach (var (id, _) in _descendants.Where(known => ReadStartTime(known.Key) == known.Value))
                 {
                     _ = SendSignal(id, KillSignal);
@@ -108,7 +138,15 @@ internal sealed class ProcessFamily : IDisposable
     public void Dispose()
     {
         Kill();
-        Leader.Dispose();
+        Output.Dispose();
+        Errors.Dispose();
+        _child?.Dispose();
+    }
+
+    private static async Task<int?> WaitForExitAsync(Process process)
+    {
+        await process.WaitForExitAsync(CancellationToken.None).ConfigureAwait(false);
+        return process.ExitCode;
     }
 
     /// <summary>Remembers all descendants of a process. Linux lists the ids of the children for each thread.</summary>

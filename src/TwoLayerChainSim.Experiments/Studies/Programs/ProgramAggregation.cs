@@ -13,6 +13,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class ProgramAggregation(LearningProgram program, ProgramRequests requests, int run, bool isUnderAttack)
 {
     private readonly Lock _gate = new();
+    private readonly ProcessPool _pool = program.OpenPool();
     private ProgramProcess? _process;
     private float[]? _initialModel;
 
@@ -23,7 +24,7 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramRequest
         lock (_gate)
         {
             _initialModel ??= model.Parameters;
-            _process ??= program.Reserve(model.Parameters);
+            _process ??= _pool.Reserve(model.Parameters);
             try
             {
                 return AggregateAndValidate(_process, task, model, updates);
@@ -38,13 +39,15 @@ internal sealed class ProgramAggregation(LearningProgram program, ProgramRequest
         }
     }
 
-    /// <summary>Releases the reserved process for other runs.</summary>
+    /// <summary>Releases the reserved process.</summary>
     public void End()
     {
         if (_process is { } process)
         {
-            program.Return(process);
+            _pool.Return(process);
         }
+
+        _pool.Release();
     }
 
     private float[] AggregateAndValidate(

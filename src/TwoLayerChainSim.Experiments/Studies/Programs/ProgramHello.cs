@@ -23,7 +23,8 @@ internal sealed record ProgramHello(
     // Byte offsets in the header of the answer. Offset 0 holds the version. After the header come:
     // - the parameters, as floats;
     // - the training labels, then the test labels, one byte each;
-    // - with HasOwnersFlag, one integer per training sample: the number of its owner.
+    // - with HasOwnersFlag, one integer per training sample: the number of its owner;
+    // - with HasStatisticsFlag, two integers per range of parameters that are statistics: its start and its length.
     private const int ParameterCountOffset = 4;
     private const int OperationsOffset = 8;
     private const int FlagsOffset = 16;
@@ -38,6 +39,11 @@ internal sealed record ProgramHello(
     private const int ReadsMaliciousFlag = 8;
     private const int HasOwnersFlag = 16;
     private const int KeepsStateFlag = 256;
+    private const int MakesCopiesFlag = 512;
+    private const int HasStatisticsFlag = 1024;
+
+    /// <summary>Whether the program answers the optional request <c>C</c>.</summary>
+    public bool MakesCopies { get; private init; }
 
     /// <summary>Sends the request and parses the answer.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
@@ -63,9 +69,12 @@ internal sealed record ProgramHello(
         var flags = ReadInt(FlagsOffset);
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
-        var onlyAggregates = parameterCount == 0 && flags == AggregatesFlag;
+        var onlyAggregates = parameterCount == 0 && (flags & ~MakesCopiesFlag) == AggregatesFlag;
         var hasValidCounts = (parameterCount > 0 || onlyAggregates) && trainCount >= 0 && testCount >= 0;
-        if (!hasValidCounts || answer.Length != expectedBytes)
+        var extraBytes = answer.Length - expectedBytes;
+        var hasValidLength =
+            (flags & HasStatisticsFlag) != 0 ? extraBytes >= 0 && extraBytes % (2 * sizeof(int)) == 0 : extraBytes == 0;
+        if (!hasValidCounts || !hasValidLength)
         {
             throw process.CreateFailure(Activity, $"it answered {answer.Length} bytes for {parameterCount} parameters");
         }
@@ -82,9 +91,9 @@ internal sealed record ProgramHello(
         var declared = BinaryPrimitives.ReadDoubleLittleEndian(answer.AsSpan(OperationsOffset));
         var isDeclared = double.IsFinite(declared) && declared > 0;
         var operations = isDeclared ? declared : ProgramFacts.OperationsPerMultiplyAdd * parameterCount;
-        var ownersOffset = answer.Length - (int)ownerBytes;
+        var ownersOffset = (int)(expectedBytes - ownerBytes);
         var labels = answer[(ownersOffset - trainCount - testCount)..ownersOffset];
-        ImmutableArray<int> owners = [.. MemoryMarshal.Cast<byte, int>(answer.AsSpan(ownersOffset))];
+        ImmutableArray<int> owners = [.. MemoryMarshal.Cast<byte, int>(answer.AsSpan(ownersOffset, (int)ownerBytes))];
         var facts = new ProgramFacts(command, parameterCount, operations, Aggregates: (flags & AggregatesFlag) != 0)
         {
             Data = (flags & HasDataFlag) != 0
@@ -92,9 +101,13 @@ internal sealed record ProgramHello(
                 : null,
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             KeepsState = (flags & KeepsStateFlag) != 0,
+            Trainable = ReadStatistics(process, answer.AsSpan((int)expectedBytes), parameterCount),
         };
         var supportsInspection = (flags & SupportsInspectionFlag) != 0;
-        return new ProgramHello(facts, model, isDeclared, supportsInspection);
+        return new ProgramHello(facts, model, isDeclared, supportsInspection)
+        {
+            MakesCopies = (flags & MakesCopiesFlag) != 0,
+        };
     }
 
     /// <summary>Returns the checksum of a process's frozen parameters.</summary>
@@ -105,6 +118,24 @@ internal sealed record ProgramHello(
         process.Send('F', Activity, []);
         process.ReceiveAnswer('F', Activity, answer, vector: default);
         return BinaryPrimitives.ReadUInt32LittleEndian(answer);
+    }
+
+    private static TrainableParameters ReadStatistics(ProgramProcess process, Span<byte> bytes, int parameterCount)
+    {
+        var ranges = new List<Range>();
+        foreach (var pair in MemoryMarshal.Cast<byte, int>(bytes).ToArray().Chunk(2))
+        {
+            var (start, length) = (pair[0], pair[1]);
+            if (start < ranges.LastOrDefault().End.Value || length < 0 || length > parameterCount - start)
+            {
+                throw process.CreateFailure(
+                    Activity, $"its statistics at parameter {start} overlap others or lie outside the model");
+            }
+
+            ranges.Add(start..(start + length));
+        }
+
+        return new TrainableParameters(parameterCount, [.. ranges]);
     }
 
     /// <summary>

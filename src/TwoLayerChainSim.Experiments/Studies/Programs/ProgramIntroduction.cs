@@ -16,45 +16,51 @@ internal static class ProgramIntroduction
     /// arithmetic operations per training sample if the check measured them.
     /// </summary>
     /// <param name="scenario">The first scenario that uses the program.</param>
-    /// <param name="process">A process that no run will use.</param>
     /// <exception cref="ProgramException">The program failed the self-check.</exception>
-    public static ProgramFacts Complete(ResolvedScenario scenario, ProgramProcess process, ProgramHello hello)
+    public static ProgramFacts Complete(ResolvedScenario scenario, LearningProgram program, ProgramHello hello)
     {
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
+        var name = $"'{facts.Command}'";
         if (facts.OnlyAggregates)
         {
-            return facts with { Notes = [$"'{facts.Command}' only aggregates; the model is the built-in one"] };
+            return facts with { Notes = [$"{name} only aggregates; the model is the built-in one"] };
         }
 
-        var operationsSource = hello.DeclaresOperations ? "stated by the program" : "assumed: 6 per parameter";
+        var data = LoadSamples(scenario, facts);
         if (facts.KeepsState)
         {
-            facts = facts with { Notes = [DescribeSize(facts, learning, operationsSource)] };
-            return scenario.Trains ? SessionTrial.Run(process, facts) : facts;
+            facts = scenario.Trains ? SessionTrial.Run(program, facts) : facts;
+        }
+        else if (data is not null)
+        {
+            using var check = new ProgramSelfCheck(program, hello, scenario, data);
+            facts = check.Run();
         }
 
-        if (LoadSamples(scenario, facts) is not { } data)
+        var operationsSource = hello.DeclaresOperations ? "stated by the program"
+            : facts.HasMeasuredOperations ? "measured"
+            : "assumed: 6 per parameter";
+        List<string> notes = [DescribeSize(facts, learning, operationsSource), .. facts.Notes];
+        if (scenario.Trains && !facts.LoadsOwnData && DescribeColours(data) is { } layout)
         {
-            return facts;
+            notes.Add($"{name} {layout}");
         }
 
-        var check = new ProgramSelfCheck(process, hello, data, scenario.Settings.World);
-        check.Run(scenario.Trains);
-        if (!hello.DeclaresOperations && check.MeasuredOperations is { } measured)
+        if (scenario.Trains && !facts.KeepsState && program.CopyObstacle.Length > 0)
         {
-            facts = facts with { OperationsPerSample = measured };
-            operationsSource = "measured";
+            notes.Add($"{name} is not forked, because {program.CopyObstacle}; its runs share processes");
         }
 
-        var checkNotes = check.Notes.Select(note => $"'{facts.Command}': {note}");
-        return facts with
-        {
-            TrainsFrozenLayers = check.TrainsFrozenLayers,
-            Notes = [DescribeSize(facts, learning, operationsSource), .. checkNotes],
-            Warnings = [.. check.Warnings.Select(warning => $"'{facts.Command}': {warning}")],
-        };
+        return facts with { Notes = [.. notes] };
     }
+
+    /// <summary>Says in which order a program gets the values of colour images; null for other data.</summary>
+    private static string? DescribeColours(DigitData? data) =>
+        data is not null && BackdoorData.FindShape(data.Train.FeatureCount) is (var side, > 1 and var channels)
+            ? $"gets each image as a row of {side} x {side} x {channels} values with the channel last; "
+                + $"PyTorch needs images.reshape(-1, {side}, {side}, {channels}).permute(0, 3, 1, 2)"
+            : null;
 
     /// <summary>
     /// Returns data for the self-check. Returns null if the scenario's data cannot be loaded, or if the scenario and

@@ -71,13 +71,18 @@ internal sealed class ProgramProcess : IDisposable
     public ProgramProcess(
         ProgramCommand command, IReadOnlyDictionary<string, string> environment, TimeSpan timeout,
         CancellationToken cancellation)
+        : this(command, Start(command, environment), timeout, cancellation)
+    {
+    }
+
+    /// <summary>Connects to a process that is already running.</summary>
+    public ProgramProcess(ProgramCommand command, ProcessFamily family, TimeSpan timeout, CancellationToken cancellation)
     {
         _command = command;
         _timeout = timeout;
         _cancellation = cancellation;
-        _family = Start(command, environment);
-        var process = _family.Leader;
-        _pipes = new AbortablePipes(process.StandardInput.BaseStream, process.StandardOutput.BaseStream, _abort.Token);
+        _family = family;
+        _pipes = new AbortablePipes(family.Input, family.Output, _abort.Token);
         _timeoutTimer = new Timer(_ => EndAfterTimeout());
         _cleanup = Task.Run(SuperviseAsync, CancellationToken.None);
     }
@@ -175,11 +180,11 @@ internal sealed class ProgramProcess : IDisposable
     public ProgramException CreateFailure(string activity, string problem)
     {
         _timeoutTimer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        if (problem == Exited && _family.Leader.WaitForExit(ExitTimeout))
+        if (problem == Exited && WaitForExit())
         {
             // If Ctrl+C ended the program, let the cancellation arrive, so that no failure is reported.
             _cancellation.WaitHandle.WaitOne(SignalDelay);
-            problem += $" with exit code {_family.Leader.ExitCode}";
+            problem += _family.Exit.Result is { } code ? $" with exit code {code}" : "";
         }
 
         End();
@@ -212,7 +217,7 @@ internal sealed class ProgramProcess : IDisposable
         _timeoutTimer.Dispose();
         _family.TrackDescendants();
         _pipes.CloseInput();
-        if (!_family.Leader.WaitForExit(ExitTimeout))
+        if (!WaitForExit())
         {
             End();
         }
@@ -248,6 +253,8 @@ internal sealed class ProgramProcess : IDisposable
             throw new ProgramException($"{program} does not start: {exception.Message}");
         }
     }
+
+    private bool WaitForExit() => _family.Exit.Wait(ExitTimeout, CancellationToken.None);
 
     private void EndAfterTimeout()
     {
@@ -299,7 +306,7 @@ internal sealed class ProgramProcess : IDisposable
     {
         using var stopReading = new CancellationTokenSource();
         var errorOutputClosed = ReadErrorOutputAsync(stopReading.Token);
-        var exited = _family.Leader.WaitForExitAsync(CancellationToken.None);
+        Task exited = _family.Exit;
         await exited.WaitAsync(_abort.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         // Allow time for last output. Standard error closes when all processes that inherited it have exited.
@@ -315,7 +322,7 @@ internal sealed class ProgramProcess : IDisposable
 
     private async Task ReadErrorOutputAsync(CancellationToken stop)
     {
-        while (await _family.Leader.StandardError.ReadLineAsync(stop).ConfigureAwait(false) is { } line)
+        while (await _family.Errors.ReadLineAsync(stop).ConfigureAwait(false) is { } line)
         {
             _errorOutput.Add(line);
             if (line.Contains(MissingGuardSymptom, StringComparison.Ordinal))

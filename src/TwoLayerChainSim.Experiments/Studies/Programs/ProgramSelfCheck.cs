@@ -1,19 +1,20 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
-/// A short test of a learning program before a study. It trains one device twice on the same request, scores the
-/// initial model before and after the second training, and asks the program to count its arithmetic operations.
+/// A short test of whether a study can work with a learning program. It trains and scores one device several times, in
+/// a process that no run will use, and asks the program to count its arithmetic operations.
 /// </summary>
 /// <remarks>
-/// Only a result that is certainly wrong rejects the program. Behaviour that may be intended, such as a learning rate
-/// of 0 or state kept per device, gives a warning. So does a crash of the program: if it recurs, the affected run
-/// reports it as an error.
+/// A crash, or a result that is certainly wrong, rejects the program. Behaviour that may be intended, such as a
+/// learning rate of 0 or state kept per device, gives a warning.
 /// </remarks>
-internal sealed class ProgramSelfCheck
+/// <param name="scenario">The first scenario that uses the program. If it only times, nothing is scored.</param>
+internal sealed class ProgramSelfCheck(
+    LearningProgram program, ProgramHello hello, ResolvedScenario scenario, DigitData data) : IDisposable
 {
     private const string Activity = "self-check";
 
@@ -29,81 +30,69 @@ internal sealed class ProgramSelfCheck
     /// </summary>
     private const double Tolerance = 1e-4;
 
-    private readonly ProgramProcess _process;
-    private readonly ProgramHello _hello;
-    private readonly ProgramRequests _requests;
-    private readonly TrainingShard _deviceSamples;
-    private readonly int _device;
+    /// <summary>Error that a sum of accuracies may have if the program rounds them.</summary>
+    private const double AccuracySumTolerance = 0.1;
+
+    private readonly ProgramRequests _requests = new(hello.Facts, data);
+    private readonly TrainingShard _samples = TrialSamples.Choose(scenario, data);
     private readonly List<string> _warnings = [];
     private readonly List<string> _notes = [];
+    private ProgramFacts _facts = hello.Facts;
+    private ProgramProcess? _process;
+    private bool _scoresTestSet;
 
-    /// <summary>Prepares the check.</summary>
-    /// <param name="process">A process that no run will use, because the check may leave state in it.</param>
-    /// <param name="world">The settings that give the number of devices and of their samples.</param>
-    public ProgramSelfCheck(ProgramProcess process, ProgramHello hello, DigitData data, WorldOptions world)
+    private ProgramProcess Process => _process ??= program.StartWorker();
+
+    /// <summary>Returns whether two updates are equal apart from rounding.</summary>
+    public static bool AreClose(ReadOnlySpan<float> first, ReadOnlySpan<float> second) =>
+        !(TensorPrimitives.Distance(first, second) > Tolerance * TensorPrimitives.Norm(first));
+
+    /// <summary>Runs the check and returns the program's facts with its findings.</summary>
+    /// <exception cref="ProgramException">The program fails, or would give wrong results.</exception>
+    public ProgramFacts Run()
     {
-        _process = process;
-        _hello = hello;
-        _requests = new ProgramRequests(hello.Facts, data);
+        if (hello.SupportsInspection)
+        {
+            MeasureOperations();
+        }
 
-        // Use device 1 if it exists: a program may scale its update by the device number, which gives 0 for device 0.
-        _device = world.MecNodes > 1 || world.DevicesPerMec > 1 ? 1 : 0;
+        // If frozen layers change, the check is repeated with these layers as part of the model.
+        var update = scenario.Trains && !_facts.TrainsFrozenLayers ? CheckTraining() : null;
+        if (hello.SupportsInspection)
+        {
+            CollectProgramRemarks();
+        }
 
-        // Evenly spaced samples cover all classes, even if the data are sorted by class.
-        var count = Math.Min(world.Learning.SamplesPerDevice, data.Train.Count);
-        var indices = Enumerable.Range(0, count).Select(i => (int)((long)i * data.Train.Count / count));
-        _deviceSamples = new TrainingShard(data.Train, [.. indices]);
+        if (update is not null)
+        {
+            program.CheckFrozenLayers();
+            _facts = _facts with
+            {
+                IgnoresLabels = TryProbe(() => IgnoresLabels(update)),
+                HasOtherScoreThanAccuracy = _facts.Data is null && TryProbe(() => HasOtherScoreThanAccuracy(update)),
+            };
+        }
+
+        return _facts with
+        {
+            Notes = [.. _notes.Select(note => $"'{_facts.Command}': {note}")],
+            Warnings = [.. _warnings.Select(warning => $"'{_facts.Command}': {warning}")],
+        };
     }
 
-    /// <summary>Suspicious behaviour that the check found, with its likely cause.</summary>
-    public IReadOnlyList<string> Warnings => _warnings;
-
-    /// <summary>Information that the program has for its user.</summary>
-    public IReadOnlyList<string> Notes => _notes;
-
-    /// <summary>Operations per sample that the program measured; null if it measured none.</summary>
-    public double? MeasuredOperations { get; private set; }
-
-    /// <summary>
-    /// True if training changed layers that the program declares frozen. The check then skips the search for defects,
-    /// because it must be repeated with these layers as part of the model.
-    /// </summary>
-    public bool TrainsFrozenLayers { get; private set; }
-
-    /// <summary>Runs the check.</summary>
-    /// <param name="trains">False if the study only times the training; then only the operations are measured.</param>
-    /// <exception cref="ProgramException">The program would give wrong results.</exception>
-    public void Run(bool trains)
+    /// <summary>Ends the process of the check.</summary>
+    public void Dispose()
     {
-        string? defect = null;
-        try
+        if (_process is { } process)
         {
-            if (_hello.SupportsInspection)
+            if (scenario.Trains)
             {
-                MeasureOperations();
+                // On a normal exit the process would write the check's trainings to the user's logs and checkpoints.
+                process.Kill();
             }
 
-            defect = trains && !TrainsFrozenLayers ? FindDefect() : null;
-            if (_hello.SupportsInspection)
-            {
-                CollectProgramRemarks();
-            }
-        }
-        catch (ProgramException exception)
-        {
-            _warnings.Add($"the self-check did not finish: {exception.Message}");
-        }
-
-        if (defect is not null)
-        {
-            throw _process.CreateFailure(Activity, defect);
-        }
-
-        if (trains)
-        {
-            // Kill the process. On a normal exit it would write the check's trainings to the user's logs and
-            // checkpoints.
-            _process.Kill();
+            program.Remove(process);
+            _process = null;
         }
     }
 
@@ -115,13 +104,13 @@ internal sealed class ProgramSelfCheck
 
     private static bool IsValidAccuracy(double accuracy) => accuracy is >= 0 and <= 1;
 
-    /// <summary>Returns the reason to reject the program, or null. Collects warnings on the way.</summary>
-    private string? FindDefect()
+    /// <summary>Rejects a program with wrong results, collects warnings, and returns the device's update.</summary>
+    private float[] CheckTraining()
     {
-        var update = Train();
-        var score = ScoreInitialModel();
+        var update = Train(_samples);
+        var score = ScoreForFirstTime();
         var isScoreRepeatable = AreClose(score, ScoreInitialModel());
-        var repeatedUpdate = Train();
+        var repeatedUpdate = Train(_samples);
 
         // If scoring is repeatable, but the same model scores differently after a training, then the training has left
         // state in the program.
@@ -131,19 +120,19 @@ internal sealed class ProgramSelfCheck
         {
             // This accuracy was measured on training samples, which the study may never ask for. Every run, however,
             // scores a trained model on the test set. Reject the program only if that accuracy is invalid too.
-            var trained = new float[update.Length];
-            TensorPrimitives.Add(_hello.InitialModel, update, trained);
-            var accuracy = _requests.Score(_process, trained, indices: []).Accuracy;
+            var accuracy = _requests.Score(Process, Apply(update), indices: []).Accuracy;
             if (!IsValidAccuracy(accuracy))
             {
-                return ProgramTrainer.DescribeInvalidAccuracy(accuracy);
+                throw Process.CreateFailure(Activity, ProgramTrainer.DescribeInvalidAccuracy(accuracy));
             }
         }
 
         var isUnchanged = update.All(change => change == 0);
         if (isUnchanged && hasHiddenState)
         {
-            return $"training changes the score but no parameter of net, so all updates would be 0; {InPlaceAdvice}";
+            throw Process.CreateFailure(
+                Activity,
+                $"training changes the score but no parameter of net, so all updates would be 0; {InPlaceAdvice}");
         }
 
         if (isUnchanged)
@@ -157,26 +146,86 @@ internal sealed class ProgramSelfCheck
                 + "transmitted; put all weights into net");
         }
 
-        if (TensorPrimitives.Distance<float>(update, repeatedUpdate) > Tolerance * TensorPrimitives.Norm<float>(update))
+        if (!AreClose(update, repeatedUpdate))
         {
+            _facts = _facts with { GaveDifferentUpdates = true };
             _warnings.Add("the same request gave two different updates, so results may depend on --threads; likely "
                 + "causes are an optimiser or other state kept between calls, and an unseeded random generator");
         }
 
-        return null;
+        return update;
+    }
+
+    /// <summary>Scores the device's samples, or the test set if the program can score nothing else.</summary>
+    private EvaluationResult ScoreForFirstTime()
+    {
+        try
+        {
+            return ScoreInitialModel();
+        }
+        catch (ProgramException)
+        {
+            Dispose();
+            _scoresTestSet = true;
+            Train(_samples);
+            return ScoreInitialModel();
+        }
+    }
+
+    /// <summary>Makes a request that only an attack would make. A crash is left to the runs with that attack.</summary>
+    private bool TryProbe(Func<bool> probe)
+    {
+        try
+        {
+            return probe();
+        }
+        catch (ProgramException)
+        {
+            Dispose();
+            return false;
+        }
+    }
+
+    /// <remarks>Only exact equality counts, because statistics that do not depend on labels can dominate a norm.</remarks>
+    private bool IgnoresLabels(float[] update) =>
+        update.Any(change => change != 0)
+        && TensorPrimitives.IsFiniteAll<float>(update)
+        && TrialSamples.Relabel(_samples) is { } relabelled
+        && Train(relabelled).AsSpan().SequenceEqual(update);
+
+    /// <remarks>
+    /// A backdoor's success is the score of images that all have one label. Each image is assigned to exactly one
+    /// class, so the plain accuracies for all such labels add up to 1.
+    /// </remarks>
+    private bool HasOtherScoreThanAccuracy(float[] update)
+    {
+        if (_scoresTestSet)
+        {
+            return false;
+        }
+
+        var images = TrialSamples.RepeatWithEachLabel(_samples);
+        var requests = new ProgramRequests(_facts, new DigitData(images, data.Test));
+        var model = Apply(update);
+        var sum = Enumerable.Range(0, images.Count).Chunk(images.Count / images.ClassCount)
+            .Sum(ofOneLabel => requests.Score(Process, model, ofOneLabel).Accuracy);
+        return Math.Abs(sum - 1) > AccuracySumTolerance;
     }
 
     private void MeasureOperations()
     {
         // The inspection trains once. If that changes the checksum of the frozen layers, they are not really frozen.
-        var checksumBefore = ProgramHello.RequestFrozenChecksum(_process);
+        var checksumBefore = ProgramHello.RequestFrozenChecksum(Process);
         var operations = Inspect().Operations;
-        MeasuredOperations = double.IsFinite(operations) && operations > 0 ? operations : null;
-        TrainsFrozenLayers = ProgramHello.RequestFrozenChecksum(_process) != checksumBefore;
+        _facts = _facts with { TrainsFrozenLayers = ProgramHello.RequestFrozenChecksum(Process) != checksumBefore };
+        if (!hello.DeclaresOperations && double.IsFinite(operations) && operations > 0)
+        {
+            _facts = _facts with { OperationsPerSample = operations, HasMeasuredOperations = true };
+        }
     }
 
     private (double Operations, string[] Lines) Inspect() =>
-        _requests.Inspect(_process, CreateTask(), TrainingSeed, _hello.InitialModel);
+        _requests.Inspect(Process, CreateTask(_samples), TrainingSeed, hello.InitialModel);
 
     /// <summary>Collects the notes and warnings that the program gathered during the check.</summary>
     private void CollectProgramRemarks()
@@ -191,19 +240,28 @@ internal sealed class ProgramSelfCheck
     }
 
     private EvaluationResult ScoreInitialModel() =>
-        _requests.Score(_process, _hello.InitialModel, _deviceSamples.Indices);
+        _requests.Score(Process, hello.InitialModel, _scoresTestSet ? [] : _samples.Indices);
 
-    private float[] Train()
+    private float[] Apply(float[] update)
     {
-        var task = CreateTask();
-        _requests.Train(_process, task, TrainingSeed, _hello.InitialModel);
+        var trained = new float[update.Length];
+        TensorPrimitives.Add(hello.InitialModel, update, trained);
+        return trained;
+    }
+
+    private float[] Train(TrainingShard samples)
+    {
+        var task = CreateTask(samples);
+        _requests.Train(Process, task, TrainingSeed, hello.InitialModel);
         return task.Update.ToArray();
     }
 
-    private TrainingTask CreateTask()
+    private TrainingTask CreateTask(TrainingShard samples)
     {
+        // Use device 1 if it exists: a program may scale its update by the device number, which gives 0 for device 0.
+        var world = scenario.Settings.World;
+        var device = world.MecNodes > 1 || world.DevicesPerMec > 1 ? 1 : 0;
         var stream = new RandomStreams(TrainingSeed, replication: 0).Stream(Activity);
-        var update = new float[_hello.Facts.ParameterCount];
-        return new TrainingTask(_deviceSamples, stream, update) { Trainer = _device, Episode = 1 };
+        return new TrainingTask(samples, stream, new float[_facts.ParameterCount]) { Trainer = device, Episode = 1 };
     }
 }

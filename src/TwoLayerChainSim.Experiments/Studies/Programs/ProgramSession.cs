@@ -32,19 +32,7 @@ internal sealed class ProgramSession(
     /// The program's strategy may keep a copy of the initial model. The process therefore gets the seed from which the
     /// run's initial model was created.
     /// </remarks>
-    private ProgramProcess Process
-    {
-        get
-        {
-            if (_process is null)
-            {
-                _process = program.StartExclusive(_modelSeed, devices);
-                _ = ProgramHello.Request(_process, facts.Command);
-            }
-
-            return _process;
-        }
-    }
+    private ProgramProcess Process => _process ??= program.StartWithSeed(_modelSeed, devices).Process;
 
     /// <inheritdoc/>
     public void Initialise(Span<float> parameters, RandomStream stream)

@@ -10,9 +10,11 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>
 /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
+/// <param name="repeatsFirstRequest">Whether <see cref="End"/> tests the program for state between its calls.</param>
 /// <param name="isUnderAttack">Whether attacks, faults or privacy noise can corrupt the model in this run.</param>
 internal sealed class ProgramTrainer(
-    LearningProgram program, ProgramFacts facts, DigitData data, int threads, bool isUnderAttack) : ITrainer
+    LearningProgram program, ProgramFacts facts, DigitData data, int threads, bool repeatsFirstRequest,
+    bool isUnderAttack) : ITrainer
 {
     /// <summary>
     /// Bits in the seed of an initial model. With 31 it fits a signed 32-bit integer in any language.
@@ -20,7 +22,13 @@ internal sealed class ProgramTrainer(
     private const int ModelSeedBits = 31;
 
     private readonly ProgramRequests _requests = new(facts, data);
+    private readonly ProcessPool _pool = program.OpenPool();
     private float[] _initialModel = [];
+    private AnsweredRequest? _first;
+    private volatile bool _hasFailed;
+
+    /// <summary>True if the first request got another answer when it was repeated at the end of the run.</summary>
+    public bool HasLeakedState { get; private set; }
 
     /// <inheritdoc/>
     public IModelSize Model => facts;
@@ -67,12 +75,55 @@ internal sealed class ProgramTrainer(
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
 
+    /// <summary>Ends the run's use of the program.</summary>
+    public void End()
+    {
+        if (_first is { } first && !_hasFailed)
+        {
+            HasLeakedState = !IsRepeatable(first);
+        }
+
+        _pool.Release();
+    }
+
+    private bool IsRepeatable(AnsweredRequest request)
+    {
+        var task = request.Task with { Update = new float[facts.ParameterCount] };
+        try
+        {
+            _pool.Run(request.Start, process => _requests.Train(process, task, request.Seed, request.Start));
+            return ProgramSelfCheck.AreClose(request.Task.Update.Span, task.Update.Span);
+        }
+        catch (ProgramException)
+        {
+            return false; // For example, a learning-rate schedule that has run out of steps.
+        }
+    }
+
+    private T RunOnProcess<T>(float[] model, Func<ProgramProcess, T> request)
+    {
+        try
+        {
+            return _pool.Run(model, request);
+        }
+        catch
+        {
+            _hasFailed = true;
+            throw;
+        }
+    }
+
     private TrainingReport TrainDevice(TrainingTask task, float[] start)
     {
         var seed = task.Stream.NextUInt64();
         try
         {
-            var samples = program.RunOnPooledProcess(start, process => TrainAndValidate(process, task, seed, start));
+            var samples = RunOnProcess(start, process => TrainAndValidate(process, task, seed, start));
+            if (repeatsFirstRequest && _first is null)
+            {
+                _first = new AnsweredRequest(task with { Update = task.Update.ToArray() }, seed, start);
+            }
+
             return new TrainingReport(samples, double.NaN); // A program reports no training loss.
         }
         catch (ProgramException) when (HasDiverged(start))
@@ -120,7 +171,7 @@ internal sealed class ProgramTrainer(
     {
         try
         {
-            return program.RunOnPooledProcess(parameters, process => ScoreAndValidate(process, parameters, indices));
+            return RunOnProcess(parameters, process => ScoreAndValidate(process, parameters, indices));
         }
         catch (ProgramException) when (HasDiverged(parameters))
         {
@@ -145,4 +196,6 @@ internal sealed class ProgramTrainer(
     /// <summary>Returns whether an attack has driven a model or an update beyond any plausible size.</summary>
     private bool HasDiverged(ReadOnlySpan<float> parameters) =>
         isUnderAttack && Divergence.IsReached(parameters, _initialModel);
+
+    private sealed record AnsweredRequest(TrainingTask Task, ulong Seed, float[] Start);
 }

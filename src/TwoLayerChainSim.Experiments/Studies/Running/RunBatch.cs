@@ -120,7 +120,12 @@ internal sealed class RunBatch
         return ReplicationResult.Finished(
             planned.Key, [.. setUp, .. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
         {
-            Outcome = RunOutcome.Finished with { DivergedInEpisode = Divergence.FindFirstEpisode(run) },
+            Outcome = RunOutcome.Finished with
+            {
+                DivergedInEpisode = Divergence.FindFirstEpisode(run),
+                HasLeakedState = run.Tasks.Any(entry =>
+                    entry.Task.Learning is RealLearning { Trainer: ProgramTrainer { HasLeakedState: true } }),
+            },
             Activity = RunActivity.Count(run),
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),

@@ -171,6 +171,7 @@ internal sealed class RunFactory(
             {
                 aggregation?.End();
                 sessions.ForEach(session => session.End());
+                (material?.Trainer as ProgramTrainer)?.End();
             },
         };
     }
@@ -244,11 +245,12 @@ internal sealed class RunFactory(
                 SamplesPerDevice = scenario.Settings.World.Learning.SamplesPerDevice,
                 ValidationSets = taskCells.Length,
                 ValidationSize = scenario.Settings.World.Learning.ValidationSamples,
+                UsesValidationSets = scenario.Settings.UsesValidationSets,
             },
             scenario.Settings.World.Learning.Partitioner,
             world.Streams.Stream("partition"));
         var training = scenario.Settings.World.Learning.Training;
-        var trainer = programs?.CreateTrainer(scenario, world.Options, runData, threads);
+        var trainer = programs?.CreateTrainer(scenario, world, runData, threads);
         var model = trainer is null ? _world.Learning.CreateModel(data.Train.FeatureCount) : null;
         var effectiveTraining = training with
         {
@@ -269,7 +271,7 @@ internal sealed class RunFactory(
             validationSetByCell,
             runData,
             scenario.Settings.World.Aggregation.Quality,
-            AggregationCatalog.Create(scenario.Settings.World.Aggregation))
+            AggregationCatalog.Create(scenario.Settings.World.Aggregation, _world.Learning.Trainable))
         {
             Trainer = trainer,
             Backdoor = backdoor,

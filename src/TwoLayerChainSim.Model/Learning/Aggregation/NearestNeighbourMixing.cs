@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// <param name="countMalicious">Returns the assumed number f of malicious updates, given n.</param>
 internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, int> countMalicious) : IAggregationRule
 {
+    /// <summary>The parameters from which distances are computed.</summary>
+    public TrainableParameters Trainable { get; init; } = TrainableParameters.All;
+
     /// <summary>
     /// Returns the cost of mixing, in passes. Comparing all pairs of updates takes (n - 1) / 2 passes. Computing n
     /// means of n - f updates each takes n - f passes.
@@ -17,7 +20,7 @@ internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, in
 
     /// <inheritdoc/>
     public IAggregationRule WithReference(Func<float[]> trainReference) =>
-        new NearestNeighbourMixing(rule.WithReference(trainReference), countMalicious);
+        new NearestNeighbourMixing(rule.WithReference(trainReference), countMalicious) { Trainable = Trainable };
 
     /// <inheritdoc/>
     /// <remarks>An update has contributed if it is part of a mean that the rule used.</remarks>
@@ -55,7 +58,7 @@ internal sealed class NearestNeighbourMixing(IAggregationRule rule, Func<int, in
     private Dictionary<int, ImmutableArray<ModelUpdate>> FindNeighbourhoods(ImmutableArray<ModelUpdate> updates)
     {
         var size = Math.Max(1, updates.Length - countMalicious(updates.Length));
-        var distances = Krum.ComputeSquaredDistances(updates);
+        var distances = Krum.ComputeSquaredDistances([.. updates.Select(Trainable.Select)]);
         var neighbourhoods = new Dictionary<int, ImmutableArray<ModelUpdate>>();
         foreach (var (index, update) in updates.Index())
         {

@@ -21,7 +21,8 @@ public sealed record DataPartition(
             options = options with { SamplesPerDevice = null }; // The data determine each device's share.
         }
 
-        var reserved = (long)options.ValidationSets * options.ValidationSize;
+        var holdsOut = natural is null || options.UsesValidationSets;
+        var reserved = holdsOut ? (long)options.ValidationSets * options.ValidationSize : 0;
 
         // Without a given size, the devices share all remaining samples and need at least one each.
         var wanted = (long)options.Devices * (options.SamplesPerDevice ?? 1);
@@ -52,8 +53,9 @@ public sealed record DataPartition(
         // samples however many validation sets there are.
         var poolSize = indices.Length - (int)reserved;
         var validation = Enumerable.Range(0, options.ValidationSets)
-            .Select(set =>
-                indices.AsSpan(poolSize + set * options.ValidationSize, options.ValidationSize).ToImmutableArray());
+            .Select(set => holdsOut
+                ? indices.AsSpan(poolSize + set * options.ValidationSize, options.ValidationSize).ToImmutableArray()
+                : [.. indices.TakeLast(options.ValidationSize)]); // An attacker may still train a reference on them.
         var samplesToAssign = options.SamplesPerDevice is null ? poolSize : (int)wanted;
         var devices = law.Assign(indices.AsSpan(0, poolSize), samplesToAssign, options.Devices, data, stream);
 

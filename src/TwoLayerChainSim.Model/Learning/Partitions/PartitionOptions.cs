@@ -17,4 +17,9 @@ public sealed record PartitionOptions
 
     /// <summary>Samples in each validation set, drawn uniformly from the training set; default 0.</summary>
     public int ValidationSize { get; init; }
+
+    /// <summary>
+    /// False if no defence reads the validation sets. In a natural partition they then take no samples from devices.
+    /// </summary>
+    internal bool UsesValidationSets { get; init; } = true;
 }

@@ -66,6 +66,22 @@ public sealed record ProgramFacts(
     /// </summary>
     internal bool LoadsOwnData { get; init; }
 
+    /// <summary>True if the self-check got the same update after it had changed every label.</summary>
+    internal bool IgnoresLabels { get; init; }
+
+    /// <summary>True if attacks on labels can affect the program's training.</summary>
+    internal bool UsesLabels => !LoadsOwnData && !IgnoresLabels;
+
+    /// <summary>True if the self-check found that the first number of a score is not the share of right labels.</summary>
+    internal bool HasOtherScoreThanAccuracy { get; init; }
+
+    /// <summary>True if the self-check got two different updates for one request.</summary>
+    internal bool GaveDifferentUpdates { get; init; }
+
+    internal bool HasMeasuredOperations { get; init; }
+
+    internal TrainableParameters Trainable { get; init; } = TrainableParameters.All;
+
     /// <summary>
     /// The number of training examples that the program reported for one device, when it was tried out before the study
     /// on data that it loads itself; null if unknown.

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -22,6 +23,7 @@ internal sealed class AttackerIntelligence(
     /// <summary>The cell number under which the knowledge of all cells of the task is cached.</summary>
     private const int WholeTask = -1;
 
+    private readonly TrainableParameters _trainable = world.Options.Learning.Trainable;
     private readonly Dictionary<int, AttackerKnowledge> _knowledgeByCell = [];
     private readonly Dictionary<int, float[]?> _referenceByCell = [];
 
@@ -42,7 +44,8 @@ internal sealed class AttackerIntelligence(
         };
     }
 
-    private static KnownUpdate ToKnownUpdate(LocalUpdate update) => new(update.Device, update.Samples, update.Delta!);
+    private KnownUpdate ToKnownUpdate(LocalUpdate update) =>
+        new(update.Device, update.Samples, _trainable.Select(update.Delta!));
 
     private AttackerKnowledge GetKnowledge(int attacker)
     {
@@ -51,8 +54,8 @@ internal sealed class AttackerIntelligence(
         {
             var known = updates.Where(update => cell == WholeTask || world.CellOf(update.Device) == cell);
             var byRole = known.Select(ToKnownUpdate).ToLookup(update => isAttacker(update.Device));
-            knowledge =
-                new AttackerKnowledge(model.Parameters!, honest: [.. byRole[false]], accomplices: [.. byRole[true]]);
+            knowledge = new AttackerKnowledge(
+                _trainable.Select(model.Parameters!), honest: [.. byRole[false]], accomplices: [.. byRole[true]]);
             _knowledgeByCell.Add(cell, knowledge);
         }
 
@@ -63,7 +66,8 @@ internal sealed class AttackerIntelligence(
     {
         if (!_referenceByCell.TryGetValue(cell, out var reference))
         {
-            reference = (learning as RealLearning)?.TrainReference(cell, model, episode);
+            var whole = (learning as RealLearning)?.TrainReference(cell, model, episode);
+            reference = whole is null ? null : _trainable.Select(whole);
             _referenceByCell.Add(cell, reference);
         }
 

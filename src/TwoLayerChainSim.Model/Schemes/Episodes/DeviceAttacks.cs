@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -7,6 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>
 /// A malicious device "strikes" when it actually attacks; it may behave honestly until it has earned enough reputation.
 /// A lazy attacker does not train but copies the update of another device in its cell.
+/// Attacks see and change only the trainable parameters, which are those that the defences compare.
 /// </remarks>
 /// <param name="previous">The previous episode's updates by device, for the attack that resends them.</param>
 /// <param name="activity">The counter of the devices that attack in this run.</param>
@@ -14,6 +16,7 @@ internal sealed class DeviceAttacks(
     SimulatedWorld world, int episode, IReadOnlyDictionary<int, LocalUpdate> previous, ActivityCounter activity)
 {
     private readonly AttackOptions _options = world.Options.Attacks;
+    private readonly TrainableParameters _trainable = world.Options.Learning.Trainable;
     private readonly HashSet<int> _striking = [];
     private readonly Dictionary<int, SimDuration> _copyWaits = [];
 
@@ -90,7 +93,9 @@ internal sealed class DeviceAttacks(
             }
 
             // An update of a timing-only run has no content to replace.
-            return update.Delta is null ? update : LocalUpdate.Of(update.Device, update.Samples, falsified);
+            return update.Delta is null
+                ? update
+                : LocalUpdate.Of(update.Device, update.Samples, _trainable.Replace(update.Delta, falsified));
         }
     }
 
@@ -117,6 +122,8 @@ internal sealed class DeviceAttacks(
 
         var delta = update.Delta ?? [];
         var previousDelta = previous.GetValueOrDefault(update.Device)?.Delta ?? delta;
-        return new HonestUpdate(delta, previousDelta, overheard?.Delta, _options.UpdateStrength, stream);
+        var heard = overheard?.Delta is { } heardDelta ? _trainable.Select(heardDelta) : null;
+        return new HonestUpdate(
+            _trainable.Select(delta), _trainable.Select(previousDelta), heard, _options.UpdateStrength, stream);
     }
 }

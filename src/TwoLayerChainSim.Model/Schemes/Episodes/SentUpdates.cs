@@ -12,6 +12,7 @@ internal static class SentUpdates
         SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
     {
         var privacy = task.Privacy;
+        var trainable = world.Options.Learning.Trainable;
         var needsWatermark = check == QualityCheck.Watermark;
         return privacy.IsActive || needsWatermark ? [.. updates.Select(PrepareUpdate)] : updates;
 
@@ -32,7 +33,8 @@ internal static class SentUpdates
 
             if (needsWatermark)
             {
-                delta = Watermark.Mark(delta, update.Device, episode, world.Options.Aggregation.Quality.WatermarkSnrDb);
+                var snrDb = world.Options.Aggregation.Quality.WatermarkSnrDb;
+                delta = trainable.Replace(delta, Watermark.Mark(trainable.Select(delta), update.Device, episode, snrDb));
             }
 
             // An attack scales its change by the update's root mean square (RMS), which must exclude privacy noise. The

@@ -27,6 +27,27 @@ public class NaturalPartitionTests
     }
 
     [PythonTheory]
+    [InlineData("aggregation.check=none", 390, false)]
+    [InlineData("aggregation.check=cosine", 390, false)]
+    [InlineData("aggregation.check=roni", 390 - (6 * 30), true)]
+    [InlineData("scheme=two-layer", 390 - (6 * 30), true)]
+    public void Validation_sets_take_samples_only_for_a_defence_that_reads_them(string defence, int trained, bool warns)
+    {
+        using var study = new ToyStudy("""
+            writers = np.repeat(np.arange(6), 40 + 10 * np.arange(6))
+            data = (writers, np.arange(len(writers)) % 3, np.zeros(30), np.arange(30) % 3)
+            def train(net, x, y): net[1:] += 1 + np.random.random(99)
+            serve(np.zeros(100), train, lambda net, x, y: (net[0], 1.0), data=data, owners=writers,
+                  aggregate=lambda model, updates, samples: np.r_[samples.sum() / 1000, model[1:]])
+            """);
+
+        var result = study.Run(defence, "network.mec-nodes=6", "learning.validation-samples=30");
+
+        Assert.Equal(trained / 1000.0, study.Values("accuracy")[^1], 1e-6);
+        Assert.Equal(warns, result.Error.Contains("take 180 of the devices' 390 samples", StringComparison.Ordinal));
+    }
+
+    [PythonTheory]
     [InlineData("np.arange(200) % 3", "3 owners for 4 devices")]
     [InlineData("[1, 2]", "found 2 for 200 training samples")]
     [InlineData("None", "the data name no owners")]

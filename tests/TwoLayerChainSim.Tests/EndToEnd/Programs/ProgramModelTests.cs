@@ -154,7 +154,7 @@ public class ProgramModelTests
                 """,
                 Python.Find("torch"));
             var result = study.Run();
-            Assert.Equal(1, result.ExitCode);
+            Assert.NotEqual(0, result.ExitCode);
             return result.Error;
         }
 

@@ -11,6 +11,23 @@ public sealed class ProgramRuleTests : IDisposable
 
     private readonly CliRunner _files = new();
 
+    [PythonTheory]
+    [InlineData("vanilla-plain")]
+    [InlineData("two-layer")]
+    public void A_rule_gets_its_rows_in_device_order_with_their_numbers(string scheme)
+    {
+        using var study = new ToyStudy("""
+            def train(net, x, y): net[1] += task.device
+            def aggregate(model, updates, samples):
+                assert updates[:, 1].tolist() == task.devices.tolist() == list(range(8))
+                return [0.1 * task.episode, 0]
+            serve(np.zeros(2), train, lambda net, x, y: (net[0], 1.0), data=data, aggregate=aggregate)
+            """);
+
+        string[] settings = [$"scheme={scheme}", "network.devices-per-mec=2", "two-layer.quality-check=none"];
+        Assert.Equal(0.2, study.RunToAccuracy(settings), 1e-6);
+    }
+
     [PythonFact]
     public void A_weighted_mean_matches_the_built_in_mean_with_training_keys_attacks_and_checks()
     {

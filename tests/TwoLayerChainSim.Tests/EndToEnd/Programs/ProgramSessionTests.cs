@@ -153,12 +153,14 @@ public class ProgramSessionTests
     [PythonTheory]
     [InlineData("return 0.5, 20", true)]
     [InlineData("return task.labels.mean() / 10, 20", false)]
-    public void A_label_attack_that_cannot_reach_the_app_gives_a_warning(string fit, bool loadsOwnData)
+    public void A_label_attack_or_a_partition_that_cannot_reach_the_app_gives_a_warning(string fit, bool loadsOwnData)
     {
         using var folder = Create($"def fit(self, device, count): {fit}");
 
-        var output = folder.Run("run", settings: ["episodes=1", "attacks.malicious-fraction=0.5"]);
+        var output = folder.Run(
+            "run", settings: ["episodes=1", "attacks.malicious-fraction=0.5", "learning.partition=dirichlet"]);
 
+        Assert.Equal(loadsOwnData, output.Contains("partition (dirichlet) has no effect", StringComparison.Ordinal));
         Assert.Equal(
             loadsOwnData, output.Contains("loads its own data, so the label attack", StringComparison.Ordinal));
         Assert.Equal(!loadsOwnData, output.Contains("tamper with their labels", StringComparison.Ordinal));

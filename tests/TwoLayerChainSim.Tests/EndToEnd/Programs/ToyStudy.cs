@@ -38,6 +38,8 @@ internal sealed class ToyStudy : IDisposable
             """);
     }
 
+    public int Threads { get; set; } = 1;
+
     public string PathOf(string name) => Path.Combine(_folder.FullName, name);
 
     /// <summary>Runs the command <c>run</c> with <c>key=value</c> overrides.</summary>
@@ -46,8 +48,8 @@ internal sealed class ToyStudy : IDisposable
 
     public CliResult Execute(string command, params string[] options) => InProcessCli.RunReal(
         [
-            command, PathOf("toy.yaml"), "--output", PathOf("out"), "--force", "--progress", "off", "--threads", "1",
-            .. options,
+            command, PathOf("toy.yaml"), "--output", PathOf("out"), "--force", "--progress", "off",
+            "--threads", $"{Threads}", .. options,
         ]);
 
     /// <summary>Runs the study, requires success, and returns the last accuracy.</summary>
