@@ -23,8 +23,9 @@ internal static class SetupText
         var size = DescribeSize([.. points.Select(point => point.Run.Scenario)]);
         var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
         var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
-        string[] clauses = [activity, $"{environments} with {size}", .. DescribeAttackers(points)];
-        return $"Simulated: {string.Join("; ", clauses)}.";
+        var delays = SiteDistances.DescribeDelays(points.Select(point => point.Run.Scenario));
+        string?[] clauses = [activity, $"{environments} with {size}", delays, .. DescribeAttackers(points)];
+        return $"Simulated: {string.Join("; ", clauses.OfType<string>())}.";
     }
 
     /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>

@@ -100,8 +100,13 @@ internal static class OperatorSetup
 
         var file = Path.GetFileName(world.BackboneFile);
 
-        return BackboneFile.CountUnratedLinks(scenario) is { } unratedLinks
-            ? DescribeNetwork(scenario, file, unratedLinks)
+        if (BackboneFile.CountUnratedLinks(scenario) is { } unratedLinks)
+        {
+            return DescribeNetwork(scenario, file, unratedLinks);
+        }
+
+        return SiteDistances.DescribeDelays(scenario) is { } delays
+            ? $"links of {rate} between the sites of {file}, with {delays}"
             : $"{uniformLinks} between the sites of {file}";
     }
 

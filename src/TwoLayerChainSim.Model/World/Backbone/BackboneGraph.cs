@@ -60,6 +60,12 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
     /// <summary>Tells apart several links between the same two nodes: they are numbered 0, 1, 2, ...</summary>
     public int Parallel { get; init; }
 
+    /// <summary>The time that a message needs at least, whatever is drawn from the distribution. Default 0.</summary>
+    internal SimDuration MinimumDelay { get; init; }
+
+    /// <summary>Draws the propagation delay of one message.</summary>
+    internal SimDuration SampleDelay(RandomStream stream) => SimDuration.Max(Delay.Sample(stream), MinimumDelay);
+
     /// <summary>Returns the end of the link opposite to <paramref name="node"/>.</summary>
     public int OtherEnd(int node) => node == From ? To : From;
 }
@@ -123,7 +129,10 @@ public sealed class BackboneGraph
 
     /// <summary>Creates a graph with a link between every two sites. The sites come from a user's list.</summary>
     internal static BackboneGraph LinkSites(ImmutableArray<BackboneNode> sites, BackboneOptions options) =>
-        new(sites, LinkAllPairs(sites.Length, options)) { IsMeshOfSites = true };
+        new(sites, [.. LinkAllPairs(sites.Length, options).Select(link => LightInFibre.Limit(link, sites))])
+        {
+            IsMeshOfSites = true,
+        };
 
     /// <summary>
     /// Returns the node with this name, or else the only node with this label; null if there is none.
