@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>
 /// The CSV format of all result files: a header line, commas, LF, invariant culture, the same number of cells (fields)
-/// in every line, and an empty cell for a missing value.
+/// in every line, and an empty cell for a missing value. No text is written as a formula (<see cref="CsvFormulas"/>).
 /// </summary>
 internal static class Csv
 {
@@ -25,7 +25,7 @@ internal static class Csv
     public static int Write(Stream text, IReadOnlyList<Column> columns, IEnumerable<IEnumerable<ResultCell>> rows)
     {
         using var csv = CsvWriter.Create(text, WriteOptions, leaveOpen: true);
-        csv.WriteRecord([.. columns.Select(column => column.Name)]);
+        csv.WriteRecord([.. columns.Select(column => Format(column.Name))]);
         var count = 0;
         var record = new string[columns.Count];
         foreach (var cells in rows)
@@ -33,7 +33,7 @@ internal static class Csv
             var index = 0;
             foreach (var cell in cells)
             {
-                record[index++] = cell.ToString();
+                record[index++] = Format(cell);
             }
 
             csv.WriteRecord(record);
@@ -53,14 +53,14 @@ internal static class Csv
         Stream text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows, Action<int> written)
     {
         using var csv = CsvWriter.Create(text, WriteOptions, leaveOpen: true);
-        csv.WriteRecord([.. columns.Select(column => column.Name)]);
+        csv.WriteRecord([.. columns.Select(column => Format(column.Name))]);
         var count = 0;
         var record = new string[columns.Count];
         foreach (var row in rows)
         {
             for (var index = 0; index < record.Length; index++)
             {
-                record[index] = columns[index].Cell(row).ToString();
+                record[index] = Format(columns[index].Cell(row));
             }
 
             csv.WriteRecord(record);
@@ -83,7 +83,7 @@ internal static class Csv
     {
         using var csv = CsvReader.Create(text, ReadOptions);
         csv.ReadHeader();
-        string[] columns = [.. csv.Headers];
+        string[] columns = [.. csv.Headers.Select(CsvFormulas.Unescape)];
         if (columns.Length == 0 || columns.Distinct().Count() != columns.Length)
         {
             throw new FormatException($"the columns '{string.Join(',', columns)}' are not distinct names");
@@ -92,9 +92,11 @@ internal static class Csv
         yield return columns;
         while (ReadNext(csv))
         {
-            yield return csv.Current.ToArray();
+            yield return Array.ConvertAll(csv.Current.ToArray(), CsvFormulas.Unescape);
         }
     }
+
+    private static string Format(ResultCell cell) => cell.Text is { } text ? CsvFormulas.Escape(text) : cell.ToString();
 
     private static bool ReadNext(CsvReader csv)
     {

@@ -30,6 +30,30 @@ public class TableTests
         Assert.Equal(MetricsText(SampleExperiment.Table), MetricsText(reversed));
     }
 
+    [Theory]
+    [InlineData(" =1+1", true)]
+    [InlineData("\t+cmd|' /C calc'!A0", true)]
+    [InlineData("\r@SUM(A1)", true)]
+    [InlineData("\u00A0\u200B-2+3", true)]
+    [InlineData("=HYPERLINK(\"x\")", true)]
+    [InlineData("' =1+1", true)]
+    [InlineData("-3", false)]
+    [InlineData("-1E-05", false)]
+    [InlineData("-174 dBm", false)]
+    [InlineData("--set", false)]
+    [InlineData(" a=b", false)]
+    [InlineData("'quoted'", false)]
+    public void No_text_is_written_as_a_formula_and_each_reads_back_unchanged(string text, bool isEscaped)
+    {
+        var csv = new ResultTable("names", Title: "", [text, "number"], [[text, -2.5]]).ToCsv();
+
+        var rows = Csv.Read(new MemoryStream(Encoding.UTF8.GetBytes(csv)));
+
+        var firstCells = csv.TrimEnd().Split('\n').Select(line => line.TrimStart('"'));
+        Assert.All(firstCells, cell => Assert.Equal(isEscaped ? $"'{text[0]}" : text[..2], cell[..2]));
+        Assert.Equal([[text, "number"], [text, "-2.5"]], rows);
+    }
+
     [Fact]
     public void Numbers_sort_by_value_and_before_names()
     {
