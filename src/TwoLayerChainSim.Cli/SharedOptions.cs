@@ -18,7 +18,7 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "mnist, fashion-mnist (downloaded once) or a folder of IDX files, instead of generated digits",
+            "--data", "mnist, fashion-mnist (downloaded once) or IDX, .npz or CSV files, instead of generated digits",
             "name|dir");
 
     public static Option<string?> Scheme { get; } = WithCompletions(

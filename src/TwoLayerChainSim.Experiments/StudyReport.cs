@@ -19,6 +19,7 @@ internal sealed class StudyReport(
 
     private readonly IReadOnlyList<PlannedRun> _runs = prepared.Runs;
     private readonly ExperimentFacts _facts = StudyFacts.Collect(scenario, prepared.Runs, prepared.Data);
+    private readonly string[] _dataNotes = [.. prepared.Data.Select(data => data.Images.Note).Distinct()];
     private readonly ReplicationResult[] _ended = [.. folder.Results().Where(result => result.HasEnded)];
 
     private readonly string[] _loadWarnings =
@@ -106,6 +107,7 @@ internal sealed class StudyReport(
             .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints)),
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
+            .. StudyFinding.From("data", Importance.Setup, _dataNotes),
         ];
     }
 

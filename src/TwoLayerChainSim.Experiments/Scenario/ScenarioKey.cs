@@ -111,7 +111,7 @@ internal sealed record ScenarioKey
         KeyKind.Command => "a list [program, argument, ...], or []",
         KeyKind.Variants => "names with the keys that each changes, such as {No D2D: {d2d.enabled: false}}, or {}",
         KeyKind.FaultList => "a list of faults such as {kind: crash, count: 1}, or []",
-        _ => "none, or an existing folder",
+        _ => "none, or an existing folder or file",
     };
 
     /// <summary>Whether a value is a list in brackets.</summary>

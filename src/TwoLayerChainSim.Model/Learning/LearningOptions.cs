@@ -6,7 +6,7 @@ public enum ImageOrigin
     [Choice("Synthetic handwritten digits, generated from the seed", "[P] no download")]
     Generated,
 
-    [Choice("Files in learning.data-directory: IDX (MNIST, Fashion-MNIST, EMNIST digits) or CIFAR-10 binaries",
+    [Choice("Files in learning.data-directory: IDX (as of MNIST), Keras's .npz, Kaggle's CSV or CIFAR-10 binaries",
         "LeCun 1998; Krizhevsky 2009")]
     Idx,
 
@@ -64,7 +64,7 @@ public sealed record LearningOptions
     [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
     public ImageOrigin Data { get; init; } = ImageOrigin.Generated;
 
-    [Setting("Folder with the four IDX files, plain or .gz; --data DIR sets it", "LeCun 1998", Form = TextForm.Folder,
+    [Setting("Folder with the images, or their .npz or CSV file; --data sets it", "LeCun 1998", Form = TextForm.Folder,
         When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
 

@@ -267,7 +267,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return ParseFile(key, node, full, folder);
         }
 
-        return Directory.Exists(full) ? Quoted(full) : Reject(key, node, "no such folder");
+        // The data set in a folder may also be named by its file.
+        return Path.Exists(full) ? Quoted(full) : Reject(key, node, "no such folder");
     }
 
     /// <summary>

@@ -52,10 +52,8 @@ internal sealed record DataSource(string Name, DigitData Images)
         {
             var split = learning.Split == "none" ? null : learning.Split;
 
-            // The origin "idx" covers CIFAR's binary files as well as IDX files, the format of MNIST.
-            var images = CifarReader.FolderIn(directory) is { } cifarFolder
-                ? CifarReader.LoadDirectory(cifarFolder)
-                : IdxReader.LoadDirectory(directory, classCount: 10, split);
+            // The origin "idx" covers all formats of image files.
+            var images = ImageFiles.Load(directory, classCount: 10, split);
             var source = new DataSource(ChooseName(scenario, directory), images);
             _ = learning.CreateModel(source.Images.Train.FeatureCount); // Throws if the model does not fit the images.
             return source.VerifyHash(scenario, directory);
@@ -81,7 +79,7 @@ internal sealed record DataSource(string Name, DigitData Images)
             : scenario.With(new("learning.data-name", Name), new("learning.data-sha256", Sha256)).Scenario!;
 
     /// <summary>
-    /// Returns the name that the scenario gives the data set. If that is "none", derives a name from the folder.
+    /// Returns the name that the scenario gives the data set. If that is "none", derives a name from the path.
     /// </summary>
     private static string ChooseName(ResolvedScenario scenario, string directory)
     {
@@ -91,7 +89,9 @@ internal sealed record DataSource(string Name, DigitData Images)
             return given;
         }
 
-        var folder = Path.GetFileName(Path.TrimEndingDirectorySeparator(directory));
+        var folder = File.Exists(directory)
+            ? Path.GetFileName(directory).Split('.')[0]
+            : Path.GetFileName(Path.TrimEndingDirectorySeparator(directory));
 
         // torchvision keeps the files in a subfolder, such as MNIST/raw. If the parent folder is named after a known
         // data set, use that data set's name instead of "raw".

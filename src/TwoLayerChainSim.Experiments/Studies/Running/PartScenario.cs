@@ -80,7 +80,7 @@ internal static class PartScenario
         return ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind switch
         {
             KeyKind.File => File.Exists(option.Value),
-            KeyKind.Folder => Directory.Exists(option.Value),
+            KeyKind.Folder => Path.Exists(option.Value),
             KeyKind.Command => true,
             _ => false,
         };

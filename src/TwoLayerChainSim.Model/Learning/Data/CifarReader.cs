@@ -29,8 +29,7 @@ public static class CifarReader
     public static string? FolderIn(string directory)
     {
         const string PythonFolder = "cifar-10-batches-py";
-        string[] folders = [directory, Path.Combine(directory, "cifar-10-batches-bin")];
-        if (Array.Find(folders, IsIn) is { } folder)
+        if (FindBinaryFolder(directory) is { } folder)
         {
             return folder;
         }
@@ -45,6 +44,10 @@ public static class CifarReader
 
         return null;
     }
+
+    /// <summary>Returns the folder or subfolder with the binary files; null if there is none.</summary>
+    internal static string? FindBinaryFolder(string directory) =>
+        Array.Find([directory, Path.Combine(directory, "cifar-10-batches-bin")], IsIn);
 
     /// <summary>Loads the training and the test images of a directory.</summary>
     /// <exception cref="DataFormatException">A file is missing or cannot be used.</exception>

@@ -7,4 +7,7 @@ public sealed record DigitData(LabelledImages Train, LabelledImages Test)
 {
     /// <summary>The number of each training sample's owner, such as its writer; empty if the data name none.</summary>
     internal ImmutableArray<int> Owners { get; init; } = [];
+
+    /// <summary>A sentence for the answer about a choice that the reader had to make; empty if it made none.</summary>
+    internal string Note { get; init; } = "";
 }

@@ -15,17 +15,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </remarks>
 internal sealed class IdxFile
 {
-    /// <summary>Largest content that is accepted: 1 GiB, twenty times MNIST.</summary>
-    public const long MaximumContentBytes = 1L << 30;
-
-    /// <summary>Largest expansion of a gzip file whose content is larger than <see cref="SmallContent"/>.</summary>
-    private const int MaximumExpansion = 100;
-
-    /// <summary>
-    /// Size up to which any compression ratio is accepted, because sorted labels compress almost without limit.
-    /// </summary>
-    private const long SmallContent = 1L << 24;
-
     /// <summary>The code of the element type "unsigned byte" in the magic number.</summary>
     private const int UnsignedByte = 0x08;
 
@@ -53,7 +42,7 @@ internal sealed class IdxFile
     {
         using var stream = InputFile.Open(path); // A GZipStream if the file is compressed.
         var file = new IdxFile(path, ReadHeader(path, stream, dimensions));
-        var maximumContent = Math.Max(SmallContent, MaximumExpansion * new FileInfo(path).Length);
+        var maximumContent = ImageLimits.GetMaximumExpandedBytes(path);
         if (stream is GZipStream && file.ContentLength > maximumContent)
         {
             // A suspected gzip bomb. If the declared values are real, the user can unpack the file, because plain files
@@ -121,11 +110,11 @@ internal sealed class IdxFile
             var offset = 4 + 4 * i;
             var size = BinaryPrimitives.ReadUInt32BigEndian(header[offset..]);
             product *= size;
-            if (size == 0 || size > MaximumContentBytes || product > MaximumContentBytes)
+            if (size == 0 || size > ImageLimits.MaximumContentBytes || product > ImageLimits.MaximumContentBytes)
             {
                 throw CreateException(
                     path, $"offset {offset}, size of dimension {i + 1}: found {size}, expected at least 1 and at most "
-                        + $"{MaximumContentBytes} values in all");
+                        + $"{ImageLimits.MaximumContentBytes} values in all");
             }
 
             sizes[i] = (int)size;

@@ -12,7 +12,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </remarks>
 internal sealed partial class IdxFolder
 {
-    private const int MaximumDepth = 3;
     private readonly string _directory;
     private readonly Entry[] _files;
 
@@ -22,7 +21,7 @@ internal sealed partial class IdxFolder
     public IdxFolder(string directory, string? split)
     {
         _directory = directory;
-        Entry[] files = [.. ListCandidates(directory).Select(Entry.Parse).OfType<Entry>()];
+        Entry[] files = [.. ImageFiles.List(directory, "*ubyte*").Select(Entry.Parse).OfType<Entry>()];
         if (files.Length == 0)
         {
             _files = [];
@@ -48,6 +47,9 @@ internal sealed partial class IdxFolder
 
         _files = [.. files.Where(file => split is null || file.Split == split)];
     }
+
+    /// <summary>True if the directory has no IDX file.</summary>
+    public bool IsEmpty => _files.Length == 0;
 
     /// <summary>Returns the path of one of the data set's four files.</summary>
     /// <param name="set">"train", or "t10k" for the test set.</param>
@@ -96,25 +98,6 @@ internal sealed partial class IdxFolder
             ? "set learning.split to one of them, to digits or mnist for ten classes"
             : "set learning.split to one of them";
         return $"{available}; {advice}";
-    }
-
-    private static string[] ListCandidates(string directory)
-    {
-        var options = new EnumerationOptions
-        {
-            RecurseSubdirectories = true,
-            MaxRecursionDepth = MaximumDepth,
-            IgnoreInaccessible = true,
-        };
-        try
-        {
-            return [.. Directory.EnumerateFiles(directory, "*ubyte*", options).Order(StringComparer.Ordinal)];
-        }
-        catch (IOException)
-        {
-            // A subfolder vanished or cannot be listed, so search only the top folder.
-            return [.. Directory.EnumerateFiles(directory, "*ubyte*").Order(StringComparer.Ordinal)];
-        }
     }
 
     /// <summary>An IDX file with the parts of its name.</summary>

@@ -9,9 +9,6 @@ namespace TwoLayerChainSim.Model.Learning;
 /// </summary>
 public static class IdxReader
 {
-    /// <summary>Maximum pixels per image, 256 x 256, because the models have weights for each pixel.</summary>
-    private const int MaximumPixels = 1 << 16;
-
     /// <summary>Loads the training and the test images of a directory.</summary>
     /// <param name="classCount">Number of classes; labels must be below it. Default 10.</param>
     /// <exception cref="DataFormatException">The directory or a file in it cannot be used.</exception>
@@ -53,10 +50,11 @@ public static class IdxReader
         var imageFile = IdxFile.Open(folder.Find(set, "images", "idx3-ubyte"), dimensions: 3);
         var rows = imageFile.Sizes[1];
         var columns = imageFile.Sizes[2];
-        if ((long)rows * columns > MaximumPixels)
+        if ((long)rows * columns > ImageLimits.MaximumPixels)
         {
             throw imageFile.CreateError(
-                $"offset 8, size of an image: found {rows} x {columns}, expected at most {MaximumPixels} pixels");
+                $"offset 8, size of an image: found {rows} x {columns}, "
+                    + $"expected at most {ImageLimits.MaximumPixels} pixels");
         }
 
         var labelFile = IdxFile.Open(folder.Find(set, "labels", "idx1-ubyte"), dimensions: 1);
