@@ -3,6 +3,7 @@ using System.Text.Json;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -54,6 +55,42 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(
             "^Sparse is the fastest from 1 to 8 sites, because it saves [0-9.]+ s in the stage 'Exchange of updates'",
             answer.GetProperty("verdict").GetString());
+    }
+
+    [Fact]
+    public void Mixing_sends_every_update_so_the_rival_of_certified_means_may_be_two_layer()
+    {
+        var (answer, _) = Compare(
+            "--variant", "Means: scheme=two-layer",
+            "--variant", "Mixed: scheme=two-layer, aggregation.mixing=nearest-neighbours");
+
+        Assert.Matches(
+            "^Means is the fastest [^,]+, because each cell sends one certified mean",
+            answer.GetProperty("verdict").GetString());
+    }
+
+    [Theory]
+    [InlineData(0, ", without malfunctions.")]
+    [InlineData(1, ".")]
+    public void The_timing_is_without_malfunctions_unless_a_variant_sets_them(int nodes, string end)
+    {
+        var (answer, _) = Compare(
+            "--variant", "FLchain: scheme=flchain",
+            "--variant", $"Other: scheme=two-layer, attacks.malfunctioning-mec-nodes={nodes}");
+
+        Assert.Contains($"after a warm-up of 1{end}", answer.GetProperty("setup").ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(6, 3)]
+    [InlineData(125, 1)]
+    public void Only_a_large_city_is_bisected_with_one_replication(int devicesPerSite, int replications)
+    {
+        var size = new ScenarioOverride("compare.city-devices", $"{devicesPerSite}");
+
+        var question = RankingQuestion.Create(ScenarioReader.ReadText(Town, "town.yaml", [size]).Scenario!)[0];
+
+        Assert.Equal(replications, question.BisectionReplications);
     }
 
     [Theory]

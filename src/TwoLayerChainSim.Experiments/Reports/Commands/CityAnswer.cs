@@ -171,8 +171,8 @@ internal sealed class CityAnswer
     {
         var settings = _designs[id].Scenario.Settings;
         return (settings.Scheme == TwoLayerScheme.Entry.Name || settings.Scheme == TwoLayerScheme.Capped.Name)
-            && settings.Schemes.TwoLayer is { CrossChain: CrossChain.Aggregate, CertificateCheck: true }
-            && settings.World.Aggregation.Rule == UpdateProcessing.AveragingRule;
+            && settings.Schemes.TwoLayer.CertificateCheck
+            && settings.Schemes.TwoLayer.SendsMeans(settings.World);
     }
 
     /// <summary>Returns the devices' energy per trained update, because designs train different numbers.</summary>

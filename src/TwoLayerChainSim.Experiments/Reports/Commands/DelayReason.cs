@@ -42,7 +42,7 @@ internal static class DelayReason
             return reason;
         }
 
-        var condition = char.ToUpperInvariant(remedy.Condition[0]) + remedy.Condition[1..];
+        var condition = Phrases.Capitalise(remedy.Condition);
         return $"{reason}. {condition}, it would take {Format(total - remedy.Time)}";
     }
 

@@ -20,7 +20,7 @@ internal sealed class FigureRanking
             .OrderBy(design => Array.FindIndex(_curves, curve => curve.Scheme == design.Id));
         Ranking = new Ranking(designs, MetricRanking.GetScale(figure.Rows.Metric));
         var panel = figure.IsAlone(figures) ? string.Empty : figure.Rows.Panel;
-        Prefix = panel.Length > 0 ? $"{char.ToUpperInvariant(panel[0])}{panel[1..]}: " : string.Empty;
+        Prefix = panel.Length > 0 ? $"{Phrases.Capitalise(panel)}: " : string.Empty;
     }
 
     public Ranking Ranking { get; }
@@ -40,7 +40,7 @@ internal sealed class FigureRanking
         {
             [[var only]] => $"{_figure.Y.Title} {Place}: {EstimateText.WithUnit(only.Mean, _figure.Y.Unit)}.",
             [var all] => $"No clear winner in {_figure.Y.Column} {Place}: {string.Join(", ", all.Select(Format))}.",
-            var tiers => $"{char.ToUpperInvariant(best[0])}{best[1..]} {Place}: "
+            var tiers => $"{Phrases.Capitalise(best)} {Place}: "
                 + $"{string.Join(", then ", tiers.Select(tier => string.Join(" and ", tier.Select(Format))))}.",
         };
     }

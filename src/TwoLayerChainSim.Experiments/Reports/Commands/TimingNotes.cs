@@ -30,7 +30,7 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
             select design.Id).ToHashSet();
         var omitted = Comparison.ListTooCostly(scenario).DistinctBy(run => (run.Purpose, run.Key.Scheme))
             .ToLookup(run => run.Purpose == RunPurpose.City && farBehind.Contains(run.Key.Scheme));
-        string[] setup = [DescribeEpisodes(verdictRuns.First()), .. DescribeTooCostly(omitted[true])];
+        string[] setup = [DescribeEpisodes(verdictRuns), .. DescribeTooCostly(omitted[true])];
         return
         [
             .. StudyFinding.From("too-costly", Importance.Caveat, DescribeTooCostly(omitted[false])),
@@ -39,12 +39,17 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
         ];
     }
 
-    private static string DescribeEpisodes(PlannedRun run)
+    private static string DescribeEpisodes(IReadOnlyCollection<PlannedRun> runs)
     {
+        // The comparison switches malfunctions off, but a variant may set them again.
+        var hasMalfunctions = runs.Select(run => new ObservedPoint(Label: "", run, Counts: []))
+            .Any(point => point.HasMalfunction && !point.Scheme.IgnoresAttacks);
+        var run = runs.First();
         var episodes = Phrases.Count([run.Scenario.Settings.Episodes - run.WarmUpEpisodes], "episode");
         return run.WarmUpEpisodes == 0
             ? string.Empty
-            : $"Timed: {episodes} after a warm-up of {run.WarmUpEpisodes}, without malfunctions.";
+            : $"Timed: {episodes} after a warm-up of {run.WarmUpEpisodes}"
+                + (hasMalfunctions ? "." : ", without malfunctions.");
     }
 
     private IEnumerable<string> DescribeTooCostly(IEnumerable<PlannedRun> runs) =>

@@ -45,8 +45,7 @@ internal static class Swept
     }
 
     /// <summary>Returns a metric's name with a capital letter and spaces.</summary>
-    public static string Title(Metric metric) =>
-        char.ToUpperInvariant(metric.Name[0]) + metric.Name[1..].Replace('_', ' ');
+    public static string Title(Metric metric) => Phrases.Capitalise(metric.Name.Replace('_', ' '));
 
     /// <summary>
     /// Formats a value with its unit. Rates, frequencies and sizes get a prefix, as in <c>20 Mbit/s</c>.

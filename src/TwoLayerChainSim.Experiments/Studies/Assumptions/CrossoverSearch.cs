@@ -48,8 +48,7 @@ internal static class CrossoverSearch
         var ahead = new LeadAtValue(assumption.GetNumber(question.Baseline), baseline.ComputeLead(winner));
         var behind = GetLead(reversal.Alternative, reversal.Ranking);
 
-        // A large city averages over so many devices that one run locates the crossover.
-        var replications = question.IsAboutCity ? 1 : question.Replications;
+        var replications = question.BisectionReplications;
         for (var step = 0; step < Bisections; step++)
         {
             if (isWhole && Math.Abs(ahead.Number - behind.Number) <= 1)

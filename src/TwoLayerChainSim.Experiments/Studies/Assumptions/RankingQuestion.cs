@@ -15,6 +15,9 @@ internal sealed partial class RankingQuestion(
     /// <summary>The episodes of a large city vary little, and cost much.</summary>
     private const int MinCityReplications = 3;
 
+    /// <summary>A city of this size averages over so many devices that one run locates a crossover.</summary>
+    private const int LargeCityDevices = 1000;
+
     private const int MinAccuracyReplications = 4;
 
     /// <summary>Training is costly, so accuracy is compared early in the training.</summary>
@@ -40,6 +43,10 @@ internal sealed partial class RankingQuestion(
     public bool IsDelay => Subject == Affects.Delay;
 
     public bool IsAboutCity => IsDelay && CityStudy.IsPlanned(Baseline);
+
+    /// <summary>The replications of each step that locates a crossover.</summary>
+    public int BisectionReplications =>
+        IsAboutCity && Baseline.Settings.World.DeviceCount >= LargeCityDevices ? 1 : Replications;
 
     public Metric Metric => IsDelay ? Metrics.Delay : Metrics.Accuracy;
 

@@ -30,9 +30,11 @@ internal static class BroadcastWork
             return 0;
         }
 
-        var sendsMeans = isFlChain && (world.Aggregation.AtEdge || scheme.Name == FlChainScheme.EdgeAveraging.Name);
+        // A cell sends one message: its mean, or its part of an asynchronous block once that block is closed.
+        var sendsOnce = scheme.Name == FlChainScheme.EdgeAveraging.Name
+            || (isFlChain && (world.Aggregation.AtEdge || plan.Schemes.FlChain.Mode == FlChainMode.Asynchronous));
         var receivers = (isFlChain ? world.MecNodes : world.CellsPerTask) - 1;
-        return EventsPerMessage * plan.Cells * receivers * (sendsMeans ? 1 : EstimateBatches(plan, receivers));
+        return EventsPerMessage * plan.Cells * receivers * (sendsOnce ? 1 : EstimateBatches(plan, receivers));
     }
 
     /// <summary>Estimates a cell's batches. Updates that arrive during a transfer leave together after it.</summary>

@@ -45,13 +45,15 @@ public class WorkEstimateTests
     [Theory]
     [InlineData("flchain")]
     [InlineData("flchain-edge")]
+    [InlineData("flchain", "flchain.mode=asynchronous")]
+    [InlineData("flchain", "flchain.mode=asynchronous", "aggregation.at-edge=true")]
     [InlineData("blockfl-pow")]
-    public void The_messages_of_an_early_broadcast_are_estimated(string scheme)
+    public void The_messages_of_an_early_broadcast_are_estimated(string scheme, params string[] changes)
     {
         string[] settings =
         [
             "environment=metro-5g", "network.mec-nodes=30", "network.devices-per-mec=20", "episodes=1",
-            "learning.parameters=1663370", "learning.operations=150000000", $"scheme={scheme}",
+            "learning.parameters=1663370", "learning.operations=150000000", $"scheme={scheme}", .. changes,
         ];
 
         var estimate = WorkEstimate.EstimateRun(SchemeRuns.Scenario(settings));
