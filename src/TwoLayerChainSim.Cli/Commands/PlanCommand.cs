@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
@@ -236,7 +237,9 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
 
         CheckOptions(scenario, parsed);
         ScenarioSource.PrintDiagnostics([.. FaultWarnings.Collect(scenario, [scenario.Settings.Scheme])]);
-        ScenarioSource.PrintCorrections(scenario, PlanStudy.ListCandidates(scenario));
+        ResolvedScenario[] candidates = [.. PlanStudy.ListCandidates(scenario)];
+        ScenarioSource.PrintDiagnostics([.. UpdateCountWarnings.Collect(candidates.Where(point => point.Trains))]);
+        ScenarioSource.PrintCorrections(scenario, candidates);
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new PlanExperiment(scenario, TimeProvider.System).Estimate(stop.Token);

@@ -59,6 +59,10 @@ public sealed record SchemeEntry(
     /// <summary>Returns whom the scheme must trust; null if that is unknown, as for a user's scheme.</summary>
     internal Func<WorldOptions, SchemeOptions, Trust?> Trust { get; init; } = (_, _) => null;
 
+    /// <summary>Predicts the updates of an episode. By default each cell collects those of its devices.</summary>
+    internal Func<WorldOptions, SchemeOptions, UpdateCounts> CountUpdates { get; init; } =
+        (world, _) => UpdateCounts.CollectByCell(world);
+
     /// <summary>The scheme's own metrics; null if it has only the common ones.</summary>
     public SchemeMetrics? Metrics { get; init; }
 }

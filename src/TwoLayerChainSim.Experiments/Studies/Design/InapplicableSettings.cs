@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -8,7 +9,7 @@ internal static class InapplicableSettings
 {
     /// <summary>
     /// Returns the scenario's diagnostics that concern these runs, and warnings about corrections of the model,
-    /// faults and ineffective keys.
+    /// faults, too few updates and ineffective keys.
     /// </summary>
     public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
         ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
@@ -28,6 +29,7 @@ internal static class InapplicableSettings
             .. read.Diagnostics.Where(IsRelevant),
             .. ModelRevision.WarnOfCorrections(read.Scenario!, points),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
+            .. UpdateCountWarnings.Collect(runs.Where(run => run.Trains).Select(run => run.Scenario).Distinct()),
             .. WarnOfIneffectiveKeys(read.Scenario!, points),
             .. WarnOfReplacedPartition(read.Scenario!, points),
         ];

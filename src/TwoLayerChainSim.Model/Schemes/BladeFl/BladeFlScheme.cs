@@ -20,6 +20,7 @@ public sealed class BladeFlScheme : IScheme
     {
         Style = new(Label: "BLADE-FL", PlotStyle.Vermillion, Dash: "8 2 1.5 2", Marker.Diamond, IsOpen: true),
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
+        CountUpdates = (world, schemes) => UpdateCounts.CollectByTask(world, schemes.BladeFl.Clients),
         Metrics = BladeFlReport.Rows,
         Trust = (_, _) => Trust.MiningMajority,
     };

@@ -32,8 +32,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel
 
         Transfer = options.Transfer;
 
-        var sampledDevices = world.Options.Collection.Sample * world.DevicesOf(task).Length;
-        var updatesPerBlock = Math.Max(1, Rounding.Up(options.BlockShare * sampledDevices));
+        var updatesPerBlock = options.CountUpdatesPerBlock(world.Options, world.DevicesOf(task).Length);
         _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
     }
 

@@ -47,11 +47,26 @@ internal sealed class GlobalShards
         return [new ShardPart(CreateChain(task.Index, members), task.Cells)];
     }
 
+    /// <summary>Returns the smallest number of cells that a task has in one of its shards.</summary>
+    public static int CountFewestCells(WorldOptions world)
+    {
+        if (world.Load.Tasks == 0 || world.Gmuc.Chains != ChainMembers.Area)
+        {
+            return world.CellsPerTask;
+        }
+
+        return FederatedTask.CellsOfTasks(world)
+            .SelectMany(cells => cells.CountBy(cell => GetArea(cell, world.Shards, world.MecNodes)))
+            .Min(area => area.Value);
+    }
+
     private ModelChain CreateChain(int shard, ImmutableArray<int> members) =>
         new(_world, members, _options.Consensus, $"gmuc-shard-{shard}");
+
+    private int GetArea(int mecNode) => GetArea(mecNode, _options.Shards, _world.Options.MecNodes);
 
     /// <summary>
     /// Returns a MEC node's area, from 0; there is one area per shard, and their sizes are nearly equal.
     /// </summary>
-    private int GetArea(int mecNode) => (int)((long)mecNode * _options.Shards / _world.Options.MecNodes);
+    private static int GetArea(int mecNode, int shards, int mecNodes) => (int)((long)mecNode * shards / mecNodes);
 }

@@ -17,6 +17,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     {
         Style = new("Vanilla (ideal)", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
         IgnoresAttacks = true,
+        CountUpdates = (world, _) => CountUpdates(world),
         Trust = (world, _) => GetTrust(world),
     };
 
@@ -26,6 +27,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Create)
     {
         Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
+        CountUpdates = (world, _) => CountUpdates(world),
         Trust = (world, _) => GetTrust(world),
     };
 
@@ -97,6 +99,9 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(previousModel, Model));
         }
     }
+
+    private static UpdateCounts CountUpdates(WorldOptions world) =>
+        world.Aggregation.AtEdge ? UpdateCounts.AverageByCell(world) : UpdateCounts.CollectByTask(world);
 
     private static Trust GetTrust(WorldOptions world) => world.Aggregation.AtEdge ? Trust.EveryMecNode : Trust.Server;
 
