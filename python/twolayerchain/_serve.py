@@ -27,6 +27,9 @@ READS_MALICIOUS_FLAG = 8
 _HAS_OWNERS = 16
 HAS_STATISTICS = 1024
 
+# Rounding can change the class of a few samples.
+_ACCURACY_TOLERANCE = 0.05
+
 _METRIC_NAME = re.compile("[a-z0-9_]{1,40}")
 
 # The default of an argument for which None is a value: a study that only times the training never calls `score`.
@@ -273,10 +276,11 @@ class _Server:
         before = self._call_score(scoring, parameters=None, net=returned)
         after = self._call_score(scoring, transmitted)
         if _differ(before, after) and not _differ(after, self._call_score(scoring, transmitted)):
+            index = 0 if abs(before[0] - after[0]) > _ACCURACY_TOLERANCE else 1
             self._model.warnings[
-                f"train changes state that is not transmitted{f' ({suspects})' if suspects else ''}, so the global "
-                f"model does not learn it: accuracy {before[0]:.2f} and loss {before[1]:.3g} become {after[0]:.2f} and "
-                f"{after[1]:.3g}; only arrays of floats are transmitted, so trees cannot be averaged"
+                f"train changes state that is not transmitted{f' ({suspects})' if suspects else ''}, so a trained "
+                f"model's {('accuracy', 'loss')[index]} of {before[index]:.2g} becomes {after[index]:.2g}; "
+                "keep all that is learned in arrays of floats, which rules out trees"
             ] = None
 
     def _answer_frozen_checksum(self, body: bytearray) -> None:
@@ -289,7 +293,7 @@ def _count_samples(training: bytearray) -> int:
 
 def _differ(first: tuple[float, float, Any], second: tuple[float, float, Any]) -> bool:
     """Returns whether two scores differ by more than the rounding to 32-bit floats can explain."""
-    return abs(first[0] - second[0]) > 0.05 or abs(first[1] - second[1]) > 1e-3 + 0.02 * abs(first[1])
+    return abs(first[0] - second[0]) > _ACCURACY_TOLERANCE or abs(first[1] - second[1]) > 1e-3 + 0.02 * abs(first[1])
 
 
 def encode_places(places: list[slice]) -> bytes:

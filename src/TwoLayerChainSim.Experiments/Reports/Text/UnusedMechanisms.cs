@@ -42,8 +42,9 @@ internal static class UnusedMechanisms
 
         if (point.HasLabelAttack && point.Counts.All(run => run.LabelTamperers == 0))
         {
+            var program = point.Settings.World.Learning.ProgramFacts;
             var cause = point.ProgramLoadsOwnData ? "the program loads its own data"
-                : point.Settings.World.Learning.ProgramFacts is { IgnoresLabels: true } ? "train ignores its labels"
+                : program is { IgnoresLabels: true } ? "the program's updates do not depend on the labels"
                 : FindWhyNoDeviceAttacked(point) ?? "it changed no label that was trained on";
             yield return new Inactive($"label attack ({attacks.LabelAttack})", cause);
         }

@@ -17,11 +17,12 @@ internal sealed class ErrorOutputTail
         }
     }
 
-    /// <summary>Keeps a line unless it is blank, and drops the oldest one beyond the limit.</summary>
+    /// <summary>Keeps a line, and drops the oldest one beyond the limit.</summary>
+    /// <remarks>Blank lines are skipped, and so are those with which Python underlines the line above.</remarks>
     public void Add(string line)
     {
         var text = line.Trim();
-        if (text.Length == 0)
+        if (text.Trim('^', '~').Length == 0)
         {
             return;
         }

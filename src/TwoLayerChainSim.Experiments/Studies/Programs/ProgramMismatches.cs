@@ -20,7 +20,7 @@ internal static class ProgramMismatches
 
         var (cause, advice) = facts.LoadsOwnData
             ? ("loads its own data", "task.samples and task.labels")
-            : ("ignores the labels that train is given", "those labels");
+            : ("gives the same update whatever labels train gets", "those labels");
         return $"'{facts.Command}' {cause}, so the label attack ({attacks.LabelAttack}) does not reach it; "
             + $"use attacks.update-attack, or train on {advice}";
     }

@@ -24,7 +24,7 @@ public class ProgramFitnessTests
         var result = study.Run($"attacks.malicious-fraction={attackers}");
 
         Assert.True(result.ExitCode == 0, result.Error);
-        Assert.Equal(warns, result.Error.Contains("ignores the labels that train is given", StringComparison.Ordinal));
+        Assert.Equal(warns, result.Error.Contains("whatever labels train gets", StringComparison.Ordinal));
         Assert.Equal(warns, result.Out.Contains("! The label attack (flip) never acted", StringComparison.Ordinal));
     }
 
@@ -65,7 +65,7 @@ public class ProgramFitnessTests
 
         var result = study.Run();
 
-        Assert.Matches("warning: .*state that is not transmitted.*accuracy 0.90 .* become 0.40", result.Error);
+        Assert.Matches("warning: .*state that is not transmitted.*accuracy of 0.9 becomes 0.4", result.Error);
         Assert.Contains("! '", result.Out, StringComparison.Ordinal);
     }
 
