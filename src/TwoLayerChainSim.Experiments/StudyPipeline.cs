@@ -32,6 +32,11 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
         };
         var runner = new StudyRunner(settings, programs, progress, cancellation);
         var prepared = experiment.Prepare(runner);
+        foreach (var warning in prepared.ListFileWarnings())
+        {
+            progress.Report(preparing with { Notice = warning.Text });
+        }
+
         var recorded = StudyFacts.RecordInputs(runner.Introduce(experiment.Scenario), prepared.Runs, prepared.Data);
         using var folder = runner.Folder = OpenFolder(experiment, recorded, prepared, runner, settings.Location);
         if (folder.Finished is { } manifest)

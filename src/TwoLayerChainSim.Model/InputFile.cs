@@ -57,7 +57,10 @@ internal static class InputFile
     /// UTF-8 is read as Latin-1, which is close to the Western code page of Windows.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read, is too large, or is no text.</exception>
-    public static string ReadText(string path) => Read(path, MaximumTextBytes, content =>
+    public static string ReadText(string path) => ReadText(path, MaximumTextBytes);
+
+    /// <inheritdoc cref="ReadText(string)"/>
+    public static string ReadText(string path, long maximumBytes) => Read(path, maximumBytes, content =>
     {
         using var copy = new MemoryStream();
         content.CopyTo(copy);

@@ -49,8 +49,9 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
 
         if (parsed.GetValue(SharedOptions.DryRun))
         {
-            // Prepare the runs only to detect invalid input, which throws. The result is not needed.
-            Preparation.Create(experiment.Scenario, experiment.Runs);
+            // Preparing the runs detects invalid input, which throws.
+            var prepared = Preparation.Create(experiment.Scenario, experiment.Runs);
+            ScenarioSource.PrintDiagnostics(prepared.ListFileWarnings());
             var plan = experiment.DryRunTable;
             var format = parsed.GetValue(SharedOptions.Format)!;
             terminal.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);

@@ -240,6 +240,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new PlanExperiment(scenario, TimeProvider.System).Estimate(stop.Token);
+            ScenarioSource.PrintDiagnostics([.. BackboneFile.Warnings(scenario)]);
             terminal.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
             {
                 Array.ForEach([.. sentences], terminal.WriteSentence);

@@ -76,5 +76,5 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             new("allowed", item => item.Allowed),
             new("suggestion", item => item.Suggestion),
         ],
-        result.Diagnostics);
+        result.Diagnostics.Where(item => !item.IsNote));
 }

@@ -69,6 +69,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
         var explainers = Array.ConvertAll(subjects, subject => Explainer.Create(subject.Scenario));
+        ScenarioSource.PrintDiagnostics([.. explainers.SelectMany(explainer => explainer.FileWarnings).Distinct()]);
         var explanations = new List<Explanation>();
         foreach (var (subject, explainer) in subjects.Zip(explainers))
         {

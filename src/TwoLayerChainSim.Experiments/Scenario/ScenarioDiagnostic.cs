@@ -37,6 +37,15 @@ public sealed record ScenarioDiagnostic(
     /// <summary>True if a command that injects no consensus faults may omit this warning.</summary>
     internal bool IsOnlyForFaults { get; init; }
 
+    /// <summary>True for a warning that only informs, and is printed as a note.</summary>
+    internal bool IsNote { get; init; }
+
+    /// <summary>The diagnostic in one line, without its origin.</summary>
+    internal string Text =>
+        (IsNote ? "note: " : Severity == Severity.Warning ? "warning: " : "")
+        + (Key.Length == 0 ? "" : $"{Key}: ")
+        + Message;
+
     /// <summary>Problem, allowed values and suggestion in one line.</summary>
     public string Message =>
         Problem
@@ -44,8 +53,7 @@ public sealed record ScenarioDiagnostic(
         + (Suggestion is null ? "" : $"; did you mean '{Suggestion}'?");
 
     /// <inheritdoc/>
-    public override string ToString() =>
-        $"{Origin}: {(Severity == Severity.Warning ? "warning: " : "")}{(Key.Length == 0 ? "" : Key + ": ")}{Message}";
+    public override string ToString() => $"{Origin}: {Text}";
 }
 
 /// <summary>A collector of diagnostics, up to a limit, that sorts them by source location.</summary>

@@ -47,7 +47,6 @@ internal sealed partial class MeasuredFile
     /// <summary>The words that R, pandas and spreadsheets write for a missing value.</summary>
     private static readonly string[] MissingValues = ["NA", "N/A", "#N/A", "<NA>", "NaN", "nan"];
 
-    private readonly List<ScenarioDiagnostic> _warnings = [];
     private readonly string[] _columns;
 
     /// <summary>The number parser, which infers from the whole file whether decimals have a point or a comma.</summary>
@@ -74,7 +73,19 @@ internal sealed partial class MeasuredFile
                 $"1 to {MaxRows} rows");
         }
 
-        _numbers = new([.. body.SelectMany(line => line.Cells)], separator);
+        _numbers = new CellNumbers(separator);
+        foreach (var (column, cell) in body.SelectMany(line => line.Cells.Index()))
+        {
+            if (IsNumberColumn(_columns.ElementAtOrDefault(column) ?? ""))
+            {
+                _numbers.Observe(CellNumbers.SplitUnit(cell).Number, column);
+            }
+        }
+
+        var ignored = IgnoredField.ListColumns(
+            _columns, column => MeasuredColumns.IsKnown(_columns[column]), body.Select(line => line.Cells));
+        var message = ReadDiagnostics.DescribeIgnored(ignored, hints: [], "only scenario keys change the setup");
+        Warnings = message is null ? [] : [message with { Origin = new ValueOrigin($"{Path}:{lines[header].Number}") }];
         var rows = body.ConvertAll(line => ReadRow(line.Number, line.Cells));
         var marksFittedRows = rows.Exists(row => row.IsFitted);
         HasMarks = marksFittedRows;
@@ -94,8 +105,8 @@ internal sealed partial class MeasuredFile
     /// <summary>The scenario keys among the columns.</summary>
     public IEnumerable<string> Keys => _columns.Where(ScenarioKeys.IsKey);
 
-    /// <summary>One warning for each column that was ignored.</summary>
-    public IReadOnlyList<ScenarioDiagnostic> Warnings => _warnings;
+    /// <summary>The message about the ignored columns, if there are any.</summary>
+    public IReadOnlyList<ScenarioDiagnostic> Warnings { get; }
 
     /// <summary>Creates the exception for a problem in a line of the file.</summary>
     /// <param name="column">The name of the column; empty if the problem is not in one column.</param>
@@ -151,7 +162,7 @@ internal sealed partial class MeasuredFile
         {
             if (!MeasuredColumns.IsKnown(name))
             {
-                IgnoreOrRejectColumn(line, name);
+                RejectMisspeltColumn(line, name);
                 continue;
             }
 
@@ -172,8 +183,8 @@ internal sealed partial class MeasuredFile
         }
     }
 
-    /// <summary>Warns that an unknown column is ignored, or throws if it looks like a misspelt known one.</summary>
-    private void IgnoreOrRejectColumn(int line, string name)
+    /// <summary>Throws if an unknown column looks like a misspelt known one.</summary>
+    private void RejectMisspeltColumn(int line, string name)
     {
         const string Allowed = "metric, value, unit, fit, note and scenario keys";
         var shownName = TextNode.Printable(name);
@@ -182,10 +193,6 @@ internal sealed partial class MeasuredFile
         {
             throw Error(line, shownName, "unknown column", Allowed, intended);
         }
-
-        _warnings.Add(new ScenarioDiagnostic(
-            Severity.Warning, new ValueOrigin($"{Path}:{line}"), shownName,
-            "this column is ignored, because it is not a scenario key"));
     }
 
     private MeasuredRow ReadRow(int line, string[] cells)
@@ -216,35 +223,51 @@ internal sealed partial class MeasuredFile
             line, metric, unit.ToSi(NumberText.FormatShortest(value), timeUnitSeconds: 0), unit, isFitted,
             [
                 .. Keys.Where(key => Cell(key).Length > 0)
-                    .Select(key => new ScenarioOverride(key, ToScenarioText(key, Cell(key)), $"{Path}:{line}")),
+                    .Select(key => new ScenarioOverride(key, ToScenarioText(line, key, Cell(key)), $"{Path}:{line}")),
             ]);
     }
 
     private double ReadValue(int line, string text)
     {
-        // In a number such as 1,234 it may be unclear whether the comma separates decimals or thousands.
-        if (!_numbers.IsAmbiguous(text) && _numbers.Read(text) is double value)
+        RequireOneReading(line, "value", text);
+        return _numbers.Read(text) is >= MinValue and <= MaxValue and var value
+            ? value
+            : throw Error(line, "value", DescribeCell(text), "a number above 0, without unit");
+    }
+
+    private void RequireOneReading(int line, string column, string number)
+    {
+        if (_numbers.IsAmbiguous(number))
         {
-            var isPlausible = value >= MinValue && value <= MaxValue;
-            if (isPlausible && !EndsWithUnit(text))
-            {
-                return value;
-            }
+            throw Error(line, column, $"{DescribeCell(number)}, and {CellNumbers.DescribeAmbiguity(number)}");
         }
-
-        throw Error(line, "value", DescribeCell(text), "a number above 0, without unit or thousands separators");
-
-        static bool EndsWithUnit(string number) => char.IsLetter(number[^1]);
     }
 
     /// <summary>Rewrites a key's cell from the number format of a spreadsheet or pandas to that of scenarios.</summary>
-    private static string ToScenarioText(string key, string cell) => ScenarioKeys.Get(key).Kind switch
+    private string ToScenarioText(int line, string key, string cell) => ScenarioKeys.Get(key).Kind switch
     {
-        KeyKind.Whole or KeyKind.WholeOrWord or KeyKind.Text => RemoveZeroFraction(cell),
+        KeyKind.Whole or KeyKind.WholeOrWord => RemoveZeroFraction(ToPlainNumber(line, key, cell)),
+        KeyKind.Number or KeyKind.Quantity => ToPlainNumber(line, key, cell),
+        KeyKind.Text => RemoveZeroFraction(cell),
         KeyKind.Boolean => RemoveZeroFraction(cell) switch { "1" => "true", "0" => "false", _ => cell },
-        KeyKind.Number or KeyKind.Quantity => DecimalComma().Replace(cell, "."),
         _ => cell,
     };
+
+    /// <summary>Rewrites the number with which a cell begins, and keeps its unit.</summary>
+    private string ToPlainNumber(int line, string key, string cell)
+    {
+        var number = CellNumbers.SplitUnit(cell).Number;
+        RequireOneReading(line, key, number);
+
+        // Settings are often typed by hand, so the separator between the cells is too weak a sign of a decimal comma.
+        var isOpen = CellNumbers.HasTwoReadings(number) && !_numbers.ShowsDecimalSign;
+        return isOpen ? cell : _numbers.ToPlain(number) + cell[number.Length..];
+    }
+
+    /// <summary>Returns false for lists, such as 3,5, and for texts. They say nothing about the decimal sign.</summary>
+    private static bool IsNumberColumn(string name) => ScenarioKeys.IsKey(name)
+        ? ScenarioKeys.Get(name).Kind is KeyKind.Whole or KeyKind.WholeOrWord or KeyKind.Number or KeyKind.Quantity
+        : name is "value" or "fit";
 
     /// <summary>Turns 4.0 into 4. pandas writes whole numbers in that way if their column has an empty cell.</summary>
     private static string RemoveZeroFraction(string cell) => ZeroFraction().Replace(cell, "");
@@ -257,10 +280,6 @@ internal sealed partial class MeasuredFile
     /// </summary>
     [GeneratedRegex(@"(?<=\A-?[0-9]+)[.,](0{1,2}|0{4,})\z")]
     private static partial Regex ZeroFraction();
-
-    /// <summary>Matches the comma of 0,125 or 1,5, but not that of 1,500, which may mean thousands.</summary>
-    [GeneratedRegex(@"(?<=\A-?0),(?=[0-9])|(?<=\A-?[0-9]+),(?=[0-9])(?![0-9]{3}(?![0-9]))")]
-    private static partial Regex DecimalComma();
 
     private static ImmutableArray<Unit> ListUnits(Metric metric)
     {

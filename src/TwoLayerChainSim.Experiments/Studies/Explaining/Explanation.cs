@@ -27,6 +27,9 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 internal sealed class Explainer(
     ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
 {
+    /// <summary>The warnings and notes about the scenario's input files.</summary>
+    public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
+
     /// <summary>
     /// Creates the explainer of a scenario's first replication, after the checks that precede any study.
     /// </summary>
@@ -37,8 +40,8 @@ internal sealed class Explainer(
 
         // Start the user's learning program, if there is one, to learn the size of its model.
         scenario = programs.Introduce(scenario);
-        _ = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns()); // Only its checks are needed.
-        return new Explainer(scenario, replication: 0);
+        var prepared = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
+        return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }
 
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>

@@ -90,11 +90,33 @@ internal static class BackboneFile
         return remarks;
     }
 
-    /// <summary>Returns a warning if rows of a list of sites were skipped.</summary>
-    public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario) =>
-        FindSiteList(scenario)?.Warning is { } warning
-            ? [new ScenarioDiagnostic(Severity.Warning, scenario["backbone.file"].Origin, "backbone.file", warning)]
+    /// <summary>Returns the warnings and notes about the network, the list of sites or the round trips.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario)
+    {
+        const string Key = "backbone.file";
+        const string KnownAttributes = "links may have latency_ms, rtt_ms, bandwidth_mbps, length_km and tlc_loss";
+        if (FindSiteList(scenario) is { } list)
+        {
+            return ReadDiagnostics.List(scenario, Key, list.Report, HeadingHint.Sites);
+        }
+
+        if (scenario.Settings.World.Backbone.RoundTripsFile is { } path)
+        {
+            var report = ReadLatencyMatrix(scenario).Report;
+            report = report with
+            {
+                Location = $"{path}:{report.Location}",
+                Warnings = [.. report.Warnings.Select(warning => $"{path}:{warning}")],
+            };
+            return ReadDiagnostics.List(scenario, "backbone.round-trips", report, HeadingHint.RoundTrips);
+        }
+
+        return Import(scenario) is { } import
+            ? ReadDiagnostics.List(
+                scenario, Key, import.Report, HeadingHint.ListForNetwork(import.Notes), KnownAttributes)
             : [];
+    }
 
     /// <summary>
     /// Checks that the backbone has the nodes that the scenario names as consensus client and leader.
@@ -151,21 +173,7 @@ internal static class BackboneFile
         var world = scenario.Settings.World;
         var path = world.Backbone.RoundTripsFile;
         var regions = world.Backbone.Regions;
-        LatencyMatrix matrix;
-        try
-        {
-            matrix = path is null ? LatencyMatrix.Aws : LatencyMatrix.Parse(InputFile.ReadText(path), regions);
-        }
-        catch (FormatException exception)
-        {
-            // The message begins with a line number, so the result reads "path:line: problem".
-            throw CreateError(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw CreateError(scenario, "backbone.round-trips", $"{path}: {exception.Message}");
-        }
-
+        var matrix = ReadLatencyMatrix(scenario);
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {
@@ -179,6 +187,25 @@ internal static class BackboneFile
 
         return matrix.Between(
             regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
+    }
+
+    private static LatencyMatrix ReadLatencyMatrix(ResolvedScenario scenario)
+    {
+        var backbone = scenario.Settings.World.Backbone;
+        var path = backbone.RoundTripsFile;
+        try
+        {
+            return path is null ? LatencyMatrix.Aws : LatencyMatrix.Parse(InputFile.ReadText(path), backbone.Regions);
+        }
+        catch (FormatException exception)
+        {
+            // The message begins with a line number, so the result reads "path:line: problem".
+            throw CreateError(scenario, "backbone.round-trips", $"{path}:{exception.Message}");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw CreateError(scenario, "backbone.round-trips", $"{path}: {exception.Message}");
+        }
     }
 
     private static InputException CreateError(ResolvedScenario scenario, string key, string problem) =>

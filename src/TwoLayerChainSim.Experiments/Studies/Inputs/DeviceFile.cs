@@ -113,7 +113,7 @@ internal static class DeviceFile
         }
     }
 
-    /// <summary>Returns warnings about skipped rows, distant devices, empty shards and unused speeds.</summary>
+    /// <summary>Returns warnings about the table, distant devices, empty shards and unused speeds.</summary>
     /// <param name="world">The scenario's world, with its backbone loaded.</param>
     public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario, WorldOptions world)
     {
@@ -122,9 +122,10 @@ internal static class DeviceFile
             yield break;
         }
 
-        if (list.Warning is { } skippedRows)
+        const string KnownColumns = "devices may have 'cpu (GHz)' and 'speed (m/s)'";
+        foreach (var message in ReadDiagnostics.List(scenario, Key, list.Report, HeadingHint.Devices, KnownColumns))
         {
-            yield return CreateWarning(skippedRows);
+            yield return message;
         }
 
         var topology = CreateTopology(scenario, world, replication: 0);

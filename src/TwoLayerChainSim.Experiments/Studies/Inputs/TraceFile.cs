@@ -34,15 +34,25 @@ internal static class TraceFile
         }
     }
 
-    /// <summary>Returns a warning if no device ever moves.</summary>
+    /// <summary>Returns the messages of the reader, and a warning if no device ever moves.</summary>
     /// <param name="trace">The scenario's trace; null if it has none.</param>
     public static IEnumerable<ScenarioDiagnostic> Warnings(ResolvedScenario scenario, MovementTrace? trace)
     {
+        if (trace is null)
+        {
+            yield break;
+        }
+
+        foreach (var message in ReadDiagnostics.List(scenario, Key, trace.Report, HeadingHint.Traces))
+        {
+            yield return message;
+        }
+
         var world = scenario.Settings.World;
         var offsetSeconds = world.Movement.TraceOffset.TotalSeconds;
 
         // The simulation starts to replay the trace at the offset, so earlier movement does not count.
-        if (trace is not null && trace.FirstMovementSeconds(CountDevices(world), offsetSeconds) is null)
+        if (trace.FirstMovementSeconds(CountDevices(world), offsetSeconds) is null)
         {
             yield return new ScenarioDiagnostic(
                 Severity.Warning, scenario[Key].Origin, Key,

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -20,6 +21,14 @@ internal sealed record Preparation(
     [
         "network.devices-per-mec", "network.min-distance", "network.device-spacing", "network.cell-radius",
         "network.hot-spot-radius", "network.hot-spot-distance-min", "network.hot-spot-distance-max",
+    ];
+
+    /// <summary>Returns the warnings and notes about the input files, from the first point that reads each.</summary>
+    public ScenarioDiagnostic[] ListFileWarnings() =>
+    [
+        .. Factories.DistinctBy(entry => GetFiles(entry.Key.Settings.World))
+            .SelectMany(entry => entry.Value.FileWarnings)
+            .DistinctBy(warning => warning.Problem),
     ];
 
     /// <summary>Loads the data, creates the factories and checks that the runs can be built.</summary>
@@ -73,6 +82,10 @@ internal sealed record Preparation(
 
         return new Preparation(runs, [.. data.Values], factories);
     }
+
+    private static (string?, string?, string?, string?) GetFiles(WorldOptions world) => (
+        world.BackboneFile, world.Backbone.RoundTripsFile, world.DeviceFile,
+        world.Movement.Model == MovementModel.Trace ? world.Movement.TraceFile : null);
 
     /// <summary>Checks that the devices fit into their cells in every replication.</summary>
     /// <remarks>

@@ -35,18 +35,20 @@ internal sealed class RunFactory(
         Trace = TraceFile.Load(scenario), // The recorded movement of the devices, if any.
     });
 
+    /// <summary>The warnings and notes about the input files.</summary>
+    internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world.Trace)
+        .Concat(BackboneFile.Warnings(scenario))
+        .Concat(DeviceFile.Warnings(scenario, _world));
+
     /// <summary>The warnings about the input files and about heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings
     {
         get
         {
             const string Key = Studies.Overload.Key;
-            var warnings = TraceFile.Warnings(scenario, _world.Trace)
-                .Concat(BackboneFile.Warnings(scenario))
-                .Concat(DeviceFile.Warnings(scenario, _world));
             return HeavyLoadWarning is null
-                ? warnings
-                : warnings.Append(
+                ? FileWarnings
+                : FileWarnings.Append(
                     new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoadWarning));
         }
     }

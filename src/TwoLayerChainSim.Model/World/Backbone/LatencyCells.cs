@@ -38,7 +38,12 @@ internal sealed class LatencyCells
     public LatencyCells(string text)
     {
         var (rows, separator) = ReadRows(text);
-        Numbers = new CellNumbers([.. rows.SelectMany(row => row.Cells)], separator);
+        Numbers = new CellNumbers(separator, suffix: "ms");
+        foreach (var (column, cell) in rows.SelectMany(row => row.Cells.Index()))
+        {
+            Numbers.Observe(cell, column);
+        }
+
         if (rows.Count == 0)
         {
             throw LatencyError.Expected(line: 1, "names of places in the first row");

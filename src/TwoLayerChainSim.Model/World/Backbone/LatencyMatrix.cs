@@ -17,6 +17,9 @@ public sealed class LatencyMatrix
     /// <summary>The names of the places, in the order of the file.</summary>
     public ImmutableArray<string> Places => _table.Places;
 
+    /// <inheritdoc cref="LatencyTable.Report"/>
+    internal ReadReport Report => _table.Report;
+
     /// <summary>Reads a plain or gzipped file in a format of <see cref="Parse(string)"/>.</summary>
     /// <exception cref="FormatException">The file is invalid; the message begins with the line number.</exception>
     public static LatencyMatrix ReadFile(string path) => Parse(InputFile.ReadText(path));

@@ -32,8 +32,13 @@ internal static class LatencyPairs
         }
 
         var indexOfPlace = NumberPlaces(rows, columns);
-        var table = new LatencyTable([.. indexOfPlace.Keys], lastLine: rows[^1].Line);
         var unitColumn = FindColumn(header, heading => heading.IsUnitColumn);
+        int?[] used = [columns.From, columns.To, columns.Delay, unitColumn];
+        var ignored = IgnoredField.ListColumns(header?.Cells ?? [], column => used.Contains(column), rows: []);
+        var table = new LatencyTable([.. indexOfPlace.Keys], lastLine: rows[^1].Line)
+        {
+            Report = new ReadReport(LatencyCells.ToLabel(cells.Rows[0].Line)) { Ignored = [.. ignored] },
+        };
         foreach (var row in rows)
         {
             // In a comma-separated file, a value with a decimal comma such as 12,5 becomes two cells. Reject the extra

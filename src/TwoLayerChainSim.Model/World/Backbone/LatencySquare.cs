@@ -6,6 +6,10 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 internal static class LatencySquare
 {
+    /// <summary>The words that mark a row as a summary of the others.</summary>
+    private static readonly string[] SummaryWords =
+        "total totals sum all avg average mean median min minimum max maximum".Split(' ');
+
     /// <summary>Reads a square with the names of the places in its first row and first column, in any order.</summary>
     /// <param name="cells">The cleaned table of the whole file, which also tells numbers from text.</param>
     /// <param name="scale">The converter to round trips in ms.</param>
@@ -46,12 +50,29 @@ internal static class LatencySquare
             placeColumns.Select(column => ReadPlace(header[column], header.Line, rowNames, scale)).ToImmutableArray();
         ValidatePlaces(places, header.Line);
 
-        // Read one row of round trips per place. Repeated headers and identical rows are allowed.
-        var table = new LatencyTable(places, lastLine: rows[^1].Line);
-        var rowOfPlace = new Dictionary<int, LatencyRow>();
-        foreach (var row in body.Where(row => !row.HasSameCells(rows[0])))
+        // One direction is enough, so a place needs no column if it has a row.
+        body = [.. body.Where(row => !row.HasSameCells(rows[0]))];
+        var columnNames = places.ToHashSet(StringComparer.OrdinalIgnoreCase);
+        LatencyRow[] extraRows = [.. body.Where(row => !columnNames.Contains(row[0])).DistinctBy(row => row[0])];
+        int[] columnsWithoutRow = [.. placeColumns.Where((_, place) => !rowNames.Contains(places[place]))];
+        places = [.. places, .. extraRows.Select(row => row[0])];
+        Array.ForEach(extraRows, row => RequireFurtherPlace(row, placeColumns, columnsWithoutRow, cells));
+        ValidatePlaces(places, header.Line);
+        var ignored =
+            IgnoredField.ListColumns(header.Cells, column => column == 0 || columns.Contains(column), rows: []);
+        var report = new ReadReport(LatencyCells.ToLabel(header.Line)) { Ignored = [.. ignored] };
+
+        // Read one row of round trips per place. Identical rows are allowed.
+        var table = new LatencyTable(places, lastLine: rows[^1].Line)
         {
-            var from = FindPlace(row, places);
+            Report = report.AddWarning(WarnOfExtraRows(extraRows)),
+        };
+        var rowOfPlace = new Dictionary<int, LatencyRow>();
+        foreach (var row in body)
+        {
+            var from = places.Contains(row[0])
+                ? places.IndexOf(row[0])
+                : places.IndexOf(row[0], StringComparer.OrdinalIgnoreCase);
             if (!rowOfPlace.TryAdd(from, row) && !row.HasSameCells(rowOfPlace[from]))
             {
                 throw LatencyError.Expected(
@@ -62,7 +83,7 @@ internal static class LatencySquare
 
             if (columnsWithoutHeading.Any(column => row[column].Length > 0))
             {
-                throw LatencyError.Expected(row.Line, $"{places.Length} round trips");
+                throw LatencyError.Expected(row.Line, $"{placeColumns.Length} round trips");
             }
 
             foreach (var (to, column) in placeColumns.Index())
@@ -225,13 +246,26 @@ internal static class LatencySquare
         }
     }
 
-    private static int FindPlace(LatencyRow row, ImmutableArray<string> places)
+    /// <summary>Rejects a row without a column if it is a summary, or a column's place in another spelling.</summary>
+    private static void RequireFurtherPlace(
+        LatencyRow row, int[] placeColumns, int[] columnsWithoutRow, LatencyCells cells)
     {
-        var index =
-            places.Contains(row[0]) ? places.IndexOf(row[0]) : places.IndexOf(row[0], StringComparer.OrdinalIgnoreCase);
-        return index >= 0
-            ? index
-            : throw LatencyError.Expected(
-                row.Line, $"the name of a place above the columns, found '{InputFile.Quote(row[0])}'");
+        // A place's round trip to itself is missing, or is the shortest of its row.
+        var shortest = placeColumns.Min(column => cells.Numbers.Read(row[column]));
+        var mayBeRespelt = columnsWithoutRow.Any(column => !(cells.Numbers.Read(row[column]) > shortest));
+        var isSummary = PositionColumns.SplitWords(row[0]).Any(SummaryWords.Contains);
+        if (mayBeRespelt || isSummary || row[0] is "" or ['#', ..])
+        {
+            throw LatencyError.Expected(
+                row.Line,
+                $"the name of a place above the columns, found '{InputFile.Quote(row[0])}'; correct the name, add its "
+                + "column, or remove a row with totals");
+        }
     }
+
+    private static string? WarnOfExtraRows(LatencyRow[] rows) => rows is [var first, ..]
+        ? $"{LatencyCells.ToLabel(first.Line)}: '{InputFile.Quote(first[0])}' has a row but no column"
+            + (rows.Length > 1 ? $", like {rows.Length - 1} more," : "")
+            + " and is read as a further place; remove the row if it is none"
+        : null;
 }

@@ -27,6 +27,9 @@ internal sealed class LatencyTable
     /// <summary>The places, in the order of the file.</summary>
     public ImmutableArray<string> Places { get; }
 
+    /// <summary>What the reader ignored or assumed. Each location is a line number, without the file.</summary>
+    public ReadReport Report { get; init; } = new("1");
+
     /// <summary>Reads a table of either layout.</summary>
     /// <exception cref="FormatException">The text is invalid; the message begins with the line number.</exception>
     public static LatencyTable Read(string text)

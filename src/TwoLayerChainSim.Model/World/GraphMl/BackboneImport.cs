@@ -21,6 +21,9 @@ public sealed record BackboneImportNotes(
 /// </remarks>
 public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Notes)
 {
+    /// <summary>The attributes that were ignored, and the contradictions in the file.</summary>
+    internal ReadReport Report { get; private init; } = new("graph");
+
     /// <summary>Builds the backbone from a parsed file.</summary>
     /// <param name="options">Defaults and rules for missing data.</param>
     /// <exception cref="GraphMlException">The file does not describe a usable network.</exception>
@@ -39,10 +42,14 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         var nodes = connected.Nodes.Sort((a, b) => CompareIds(a.Id, b.Id));
         var numberOf = NumberNodes(nodes);
         var attributes = new GraphMlAttributes(connected, errors);
-        FileLink[] unmerged = [.. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes))];
+        var lengths = new LinkLengths(connected, attributes);
+        FileLink[] unmerged =
+        [
+            .. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes, lengths.FindSeconds(edge, options))),
+        ];
         FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged, errors)];
 
-        var locations = nodes.Select(attributes.ReadLocation).ToArray();
+        var locations = nodes.Select(node => lengths.ReplacePositions ? null : attributes.ReadLocation(node)).ToArray();
         var estimatedPositions = options.MissingPosition == MissingPosition.MedianOfNeighbours
             ? NeighbourPositions.Fill(locations, [.. edges.Select(edge => (edge.From, edge.To))])
             : 0;
@@ -75,7 +82,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         {
             DefaultedDelays = latencies.Count(latency => latency is null),
         };
-        return new BackboneImport(graph, notes);
+        return new BackboneImport(graph, notes) { Report = attributes.CreateReport().AddWarning(lengths.Warning) };
     }
 
     private static Dictionary<string, int> NumberNodes(ImmutableArray<GraphMlNode> nodes) =>
@@ -113,7 +120,9 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         };
     }
 
-    private static FileLink ReadLink(GraphMlEdge edge, Dictionary<string, int> numberOf, GraphMlAttributes attributes)
+    /// <param name="secondsOfLength">The latency of a link for which the file gives none; may be null.</param>
+    private static FileLink ReadLink(
+        GraphMlEdge edge, Dictionary<string, int> numberOf, GraphMlAttributes attributes, double? secondsOfLength)
     {
         var source = numberOf[edge.Source];
         var target = numberOf[edge.Target];
@@ -123,7 +132,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         return new FileLink(Math.Min(source, target), Math.Max(source, target), direction, edge.Line)
         {
             Rate = attributes.ReadRate(edge),
-            Latency = attributes.ReadLatency(edge),
+            Latency = attributes.ReadLatency(edge) ?? secondsOfLength,
             Loss = attributes.ReadLoss(edge),
         };
     }

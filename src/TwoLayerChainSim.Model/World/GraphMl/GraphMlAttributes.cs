@@ -31,12 +31,13 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 
     // The prefix tlc marks attributes that this simulator, TwoLayerChainSim, defines.
     internal static readonly NetworkAttribute Latency = new(
-        "edge", ["tlc_latency_s"], "Propagation delay in s; without it, it follows from the positions of both ends");
+        "edge", ["tlc_latency_s"],
+        "Propagation delay in s; without a delay, it follows from the positions of both ends");
 
     internal static readonly NetworkAttribute Loss =
         new("edge", ["tlc_loss"], "Probability that a message is lost, 0 to 1");
 
-    /// <summary>All supported attributes; the import ignores others.</summary>
+    /// <summary>The attributes with fixed names.</summary>
     public static ImmutableArray<NetworkAttribute> All { get; } =
         [Label, Latitude, Longitude, Hyperedge, SpeedRaw, Speed, SpeedUnit, Latency, Loss];
 
@@ -61,13 +62,52 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
 /// <summary>
 /// The reader of node and edge attributes. It converts units and adds an error for each invalid value.
 /// </summary>
-internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
+internal sealed class GraphMlAttributes
 {
     private const double MinimumSpeed = 1e-3;
     private const double MaximumSpeed = 1e18;
+    private const double MaximumSeconds = 1e6;
+    private const double MaximumMetres = 1e12;
 
-    private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys = NetworkAttribute.All.ToDictionary(
-        attribute => attribute, attribute => attribute.FindKeys(document));
+    /// <summary>The most keys that are tried for one quantity. networkx declares one for each value type.</summary>
+    private const int MaximumKeys = 8;
+
+    private readonly string _fileName;
+    private readonly GraphMlErrors _errors;
+    private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys;
+    private readonly AttributeUse _nodes;
+    private readonly GraphMlKey[] _delayKeys;
+    private readonly GraphMlKey[] _rateKeys;
+    private readonly GraphMlKey[] _lengthKeys;
+
+    public GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
+    {
+        _fileName = document.FileName;
+        _errors = errors;
+        _keys = NetworkAttribute.All.ToDictionary(attribute => attribute, attribute => attribute.FindKeys(document));
+        _nodes = new AttributeUse(document, "node");
+        Links = new AttributeUse(document, "edge");
+        _delayKeys = FindKeysWithUnit(LinkQuantity.Delay);
+        _rateKeys = FindKeysWithUnit(LinkQuantity.Rate);
+        var lengthKeys = FindKeysWithUnit(LinkQuantity.Length);
+        HasLengthUnit = lengthKeys.Length > 0;
+        lengthKeys = HasLengthUnit ? lengthKeys : [.. Links.FindKeys(LinkQuantity.Length).Take(MaximumKeys)];
+        LengthName = lengthKeys.FirstOrDefault()?.Name;
+        _lengthKeys = Array.FindAll(lengthKeys, key => key.Name == LengthName);
+
+        GraphMlKey[] FindKeysWithUnit(LinkQuantity quantity) =>
+            [.. Links.FindKeys(quantity).Where(key => Links.HasUnit(key, quantity)).Take(MaximumKeys)];
+    }
+
+    public AttributeUse Links { get; }
+
+    /// <summary>The attribute that gives the lengths of links; null if there is none.</summary>
+    public string? LengthName { get; }
+
+    public bool HasLengthUnit { get; }
+
+    /// <summary>Reports the attributes that have not been read so far.</summary>
+    public ReadReport CreateReport() => new(_fileName) { Ignored = [.. Links.ListIgnored(), .. _nodes.ListIgnored()] };
 
     public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 
@@ -87,9 +127,15 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         return latitude is { } north && longitude is { } east ? new GeoLocation(north, east) : null;
     }
 
-    /// <summary>
-    /// Returns an edge's rate in bit/s from LinkSpeedRaw, or else LinkSpeed with its unit; null if not given.
-    /// </summary>
+    /// <summary>Returns the coordinates of a node, even if they cannot be degrees; null if not given.</summary>
+    public GeoLocation? ReadPoint(GraphMlNode node)
+    {
+        var north = CellNumbers.ReadWithPoint(Value(NetworkAttribute.Latitude, node.Data));
+        var east = CellNumbers.ReadWithPoint(Value(NetworkAttribute.Longitude, node.Data));
+        return north is null || east is null ? null : new GeoLocation(north.Value, east.Value);
+    }
+
+    /// <summary>Returns an edge's rate in bit/s; null if not given. Attributes with fixed names come first.</summary>
     public double? ReadRate(GraphMlEdge edge)
     {
         if (ReadNumber(NetworkAttribute.SpeedRaw, edge.Data, edge.Line, MinimumSpeed, MaximumSpeed) is { } raw)
@@ -99,14 +145,14 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
 
         if (ReadNumber(NetworkAttribute.Speed, edge.Data, edge.Line, MinimumSpeed, MaximumSpeed) is not { } number)
         {
-            return null;
+            return ReadQuantity(LinkQuantity.Rate, _rateKeys, edge, MinimumSpeed, MaximumSpeed);
         }
 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
-        if (ParseUnit(unit) is not { } factor)
+        if (LinkQuantity.ParseRateUnit(unit, needsEnding: false) is not { } factor)
         {
             var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
-            errors.Add(
+            _errors.Add(
                 edge.Line,
                 $"LinkSpeed {number} {found}; known are K, M, G and T (bit/s), or give LinkSpeedRaw in bit/s");
             return null;
@@ -117,29 +163,58 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
 
     /// <summary>Returns an edge's propagation delay in seconds; null if not given.</summary>
     public double? ReadLatency(GraphMlEdge edge) =>
-        ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, minimum: 0, maximum: 1e6);
+        ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, minimum: 0, MaximumSeconds)
+            ?? ReadQuantity(LinkQuantity.Delay, _delayKeys, edge, minimum: 0, MaximumSeconds);
+
+    /// <summary>Returns an edge's length, in metres if <see cref="HasLengthUnit"/>; null if not given.</summary>
+    public double? ReadLength(GraphMlEdge edge) => FindValue(_lengthKeys, edge) switch
+    {
+        null => null,
+        var (name, text) when HasLengthUnit =>
+            Convert(LinkQuantity.Length, name, text, edge.Line, minimum: 0, MaximumMetres),
+        var (_, text) => CellNumbers.ReadWithPoint(text),
+    };
 
     /// <summary>Returns an edge's loss probability; null if not given.</summary>
     public double? ReadLoss(GraphMlEdge edge) =>
         ReadNumber(NetworkAttribute.Loss, edge.Data, edge.Line, minimum: 0, maximum: 1);
 
-    /// <summary>
-    /// Returns the bit/s of a unit such as "G" or "Mbps"; null for an unknown unit. Byte units such as "MB/s" count as
-    /// unknown.
-    /// </summary>
-    private static double? ParseUnit(string text)
+    /// <summary>Returns the name and the value of the first attribute that an edge has; null if it has none.</summary>
+    private static (string Name, string Text)? FindValue(GraphMlKey[] keys, GraphMlEdge edge)
     {
-        string[] endings = ["bit/s", "bits/s", "b/s", "bps", ""];
-        var ending = endings.First(ending => text.EndsWith(ending, StringComparison.Ordinal));
-        return text[..^ending.Length].Trim() switch
+        foreach (var key in keys)
         {
-            "" when ending.Length > 0 => 1,
-            "K" or "k" => 1e3,
-            "M" or "m" => 1e6,
-            "G" or "g" => 1e9,
-            "T" or "t" => 1e12,
-            _ => null,
-        };
+            if (GraphMlDocument.Value(key, edge.Data)?.Trim() is { } text && !LatencyCells.IsMissing(text))
+            {
+                return (key.Name, text);
+            }
+        }
+
+        return null;
+    }
+
+    private double? ReadQuantity(
+        LinkQuantity quantity, GraphMlKey[] keys, GraphMlEdge edge, double minimum, double maximum)
+    {
+        if (FindValue(keys, edge) is not var (name, text))
+        {
+            return null;
+        }
+
+        Links.MarkUsed(name);
+        return Convert(quantity, name, text, edge.Line, minimum, maximum);
+    }
+
+    private double? Convert(LinkQuantity quantity, string name, string text, int line, double minimum, double maximum)
+    {
+        if (quantity.FindFactor(name, text) is not { } factor)
+        {
+            _errors.Add(
+                line, $"{InputFile.Quote(name)} is '{InputFile.Quote(text)}', which is no number with a known unit");
+            return null;
+        }
+
+        return factor * Parse(name, CellNumbers.SplitUnit(text).Number, line, minimum / factor, maximum / factor);
     }
 
     /// <summary>
@@ -157,20 +232,20 @@ internal sealed class GraphMlAttributes(GraphMlDocument document, GraphMlErrors 
         NetworkAttribute attribute, IReadOnlyDictionary<string, string> data, int line, double minimum, double maximum)
     {
         var text = Value(attribute, data);
-        if (string.IsNullOrWhiteSpace(text))
+        return string.IsNullOrWhiteSpace(text) ? null : Parse(attribute.Names[0], text, line, minimum, maximum);
+    }
+
+    private double? Parse(string name, string text, int line, double minimum, double maximum)
+    {
+        var number = CellNumbers.ReadWithPoint(text);
+        if (number >= minimum && number <= maximum)
         {
-            return null;
+            return number;
         }
 
-        if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            || !(number >= minimum && number <= maximum))
-        {
-            var shortenedText = InputFile.Quote(text);
-            errors.Add(
-                line, $"{attribute.Names[0]} is '{shortenedText}', which is not a number from {minimum} to {maximum}");
-            return null;
-        }
-
-        return number;
+        var found = $"{InputFile.Quote(name)} is '{InputFile.Quote(text)}'";
+        var advice = text.Contains(',') ? "; write it with a decimal point and without thousands separators" : "";
+        _errors.Add(line, $"{found}, which is not a number from {minimum:G12} to {maximum:G12}{advice}");
+        return null;
     }
 }

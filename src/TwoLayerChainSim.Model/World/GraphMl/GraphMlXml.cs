@@ -13,8 +13,8 @@ internal static class GraphMlXml
     private const string Namespace = "http://graphml.graphdrawing.org/xmlns";
 
     private const int MaximumDepth = 64;
-    private const int MaximumElements = 500_000;
-    private const int MaximumCharacters = 16_000_000;
+    public const int MaximumElements = 500_000;
+    public const int MaximumCharacters = 16_000_000;
     private const long MaximumBytesPerCharacter = 4;
     private const string DoctypeError = "a document type definition (<!DOCTYPE ...>) is not read here; delete it";
 

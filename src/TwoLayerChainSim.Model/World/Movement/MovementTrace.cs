@@ -37,6 +37,9 @@ public sealed class MovementTrace
         _centre = new Position(west + (WidthMetres / 2), south + (HeightMetres / 2));
     }
 
+    /// <summary>What the reader skipped or ignored.</summary>
+    internal ReadReport Report { get; private init; } = new("trace");
+
     /// <summary>Number of nodes.</summary>
     public int Nodes => _nodes.Length;
 
@@ -50,19 +53,25 @@ public sealed class MovementTrace
     public double HeightMetres { get; }
 
     /// <summary>
-    /// Reads a plain or gzipped trace: the XML floating car data (FCD) of the traffic simulator SUMO, a CSV table, or
-    /// the native format of the mobility generator BonnMotion. The first line with content tells the format.
+    /// Reads a plain or gzipped trace: the XML floating car data (FCD) of the traffic simulator SUMO, a CSV table,
+    /// trajectories of the data set GeoLife, or the native format of the mobility generator BonnMotion. The first line
+    /// with content tells the format.
     /// </summary>
     /// <exception cref="TraceException">The file has another format or is invalid.</exception>
     public static MovementTrace ReadFile(string path)
     {
         var first = InputFile.Read(path, content => ReadFirstContentLine(new StreamReader(content)));
-        var nodes = InputFile.Read(path, content =>
+        var (nodes, report) = InputFile.Read(path, content =>
         {
             using var text = new StreamReader(content);
             if (first.StartsWith('<'))
             {
-                return SumoFcd.Read(text, path);
+                return (SumoFcd.Read(text, path), new ReadReport(path));
+            }
+
+            if (GeoLifeTrack.IsTitle(first))
+            {
+                return GeoLifeTrack.Read(text, path);
             }
 
             if (TraceTable.IsRow(first))
@@ -74,15 +83,17 @@ public sealed class MovementTrace
             // it has no nodes.
             if (first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]))
             {
-                return BonnMotion.Read(text, path);
+                return (BonnMotion.Read(text, path), new ReadReport(path));
             }
 
             throw new TraceException(
                 $"{path}: the file begins with '{first[..Math.Min(first.Length, 40)]}'; allowed are the FCD "
-                + "output of SUMO, the native format of BonnMotion (.movements), and a table with the columns "
-                + "time, id, x and y");
+                + "output of SUMO, the native format of BonnMotion (.movements), GeoLife (.plt), and a table with the "
+                + "columns time, id, x and y");
         });
-        return nodes.Count > 0 ? new(nodes) : throw new TraceException($"{path}: the trace contains no nodes");
+        return nodes.Count > 0
+            ? new(nodes) { Report = report }
+            : throw new TraceException($"{path}: the trace contains no nodes");
     }
 
     /// <summary>Returns the earliest time in the run at which any device moves.</summary>

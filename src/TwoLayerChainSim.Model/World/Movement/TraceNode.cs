@@ -21,12 +21,17 @@ internal sealed class TraceNode
     private readonly Dictionary<double, Position> _positions = [];
 
     private double _latestSeconds = double.NegativeInfinity;
+    private string? _rangeWarning;
 
     /// <summary>The factors that convert the file's time, x and y values to seconds and metres.</summary>
     public (double Seconds, double XMetres, double YMetres) Units { get; init; } = (1, 1, 1);
 
-    /// <summary>True if the file's headings say that x is a longitude and y a latitude.</summary>
-    public bool IsGps { get; init; }
+    /// <summary>The count of fixes without a signal; null unless x is a longitude and y a latitude.</summary>
+    public SkippedRows? LostFixes { get; init; }
+
+    /// <summary>Returns a warning about a GPS fix that is no place on the Earth; null if there is none.</summary>
+    public static string? FindRangeWarning(IEnumerable<TraceNode> nodes) =>
+        nodes.Select(node => node._rangeWarning).FirstOrDefault(warning => warning is not null);
 
     /// <summary>Returns the waypoints in order of time.</summary>
     public List<Waypoint> GetWaypoints() =>
@@ -44,9 +49,16 @@ internal sealed class TraceNode
             ?? ParseNumber(fileAndLine, "time", time, Units.Seconds, "s", MaximumSeconds);
         var position = new Position(
             ParseNumber(fileAndLine, "x", x, Units.XMetres, "m"), ParseNumber(fileAndLine, "y", y, Units.YMetres, "m"));
-        if (IsGps && position == default)
+        if (LostFixes is not null && position == default)
         {
+            LostFixes.Add(fileAndLine);
             return;
+        }
+
+        if (LostFixes is not null && !ToLocation(position).IsValid)
+        {
+            _rangeWarning ??= $"{fileAndLine}: this position cannot be in degrees, so all positions are "
+                + "read as metres; correct this row, or call the columns x and y";
         }
 
         if (_positions.TryGetValue(seconds, out var earlier))
@@ -76,12 +88,15 @@ internal sealed class TraceNode
         _previousTime = time;
     }
 
+    /// <summary>Converts a position of a GPS log, which still holds degrees.</summary>
+    private static GeoLocation ToLocation(Position at) =>
+        new(LatitudeDegrees: at.YMetres, LongitudeDegrees: at.XMetres);
+
     /// <summary>Returns true for equal positions, and for two GPS fixes that differ only by a small error.</summary>
     private bool IsSameFix(Position one, Position other)
     {
-        // In a GPS log, the positions still hold degrees.
-        static GeoLocation ToLocation(Position at) => new(LatitudeDegrees: at.YMetres, LongitudeDegrees: at.XMetres);
-        return one == other || (IsGps && ToLocation(one).DistanceMetres(ToLocation(other)) <= SameFixMetres);
+        var isGps = LostFixes is not null;
+        return one == other || (isGps && ToLocation(one).DistanceMetres(ToLocation(other)) <= SameFixMetres);
     }
 
     /// <summary>
@@ -129,8 +144,7 @@ internal sealed class TraceNode
     private static double ParseNumber(
         string fileAndLine, string name, string? text, double factor, string unit, double maximum = MaximumMetres)
     {
-        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            && Math.Abs(number * factor) <= maximum)
+        if (CellNumbers.ReadWithPoint(text) is { } number && Math.Abs(number * factor) <= maximum)
         {
             return number * factor;
         }

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// The reader for movement traces in CSV-like tables: a header, then one position per line with time, id, x and y.
-/// Other columns are ignored.
+/// Other columns are reported as ignored.
 /// </summary>
 /// <remarks>
 /// Headings may have a prefix, like <c>vehicle_x</c> and <c>person_x</c> of the traffic simulator SUMO. Each prefix is
@@ -13,6 +13,9 @@ namespace TwoLayerChainSim.Model.World;
 internal static class TraceTable
 {
     private const int MaximumTitleRows = 10;
+
+    /// <summary>The number of positions that are read ahead to learn how the table writes numbers.</summary>
+    private const int LookAhead = 1000;
 
     /// <summary>
     /// Returns true if a line looks like a table row: it has a separator, or it begins with a letter and contains
@@ -30,7 +33,8 @@ internal static class TraceTable
     /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <param name="first">The first line with content, from which the separator is inferred.</param>
     /// <exception cref="TraceException">The table is invalid.</exception>
-    public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName, string first)
+    public static (List<IReadOnlyList<Waypoint>> Nodes, ReadReport Report) Read(
+        TextReader text, string fileName, string first)
     {
         using var table = new SpreadsheetText(text);
         using var csv = CsvReader.Create(table, new CsvReaderOptions
@@ -44,6 +48,9 @@ internal static class TraceTable
         var (headings, kinds, isFirstRowData) = FindColumns(csv, fileName);
         var headerLocation = FormatLocation(csv, fileName);
         var nodes = new OrderedDictionary<(int IdColumn, string Id), TraceNode>();
+        var numbers = new CellNumbers(csv.Separator);
+        var skipped = new SkippedRows();
+        var pending = new List<Fix>();
         for (var hasRow = isFirstRowData || csv.Read(); hasRow; hasRow = csv.Read())
         {
             // A row of units below the header has no id, and text without digits in the x column.
@@ -60,13 +67,15 @@ internal static class TraceTable
             foreach (var (timeColumn, idColumn, xColumn, yColumn) in kindsInRow)
             {
                 // A GPS receiver without a signal may leave both coordinates empty.
-                var isGps = TraceColumns.IsLongitude(headings[xColumn]);
-                if (isGps && ReadCell(xColumn) is null && ReadCell(yColumn) is null)
+                var location = FormatLocation(csv, fileName);
+                var isGps = TraceColumns.IsLongitude(headings[xColumn]) || headings[xColumn].IsDegrees;
+                if (isGps && IsMissing(xColumn) && IsMissing(yColumn))
                 {
+                    AddPending(); // The warning names the first skipped row, which may be pending.
+                    skipped.Add(location);
                     continue;
                 }
 
-                var location = FormatLocation(csv, fileName);
                 var id = ReadCell(idColumn) ?? throw new TraceException(
                     $"{location}: {headings[idColumn].Name} is missing; every position needs one");
                 if (!nodes.TryGetValue((idColumn, id), out var node))
@@ -77,15 +86,23 @@ internal static class TraceTable
                             SecondsPerUnit(headings[timeColumn]),
                             MetresPerUnit(headings[xColumn]),
                             MetresPerUnit(headings[yColumn])),
-                        IsGps = isGps,
+                        LostFixes = isGps ? skipped : null,
                     };
                     nodes.Add((idColumn, id), node);
                 }
 
-                node.Add(location, ReadNumberText(timeColumn), ReadNumberText(xColumn), ReadNumberText(yColumn));
+                pending.Add(new Fix(
+                    node, location, Observe(timeColumn, isDegrees: false), Observe(xColumn, isGps),
+                    Observe(yColumn, isGps)));
+            }
+
+            if (pending.Count >= LookAhead)
+            {
+                AddPending();
             }
         }
 
+        AddPending();
         List<IReadOnlyList<Waypoint>> paths =
             [.. nodes.Values.Select(node => node.GetWaypoints()).Where(waypoints => waypoints.Count > 0)];
         var timeHeading = headings[kinds[0].Time];
@@ -97,7 +114,12 @@ internal static class TraceTable
                 + $"call the column '{name} (d)' if so, or '{name} (s)' for seconds");
         }
 
-        return paths;
+        HashSet<int> used = [.. kinds.SelectMany(kind => new[] { kind.Time, kind.Id, kind.X, kind.Y })];
+        var ignored = IgnoredField.ListColumns([.. headings.Select(heading => heading.Name)], used.Contains, rows: []);
+        var report = new ReadReport(headerLocation) { Ignored = [.. ignored] };
+        return (paths, report.AddWarning(skipped.Warning).AddWarning(TraceNode.FindRangeWarning(nodes.Values)));
+
+        bool IsMissing(int index) => LatencyCells.IsMissing(ReadCell(index) ?? "");
 
         string? ReadUnit(int index) => ReadCell(index)?.Trim('(', ')', '[', ']').ToLowerInvariant();
 
@@ -106,9 +128,18 @@ internal static class TraceTable
                 ? cell
                 : null;
 
-        // Unless commas separate the cells, a comma is a decimal separator. U+2212 is the typographic minus.
-        string? ReadNumberText(int index) =>
-            (csv.Separator == ',' ? ReadCell(index) : ReadCell(index)?.Replace(',', '.'))?.Replace('\u2212', '-');
+        string? Observe(int index, bool isDegrees)
+        {
+            var cell = ReadCell(index);
+            numbers.Observe(cell ?? "", index, isBelowThousand: isDegrees);
+            return cell;
+        }
+
+        void AddPending()
+        {
+            pending.ForEach(fix => fix.AddToNode(numbers));
+            pending.Clear();
+        }
 
         double SecondsPerUnit(ColumnHeading heading) => heading.Unit is "" or "utc" ? 1
             : heading.Seconds ?? throw UnknownUnitError(heading, "ns, us, ms, s, min, h, d");
@@ -126,11 +157,11 @@ internal static class TraceTable
     private static (ColumnHeading[] Headings, TraceColumns[] Kinds, bool IsFirstRowData) FindColumns(
         CsvReader csv, string fileName)
     {
-        string[] first = [];
+        // The row that is most likely meant as the header, for the error message.
+        (string Location, string[] Cells, string[] Missing)? best = null;
         for (var row = 0; row < MaximumTitleRows && csv.Read(); row++)
         {
             var cells = csv.Current.ToArray();
-            first = first.Length == 0 ? cells : first;
 
             // A GPS log without a header is recognised by its first row, whose values imply the headings.
             var inferred = row == 0 ? UnheadedLog.InferHeadings(cells, FormatLocation(csv, fileName)) : null;
@@ -139,13 +170,53 @@ internal static class TraceTable
             {
                 return (headings, kinds, IsFirstRowData: inferred is not null);
             }
+
+            var missing = TraceColumns.ListMissing(headings);
+            if (best is null || missing.Length < best.Value.Missing.Length)
+            {
+                best = (FormatLocation(csv, fileName), cells, missing);
+            }
         }
 
-        throw new TraceException(
-            $"{fileName}:1: the columns are {string.Join(", ", first.Where(name => name.Length > 0))}; needed are "
-                + "time, id, x and y (or lon and lat), so add a first row that names them");
+        throw DescribeMissingColumns(best ?? ($"{fileName}:1", [], []));
+    }
+
+    private static TraceException DescribeMissingColumns((string Location, string[] Cells, string[] Missing) row)
+    {
+        const int MaximumNames = 20;
+        var names = row.Cells.Where(name => name.Length > 0).Take(MaximumNames).Select(InputFile.Quote);
+        var isData = row.Cells.Any(cell => CellNumbers.ReadBelowThousand(cell) is not null);
+        var advice = row.Missing switch
+        {
+            _ when isData => "add a first row that names them",
+            [var only] => $"only {only} is missing, so rename its column to {only}, or add it",
+            [] => "rename the columns so that x and y have the same prefix",
+            _ => $"rename the columns that hold {string.Join(", ", row.Missing)}",
+        };
+        return new TraceException(
+            $"{row.Location}: the columns are {string.Join(", ", names)}; needed are time, id, x and y (or lon and "
+            + $"lat); {advice}");
     }
 
     private static string FormatLocation(CsvReader csv, string fileName) =>
         FormattableString.Invariant($"{fileName}:{csv.LineNumber}");
+
+    /// <summary>A position of a node whose numbers have not been parsed yet.</summary>
+    private sealed record Fix(TraceNode Node, string Location, string? Time, string? X, string? Y)
+    {
+        public void AddToNode(CellNumbers numbers)
+        {
+            var isGps = Node.LostFixes is not null;
+            Node.Add(Location, ToPlain("time", Time, isDegrees: false), ToPlain("x", X, isGps), ToPlain("y", Y, isGps));
+
+            string? ToPlain(string name, string? cell, bool isDegrees) => cell switch
+            {
+                null => null,
+                _ when isDegrees => cell.Replace(',', '.'),
+                _ when numbers.IsAmbiguous(cell) => throw new TraceException(
+                    $"{Location}: {name} is '{cell}', and {CellNumbers.DescribeAmbiguity(cell)}"),
+                _ => numbers.ToPlain(cell),
+            };
+        }
+    }
 }

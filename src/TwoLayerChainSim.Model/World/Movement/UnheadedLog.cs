@@ -50,7 +50,7 @@ internal static partial class UnheadedLog
     /// </summary>
     private static double? ParseDegrees(string cell)
     {
-        var degrees = DecimalFraction().IsMatch(cell) ? PositionTable.ParseNumber(cell) : null;
+        var degrees = DecimalFraction().IsMatch(cell) ? CellNumbers.ReadBelowThousand(cell) : null;
         return degrees >= -180 && degrees <= 180 ? degrees : null;
     }
 

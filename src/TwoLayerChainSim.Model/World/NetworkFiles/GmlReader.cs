@@ -36,6 +36,7 @@ internal static partial class GmlReader
 
         // The key that has been read and still needs its value.
         GraphEntry? pending = null;
+        var count = 0;
         foreach (var (token, line) in ReadTokens(text))
         {
             if (pending is not null && token == "[")
@@ -55,6 +56,7 @@ internal static partial class GmlReader
             }
             else if (pending is null && (char.IsLetter(token[0]) || token[0] == '_'))
             {
+                GraphEntry.CheckCount(++count, line, errors);
                 pending = new GraphEntry(token, line);
             }
             else

@@ -16,6 +16,18 @@ internal sealed record GraphEntry(string Key, int Line)
 
     public List<GraphEntry> Children { get; } = [];
 
+    /// <summary>Rejects a file with more entries than a GraphML file may have elements.</summary>
+    /// <param name="count">The number of entries up to the line.</param>
+    /// <exception cref="GraphMlException">There are too many.</exception>
+    public static void CheckCount(int count, int line, GraphMlErrors errors)
+    {
+        if (count > GraphMlXml.MaximumElements)
+        {
+            throw errors.ToException(
+                line, $"more than {GraphMlXml.MaximumElements} elements; keep only the part that you need");
+        }
+    }
+
     /// <summary>Returns the children with a key, ignoring case.</summary>
     public IEnumerable<GraphEntry> FindAll(string key) =>
         Children.Where(child => child.Key.Equals(key, StringComparison.OrdinalIgnoreCase));

@@ -6,6 +6,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 internal static class GraphEntryConverter
 {
+    /// <summary>The ending of the name of an attribute whose value is a list.</summary>
+    public const string ListSign = "[]";
+
     /// <param name="graph">The entry that holds the graph's own attributes, such as <c>directed</c>.</param>
     /// <exception cref="GraphMlException">An id is repeated, or an edge does not end at a node.</exception>
     public static GraphMlDocument ToDocument(
@@ -15,7 +18,7 @@ internal static class GraphEntryConverter
         var nodeAttributes = nodes.Select(ReadAttributes).ToArray();
         var edgeAttributes = edges.Select(ReadAttributes).ToArray();
 
-        TopoHubGeometry.Translate(nodes, nodeAttributes, edgeAttributes);
+        PosAttribute.Translate(nodes, nodeAttributes);
 
         // Files for the JavaScript library D3.js omit the ids. A node is then known by its index in the list.
         var nodeById = new OrderedDictionary<string, GraphMlNode>();
@@ -91,7 +94,8 @@ internal static class GraphEntryConverter
         id is { Children.Count: > 0 } ? string.Join(',', id.Children.Select(part => part.Value)) : id?.Value;
 
     /// <summary>
-    /// Returns the values of a node or an edge by key. Nested entries, such as drawings, are left out.
+    /// Returns the values of a node or an edge by key. Lists and nested entries get names that the import does
+    /// not know, so that they are reported as ignored.
     /// </summary>
     private static Dictionary<string, string> ReadAttributes(GraphEntry element)
     {
@@ -101,6 +105,14 @@ internal static class GraphEntryConverter
             if (child.Value is { } value)
             {
                 attributes.TryAdd(child.Key, value);
+            }
+
+            // The names are only shown in a message, and a long key must not be copied for each of its entries.
+            var shortKey = child.Children.Count > 0 ? InputFile.Quote(child.Key) : "";
+            foreach (var inner in child.Children)
+            {
+                var name = inner.Key.Length == 0 ? shortKey + ListSign : $"{shortKey}.{inner.Key}";
+                attributes.TryAdd(name, "...");
             }
         }
 

@@ -33,18 +33,20 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
     /// <summary>Reads JSON, GML or CSV; returns null if the file is none of them.</summary>
     private static NetworkFile? ReadTextFormat(string path, string beginning)
     {
-        var text = InputFile.ReadText(path);
         if (beginning.StartsWith('{'))
         {
-            return NodeLinkReader.Read(text, path) is { } graph ? FromGraph(graph) : null;
+            return NodeLinkReader.Read(ReadGraphText(), path) is { } graph ? FromGraph(graph) : null;
         }
 
         if (GmlReader.IsGml(beginning))
         {
-            return FromGraph(GmlReader.Read(text, path));
+            return FromGraph(GmlReader.Read(ReadGraphText(), path));
         }
 
-        return PositionTable.Read(text, path) is { } table ? new(Graph: null, SiteList.FromTable(table)) : null;
+        var table = PositionTable.Read(InputFile.ReadText(path), path);
+        return table is null ? null : new NetworkFile(Graph: null, SiteList.FromTable(table));
+
+        string ReadGraphText() => InputFile.ReadText(path, maximumBytes: GraphMlXml.MaximumCharacters);
     }
 
     /// <summary>Wraps a graph. Several nodes with positions and without any link count as a list of sites.</summary>

@@ -16,17 +16,18 @@ internal static partial class NodeLinkReader
     /// <exception cref="GraphMlException">The text is invalid.</exception>
     public static GraphMlDocument? Read(string text, string fileName)
     {
+        var errors = new GraphMlErrors(fileName);
         GraphEntry graph;
         try
         {
-            graph = Parse(Encoding.UTF8.GetBytes(ReplaceNonFiniteNumbers(text)));
+            graph = Parse(Encoding.UTF8.GetBytes(ReplaceNonFiniteNumbers(text)), errors);
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
             // .NET counts lines from 0, and repeats the line at the end of its message.
             var line = (int)((exception as JsonException)?.LineNumber ?? 0) + 1;
             var problem = exception.Message.Split(" LineNumber:")[0];
-            throw new GraphMlErrors(fileName).ToException(line, $"invalid JSON: {problem}");
+            throw errors.ToException(line, $"invalid JSON: {problem}");
         }
 
         // Newer versions of networkx call the links "edges".
@@ -36,7 +37,7 @@ internal static partial class NodeLinkReader
     }
 
     /// <summary>Returns the top-level value. Unlike a <see cref="JsonDocument"/>, it keeps line numbers.</summary>
-    private static GraphEntry Parse(byte[] json)
+    private static GraphEntry Parse(byte[] json, GraphMlErrors errors)
     {
         var reader = new Utf8JsonReader(json, new JsonReaderOptions
         {
@@ -51,6 +52,7 @@ internal static partial class NodeLinkReader
         var key = "";
         var line = 1;
         var countedUpTo = 0;
+        var count = 0;
         while (reader.Read())
         {
             var tokenStart = (int)reader.TokenStartIndex;
@@ -65,6 +67,7 @@ internal static partial class NodeLinkReader
                     openEntries.Pop();
                     break;
                 default:
+                    GraphEntry.CheckCount(++count, line, errors);
                     var entry = new GraphEntry(key, line) { Value = ReadValue(ref reader) };
                     key = ""; // The key is used up. Items of an array have none.
                     openEntries.Peek().Children.Add(entry);
@@ -92,10 +95,11 @@ internal static partial class NodeLinkReader
         StringOrNonFiniteNumber().Replace(text, match => match.ValueSpan[0] == '"' ? match.Value : "null");
 
     /// <summary>
-    /// Matches NaN and Infinity. It also matches whole strings, so that words in them are passed over.
+    /// Matches NaN and Infinity. It also matches whole strings, so that words in them are passed over. An
+    /// unclosed string matches too, because searching again from each quotation mark in it would take quadratic time.
     /// </summary>
     [GeneratedRegex("""
-        "(?>[^"\\]+|\\.)*"|NaN|-?Infinity
+        "(?>[^"\\]+|\\.)*"?|NaN|-?Infinity
         """)]
     private static partial Regex StringOrNonFiniteNumber();
 }

@@ -8,9 +8,11 @@ internal sealed record ListedDevice(int Line, GeoLocation Location, double? CpuH
 
 /// <summary>The devices of a scenario, read from a CSV table of their positions and, optionally, speeds.</summary>
 /// <param name="Devices">At least one device, in the order of the file.</param>
-/// <param name="Warning">A warning about skipped rows; null if there are none.</param>
-internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? Warning)
+internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, ReadReport Report)
 {
+    /// <summary>A slower processor is allowed, but more likely has a wrong unit or a thousands separator.</summary>
+    private const double PlausibleHz = 1e7;
+
     /// <summary>Reads a plain or gzipped file.</summary>
     /// <exception cref="FormatException">The table is invalid. The message names the file and the line.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -19,9 +21,31 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
         var table = PositionTable.Read(InputFile.ReadText(path), path) ?? throw new FormatException(
             $"{path}:1: expected a CSV table whose first row names the columns latitude and longitude");
         var speeds = new SpeedColumns(table);
-        var devices = RemoveRepeatedRows(table).Select(
-            row => new ListedDevice(row.Line, row.Location, speeds.ReadCpuHz(row), speeds.ReadMetresPerSecond(row)));
-        return new DeviceList([.. devices], table.Warning);
+        var idColumn = table.FindColumn("deviceid", "userid", "id", "device", "user");
+        ImmutableArray<ListedDevice> devices =
+        [
+            .. RemoveRepeatedRows(table, idColumn).Select(row =>
+                new ListedDevice(row.Line, row.Location, speeds.ReadCpuHz(row), speeds.ReadMetresPerSecond(row))),
+        ];
+        var report = table.CreateReport([idColumn, .. speeds.Indices.Cast<int?>()]);
+        if (PositionLog.FindSecondPosition(table) is var (line, problem))
+        {
+            // Without times, the repeated name may be the owner or the type of several devices.
+            var advice = $"{problem}; keep one row for each device, or {PositionLog.Advice}";
+            report = PositionLog.FindTimeHeading(table) is null
+                ? report.AddWarning($"{table.Locate(line)}: {advice}")
+                : throw table.CreateError(line, advice);
+        }
+
+        if (devices.FirstOrDefault(device => device.CpuHz < PlausibleHz) is { } slow)
+        {
+            var speed = FormattableString.Invariant($"{slow.CpuHz / 1e6:0.######} MHz");
+            report = report.AddWarning(
+                $"{table.Locate(slow.Line)}: this cpu has only {speed}; check the unit, and write the number without "
+                + "thousands separators");
+        }
+
+        return new DeviceList(devices, report);
     }
 
     /// <summary>Assigns each device to its nearest cell. Of equally near cells, the first is taken.</summary>
@@ -57,9 +81,8 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
     /// because two devices may share a position.
     /// </summary>
     /// <exception cref="FormatException">An id has two different rows.</exception>
-    private static IEnumerable<PositionRow> RemoveRepeatedRows(PositionTable table)
+    private static IEnumerable<PositionRow> RemoveRepeatedRows(PositionTable table, int? idColumn)
     {
-        var idColumn = table.FindColumn("deviceid", "userid", "id", "device", "user");
         var rowById = new Dictionary<string, PositionRow>();
         foreach (var row in table.Rows)
         {
@@ -73,7 +96,7 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, string? 
                 throw table.CreateError(
                     row.Line,
                     $"device {shortenedId} is already in line {rowById[id].Line}; keep one row for each "
-                    + "device, or give a log of positions as movement.trace-file");
+                    + $"device, or {PositionLog.Advice}");
             }
         }
     }

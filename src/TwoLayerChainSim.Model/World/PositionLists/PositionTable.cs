@@ -24,13 +24,17 @@ internal sealed class PositionTable
 
     private readonly PositionColumns _columns;
     private readonly List<PositionRow> _rows = [];
-    private readonly List<int> _skippedLines = [];
+    private readonly SkippedRows _skipped = new();
+    private readonly int _headingLine;
+    private readonly char _separator;
 
-    private PositionTable(string fileName, string[] headings, PositionColumns columns)
+    private PositionTable(string fileName, string[] headings, PositionColumns columns, int headingLine, char separator)
     {
         FileName = fileName;
         Headings = headings;
         _columns = columns;
+        _headingLine = headingLine;
+        _separator = separator;
     }
 
     public string FileName { get; }
@@ -39,14 +43,6 @@ internal sealed class PositionTable
 
     /// <summary>The rows that have a position, at least one, in the order of the file.</summary>
     public IReadOnlyList<PositionRow> Rows => _rows;
-
-    /// <summary>
-    /// A warning about the rows that were skipped because they have no position; null if there are none.
-    /// </summary>
-    public string? Warning => _skippedLines.Count == 0
-        ? null
-        : $"{Locate(_skippedLines[0])}: skipped this row, whose position is empty or 0,0"
-            + (_skippedLines.Count > 1 ? $", and {_skippedLines.Count - 1} more like it" : "");
 
     /// <summary>Reads a table; returns null if none of its first rows names a latitude and a longitude.</summary>
     /// <exception cref="FormatException">A row is invalid. The message names the file and the line.</exception>
@@ -63,9 +59,9 @@ internal sealed class PositionTable
                 var headings = isOpenCellIdRow ? OpenCellIdHeadings : row.Cells;
                 if (PositionColumns.Find(headings, $"{fileName}:{row.Line}") is { } columns)
                 {
-                    var table = new PositionTable(fileName, headings, columns);
+                    var table = new PositionTable(fileName, headings, columns, row.Line, separator);
                     var rowsBeforeData = isOpenCellIdRow ? index : index + 1;
-                    table.AddRows(ReadRows(text, separator).Skip(rowsBeforeData), headingLine: row.Line);
+                    table.AddRows(ReadRows(text, separator).Skip(rowsBeforeData));
                     return table;
                 }
             }
@@ -86,11 +82,34 @@ internal sealed class PositionTable
     /// <summary>Creates an error whose message begins with the file and the line.</summary>
     public FormatException CreateError(int line, string problem) => new($"{Locate(line)}: {problem}");
 
-    /// <summary>Parses a number with a decimal point or a decimal comma; returns null for any other text.</summary>
-    public static double? ParseNumber(string text)
+    /// <summary>Returns the file and a line, with which a message begins.</summary>
+    public string Locate(int line) => FormattableString.Invariant($"{FileName}:{line}");
+
+    /// <summary>Creates a parser that has learnt the decimal sign from the positions and from some columns.</summary>
+    public CellNumbers CreateNumberParser(int[] columns)
     {
-        var plain = text.Replace(',', '.').Replace('\u2212', '-'); // U+2212 is the typographic minus.
-        return double.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
+        var numbers = new CellNumbers(_separator);
+        foreach (var row in columns.Length > 0 ? _rows : [])
+        {
+            var (latitude, longitude) = _columns.GetTexts(row.Cells);
+            numbers.Observe(latitude, _columns.Latitude, isBelowThousand: true);
+            numbers.Observe(longitude, _columns.Longitude, isBelowThousand: true);
+            foreach (var column in columns)
+            {
+                numbers.Observe(CellNumbers.SplitUnit(row.GetCell(column) ?? "").Number, column);
+            }
+        }
+
+        return numbers;
+    }
+
+    /// <summary>Reports the skipped rows, and the columns other than the position that were not used.</summary>
+    public ReadReport CreateReport(params IEnumerable<int?> usedColumns)
+    {
+        HashSet<int?> used = [_columns.Latitude, _columns.Longitude, .. usedColumns];
+        var ignored =
+            IgnoredField.ListColumns(Headings, column => used.Contains(column), _rows.Select(row => row.Cells));
+        return new ReadReport(Locate(_headingLine)) { Ignored = [.. ignored] }.AddWarning(_skipped.Warning);
     }
 
     /// <summary>Returns the rows that are neither empty nor comments.</summary>
@@ -116,7 +135,7 @@ internal sealed class PositionTable
         }
     }
 
-    private void AddRows(IEnumerable<(int Line, string[] Cells)> rows, int headingLine)
+    private void AddRows(IEnumerable<(int Line, string[] Cells)> rows)
     {
         // Skip repeated headings, which occur where several files were concatenated.
         foreach (var (line, cells) in rows.Where(row => !row.Cells.SequenceEqual(Headings)))
@@ -132,13 +151,13 @@ internal sealed class PositionTable
             }
             else
             {
-                _skippedLines.Add(line);
+                _skipped.Add(Locate(line));
             }
         }
 
         if (_rows.Count == 0)
         {
-            throw CreateError(headingLine, "no row below these headings has a position");
+            throw CreateError(_headingLine, "no row below these headings has a position");
         }
     }
 
@@ -183,9 +202,8 @@ internal sealed class PositionTable
     /// <summary>Parses "-37.8", "-37.8°" or "37.8° S"; returns NaN for any other text.</summary>
     private static double ParseDegrees(string text, char positiveSide, char negativeSide)
     {
-        var degrees = ParseNumber(text.TrimEnd(positiveSide, negativeSide).TrimEnd('°', ' ')) ?? double.NaN;
+        var number = text.TrimEnd(positiveSide, negativeSide).TrimEnd('°', ' ');
+        var degrees = CellNumbers.ReadBelowThousand(number) ?? double.NaN;
         return text.EndsWith(negativeSide) ? -Math.Abs(degrees) : degrees;
     }
-
-    private string Locate(int line) => FormattableString.Invariant($"{FileName}:{line}");
 }

@@ -5,8 +5,7 @@ namespace TwoLayerChainSim.Model.World;
 /// as a full mesh.
 /// </summary>
 /// <param name="Unlinked">A graph with a node for each site, in the order of the file, and with no links.</param>
-/// <param name="Warning">A warning about skipped rows; null if there are none.</param>
-internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
+internal sealed record SiteList(BackboneGraph Unlinked, ReadReport Report)
 {
     /// <summary>The maximum number of sites in a full mesh, because the number of links grows quadratically.</summary>
     public const int MaximumLinkedSites = 1000;
@@ -29,7 +28,9 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
             var name = hasUniqueIds ? row.GetCell(idColumn)! : (index + 1).ToString(CultureInfo.InvariantCulture);
             return new BackboneNode(name, row.Location) { Label = row.GetCell(labelColumn) };
         });
-        return new SiteList(new BackboneGraph([.. nodes], links: []), table.Warning);
+        var report = table.CreateReport(hasUniqueIds ? idColumn : null, labelColumn)
+            .AddWarning(WarnOfLog(table, hasUniqueIds));
+        return new SiteList(new BackboneGraph([.. nodes], links: []), report);
     }
 
     /// <summary>Creates the list from the nodes of a graph file; returns null if a node has no position.</summary>
@@ -46,7 +47,7 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
         ];
         errors.ThrowIfAny();
         return nodes.All(node => node.Location is not null)
-            ? new SiteList(new BackboneGraph(nodes, links: []), Warning: null)
+            ? new SiteList(new BackboneGraph(nodes, links: []), attributes.CreateReport())
             : null;
     }
 
@@ -62,5 +63,21 @@ internal sealed record SiteList(BackboneGraph Unlinked, string? Warning)
             ? Unlinked.Places
             : selection.In(Unlinked, mecNodes, unusedStreams).Distinct().Order();
         return BackboneGraph.LinkSites([.. sites.Select(site => Unlinked.Nodes[site])], links);
+    }
+
+    /// <summary>Returns a warning if the rows seem to be the positions of moving objects; else null.</summary>
+    private static string? WarnOfLog(PositionTable table, bool hasUniqueIds)
+    {
+        const string Advice = $"each position becomes a site; {PositionLog.Advice}";
+
+        // In a log of connections, a user appears at several base stations.
+        if (PositionLog.FindSecondPosition(table, except: "user") is var (line, problem))
+        {
+            return $"{table.Locate(line)}: {problem}, but {Advice}";
+        }
+
+        return !hasUniqueIds && PositionLog.FindTimeHeading(table) is { } time
+            ? $"{table.FileName}: the column '{InputFile.Quote(time)}' suggests a log, but {Advice}"
+            : null;
     }
 }

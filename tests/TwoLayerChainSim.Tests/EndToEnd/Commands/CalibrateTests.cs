@@ -152,7 +152,7 @@ public class CalibrateTests : ResultScratch
         var result = Calibrate($"{Header},network.mec-nodes,remarks\nclient_wait,90,ms,5.0,cold start");
 
         Assert.True(result.ExitCode == 0, result.Error);
-        Says("m.csv:1: warning: remarks: this column is ignored", result);
+        Says("m.csv:1: note: ignored the column 'remarks'", result);
     }
 
     private static string Scenario => Path.Combine(SourceTree.Root, "examples", "etcd", "etcd.yaml");

@@ -40,12 +40,34 @@ public class MeasuredFileTests : ResultScratch
     [InlineData("measured by")]
     [InlineData("unnamed: 0")]
     [InlineData("备注")]
-    public void An_unrelated_column_is_ignored_with_a_warning(string heading)
+    public void An_unrelated_column_is_ignored_with_a_note(string heading)
     {
         var file = Read($"metric,{heading},value,unit\ndelay,second try,2,s");
 
         Assert.Equal((2.0, ""), (file.Rows[0].Value, file.Rows[0].Setup));
-        Assert.Equal(heading, Assert.Single(file.Warnings).Key);
+        Assert.Equal($"note: ignored the column '{heading}'", Assert.Single(file.Warnings).Text);
+    }
+
+    [Fact]
+    public void Ignored_columns_share_one_message_that_warns_of_numbers()
+    {
+        var file = Read("metric,value,unit,remarks,servers\ndelay,2,s,cold,5");
+
+        Assert.Equal(
+            "warning: ignored the column 'servers' (only scenario keys change the setup); the column 'remarks'",
+            Assert.Single(file.Warnings).Text);
+    }
+
+    [Theory]
+    [InlineData("0,5", "1.500 ms", "1500 ms")]
+    [InlineData("0.5", "1,500 ms", "1500 ms")]
+    [InlineData("0,5", "1,500 ms", "1.500 ms")]
+    [InlineData("2", "1'500 ms", "1500 ms")]
+    public void The_values_show_the_decimal_sign_of_a_key(string value, string cell, string setting)
+    {
+        var file = Read($"metric;value;unit;consensus.processing\ndelay;{value};s;{cell}");
+
+        Assert.Equal(setting, file.Rows[0].ValueOf("consensus.processing"));
     }
 
     [Theory]

@@ -103,6 +103,23 @@ public class LatencyLayoutTests
     }
 
     [Fact]
+    public void A_place_with_a_row_but_no_column_is_read_with_a_warning()
+    {
+        const string Text = "ms,a,b\na,,80\nc,120,60\nb,80,";
+
+        AssertRead(Text, "a b c");
+        Assert.StartsWith(
+            "3: 'c' has a row but no column", Assert.Single(LatencyMatrix.Parse(Text).Report.Warnings),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ms,a,b\na,,80\nb,80,\nAverage,80,80", "'Average'")]
+    [InlineData("ms,Oslo,Rome\nOslo,2,80\nRoma,80,2", "'Roma'")]
+    public void A_summary_or_a_misspelt_row_is_no_further_place(string text, string name) =>
+        Assert.Contains($"the name of a place above the columns, found {name}", Reject(text), StringComparison.Ordinal);
+
+    [Fact]
     public void Only_the_places_in_use_need_round_trips()
     {
         const string Text = "from,to,ms\na,b,80\na,c,120";

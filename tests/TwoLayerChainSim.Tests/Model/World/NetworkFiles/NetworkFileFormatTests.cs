@@ -61,6 +61,14 @@ public sealed class NetworkFileFormatTests : IDisposable
         """)]
     [InlineData(
         "graph [ node [ id 0 lon 188 lat 463 ] node [ id 1 lon 21 lat 76 ] edge [ source 0 target 1 dist 400 ] ]")]
+    [InlineData("""
+        {"nodes": [{"id": 0, "pos": [-170, 10]}, {"id": 1, "pos": [170, 80]}],
+         "links": [{"source": 0, "target": 1, "length_km": 400}]}
+        """)]
+    [InlineData("""
+        <graphml><graph><node id="a"/><node id="b"/>
+        <edge source="a" target="b"><data key="distance (m)">400 000</data></edge></graph></graphml>
+        """)]
     public void A_network_in_a_plane_takes_its_delays_from_the_lengths_of_its_links(string text)
     {
         var graph = Import(text);
@@ -70,6 +78,39 @@ public sealed class NetworkFileFormatTests : IDisposable
     }
 
     [Theory]
+    [InlineData("latency_ms 50 bandwidth_mbps 200")]
+    [InlineData("rtt_ms 100 capacityGbps 0.2")]
+    [InlineData("delay \"50ms\" bw \"200 Mbit\"")]
+    [InlineData("OneWayDelay_us \"50'000\" data_rate_kbit_s \"200 000\"")]
+    [InlineData("latency_ms 7 tlc_latency_s 0.05 speed_gbps 7 LinkSpeedRaw 2e8")]
+    public void Common_names_give_the_delay_and_the_rate_of_a_link(string attributes)
+    {
+        var graph = Import($"graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 {attributes} ] ]");
+
+        Assert.Equal(0.05, graph.Links[0].Delay.MeanSeconds, precision: 9);
+        Assert.Equal(2e8, graph.Links[0].RateBitsPerSecond, precision: 3);
+    }
+
+    [Theory]
+    [InlineData("graph [", "a 1\n", 500_000, "]")]
+    [InlineData("{\"nodes\": [", "1,\n", 500_000, "]}")]
+    public void The_number_of_elements_is_limited(string start, string element, int count, string end) =>
+        Assert.Contains(
+            "more than 500000 elements",
+            Assert.Throws<GraphMlException>(
+                () => Import(start + string.Concat(Enumerable.Repeat(element, count)) + end)).Message,
+            StringComparison.Ordinal);
+
+    [Fact]
+    public void The_size_of_a_file_is_limited() => Assert.Contains(
+        "larger than 16 MB",
+        Assert.Throws<IOException>(() => Import("graph [" + new string('\n', 16_000_000))).Message,
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(
+        "graph [ node [ id 0 ] node [ id 1 ]\n edge [ source 0 target 1 dist \"1,800\" ] ]",
+        ":2: dist is '1,800', which is not a number")]
     [InlineData("graph [\n node [ id 0 ]\n node [ id 1", ":3: the file ends before this node does")]
     [InlineData("graph [\n node [ id ] ]", ":2: invalid GML: found ']', expected the value of id")]
     [InlineData("graph [ node [ id 0 ]\n node [ id 0 ] ]", ":2: node 0 is already in line 1")]
