@@ -38,7 +38,8 @@ internal static class PosAttribute
     /// <summary>Reads a node's <c>pos</c>. JSON has it as one array; GML repeats the key for each number.</summary>
     private static GeoLocation? Read(GraphEntry node)
     {
-        var coordinates = node.Find(Attribute) is { Children.Count: > 0 } array ? array.Children : node.FindAll(Attribute);
+        var coordinates =
+            node.Find(Attribute) is { Children.Count: > 0 } array ? array.Children : node.FindAll(Attribute);
         var numbers = coordinates.Select(entry => CellNumbers.ReadWithPoint(entry.Value)).ToArray();
         return numbers is [{ } longitude, { } latitude] ? new GeoLocation(latitude, longitude) : null;
     }

@@ -85,7 +85,11 @@ public class ReadDiagnosticsTests : ResultScratch
     [InlineData("validate", "feng2022")]
     public void A_command_prints_the_warning_once(params string[] command)
     {
-        string[] settings = [.. Write(Network, Link + "delay 5 ] ]"), "learning.mode=timing-only", "episodes=1"];
+        string[] settings =
+        [
+            .. Write(Network, Link + "delay 5 ] ]"), "learning.mode=timing-only", "episodes=1",
+            "attacks.malfunctioning-mec-nodes=0",
+        ];
         string[] output = command is ["run"] ? ["--output", $"{Scratch}/out", "--replications", "1"] : [];
 
         var result =
