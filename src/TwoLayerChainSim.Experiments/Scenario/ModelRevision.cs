@@ -57,6 +57,11 @@ internal static class ModelRevision
         new(3, "the state between runs, the running statistics and the order of updates of learning programs",
             "learning.program!=none"),
         new(3, "the validation sets of natural partitions", "learning.partition=natural"),
+        new(3, "the delays between distant listed sites", "backbone.file=site-list"),
+        new(3, "the delays, rates and lengths of links in network files",
+            "backbone.file!=none and backbone.file!=site-list"),
+        new(3, "processor columns and thousands separators in lists of devices", "network.device-file!=none"),
+        new(3, "thousands separators in traces", "movement.model=trace"),
     ];
 
     /// <summary>
