@@ -76,16 +76,17 @@ class Copier:
             torch.optim.SGD([torch.zeros(1, device="cpu", requires_grad=True)], lr=1)
             obstacle = _find_obstacle(self._pipe)
         if obstacle is None:
-            _lifetime.flush_open_files()  # Otherwise each copy would write the buffered text again.
-            objects = gc.get_objects()
-            self._folders = [item for item in objects if type(item) is tempfile.TemporaryDirectory]
-            self._finalizers = [item for item in objects if type(item) is weakref.finalize]
+            _flush()  # Otherwise each copy would write the buffered text again.
+            owners = gc.get_referrers(tempfile.TemporaryDirectory, weakref.finalize)
+            self._folders = [item for item in owners if type(item) is tempfile.TemporaryDirectory]
+            self._finalizers = [item for item in owners if type(item) is weakref.finalize]
             self._is_prepared = True
         return obstacle
 
     def _start_copy(self, descriptors: list[int], request: dict[str, Any]) -> None:
         requests, answers, errors, status = descriptors
         self._pipe.reconnect(requests, answers, errors)
+        self._pipe.on_end = lambda: atexit.register(id, _QuickExit())
         _lifetime.adopt_copy()
         os.write(status, struct.pack("<i", os.getpid()))
         os.close(status)
@@ -113,6 +114,31 @@ class Copier:
             with suppress(OSError):
                 folder.cleanup()
         os._exit(0)
+
+
+class _QuickExit:
+    """Skips the teardown of the interpreter, which takes a second with PyTorch, unless it has files to close.
+
+    As the argument of an exit handler, the object is released after all handlers have run.
+    """
+
+    def __del__(self) -> None:
+        if not _has_output_files():
+            _flush()
+            os._exit(0)
+
+
+def _has_output_files() -> bool:
+    files = [descriptor for descriptor, _ in _list_open_files() if stat.S_ISREG(os.fstat(descriptor).st_mode)]
+    return any(_read_access_mode(descriptor) != os.O_RDONLY for descriptor in files)
+
+
+def _flush() -> None:
+    for stream in (sys.stdout, sys.stderr):
+        with suppress(AttributeError, OSError, ValueError):
+            stream.flush()
+    if _has_output_files():  # Finding their objects takes a search of the whole heap.
+        _lifetime.flush_open_files()
 
 
 def _find_obstacle(pipe: _pipe.Pipe) -> str | None:
@@ -148,7 +174,7 @@ def _list_open_files() -> list[tuple[int, str]]:
 
 
 def _read_access_mode(descriptor: int) -> int:
-    import fcntl
+    import fcntl  # Windows does not have this module.
 
     return fcntl.fcntl(descriptor, fcntl.F_GETFL) & os.O_ACCMODE
 
@@ -212,7 +238,7 @@ def _run_script_again() -> NoReturn:
 
     def exit_now() -> None:
         logging.shutdown()
-        _lifetime.flush_open_files()
+        _flush()
         _lifetime.terminate_orphans()
         os._exit(code)
 

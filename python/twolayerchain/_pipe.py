@@ -166,7 +166,6 @@ class Pipe:
         os.dup2(errors, _STDERR)
         for descriptor in (requests, answers, errors):
             os.close(descriptor)
-        self.on_end = lambda: None
 
     def answer(self, kind: str, *parts: Buffer) -> None:
         """Sends an answer whose body is the concatenation of the parts."""
