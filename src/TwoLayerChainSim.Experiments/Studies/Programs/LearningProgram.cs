@@ -104,7 +104,7 @@ internal sealed class LearningProgram(
     /// <summary>Returns the processes for one run: a pool of its own if the program makes copies.</summary>
     public ProcessPool OpenPool() => _sharedPool ?? new ProcessPool(this, isShared: false);
 
-    /// <summary>Returns a process with the seed of the study that has not trained. <see cref="Remove"/> ends it.</summary>
+    /// <summary>Returns an unused process with the seed of the study. <see cref="Remove"/> ends it.</summary>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public ProgramProcess StartWorker()
     {

@@ -53,7 +53,7 @@ internal static class ProcessCopy
                 return (null, "its copy did not start");
             }
 
-            copy = new ProcessFamily(id, input: pipes[0], output: pipes[1], errors: pipes[2], ReadExitCodeAsync(status));
+            copy = new(id, input: pipes[0], output: pipes[1], errors: pipes[2], ReadExitCodeAsync(status));
             return (copy, "");
         }
         finally

@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </summary>
 /// <remarks>
 /// On Unix the leader has its own process group, which its descendants inherit. The <c>setsid</c> program creates the
-/// group; where that is missing (macOS), the simulator's Python package does so inside the leader. On Linux, descendants
-/// that leave the group are tracked by process id. On Windows, only the descendants of a running leader can be ended.
+/// group; where that is missing (macOS), the simulator's Python package does so. On Linux, descendants that leave
+/// the group are tracked by process id. On Windows, only the descendants of a running leader can be ended.
 /// </remarks>
 internal sealed class ProcessFamily : IDisposable
 {

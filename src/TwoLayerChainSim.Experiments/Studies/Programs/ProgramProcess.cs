@@ -76,7 +76,8 @@ internal sealed class ProgramProcess : IDisposable
     }
 
     /// <summary>Connects to a process that is already running.</summary>
-    public ProgramProcess(ProgramCommand command, ProcessFamily family, TimeSpan timeout, CancellationToken cancellation)
+    public ProgramProcess(
+        ProgramCommand command, ProcessFamily family, TimeSpan timeout, CancellationToken cancellation)
     {
         _command = command;
         _timeout = timeout;

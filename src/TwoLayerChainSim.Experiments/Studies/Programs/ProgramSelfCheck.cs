@@ -186,7 +186,7 @@ internal sealed class ProgramSelfCheck(
         }
     }
 
-    /// <remarks>Only exact equality counts, because statistics that do not depend on labels can dominate a norm.</remarks>
+    /// <remarks>Only exact equality counts, because statistics that ignore labels can dominate a norm.</remarks>
     private bool IgnoresLabels(float[] update) =>
         update.Any(change => change != 0)
         && TensorPrimitives.IsFiniteAll<float>(update)

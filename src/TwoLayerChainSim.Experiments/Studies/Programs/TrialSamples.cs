@@ -40,7 +40,7 @@ internal static class TrialSamples
         return classes.Length > 1 ? samples.WithLabels([.. samples.Labels.ToArray().Select(ChangeLabel)]) : null;
     }
 
-    /// <summary>Returns a set that holds the same images once for each class, all with the label of that class.</summary>
+    /// <summary>Returns the same images once for each class, all with the label of that class.</summary>
     public static LabelledImages RepeatWithEachLabel(TrainingShard samples)
     {
         var data = samples.Data;

@@ -72,7 +72,7 @@ public sealed record ProgramFacts(
     /// <summary>True if attacks on labels can affect the program's training.</summary>
     internal bool UsesLabels => !LoadsOwnData && !IgnoresLabels;
 
-    /// <summary>True if the self-check found that the first number of a score is not the share of right labels.</summary>
+    /// <summary>True if the self-check found that the program's accuracy is not the share of right labels.</summary>
     internal bool HasOtherScoreThanAccuracy { get; init; }
 
     /// <summary>True if the self-check got two different updates for one request.</summary>

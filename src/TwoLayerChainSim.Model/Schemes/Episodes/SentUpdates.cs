@@ -34,7 +34,8 @@ internal static class SentUpdates
             if (needsWatermark)
             {
                 var snrDb = world.Options.Aggregation.Quality.WatermarkSnrDb;
-                delta = trainable.Replace(delta, Watermark.Mark(trainable.Select(delta), update.Device, episode, snrDb));
+                var marked = Watermark.Mark(trainable.Select(delta), update.Device, episode, snrDb);
+                delta = trainable.Replace(delta, marked);
             }
 
             // An attack scales its change by the update's root mean square (RMS), which must exclude privacy noise. The

@@ -178,7 +178,8 @@ public class ProgramFitnessTests
     public void The_layout_of_colour_images_is_stated_and_true()
     {
         using var study = new ToyStudy("""
-            serve(np.zeros(1), lambda net, x, y: net + 1, lambda net, x, y: (x.reshape(-1, 32, 32, 3)[..., 0].mean(), 1))
+            def score(net, x, y): return x.reshape(-1, 32, 32, 3)[..., 0].mean(), 1
+            serve(np.zeros(1), lambda net, x, y: net + 1, score)
             """);
         byte[] red = [.. Enumerable.Repeat(byte.MaxValue, 1024), .. new byte[2048]];
         var images = Directory.CreateDirectory(study.PathOf("images")).FullName;

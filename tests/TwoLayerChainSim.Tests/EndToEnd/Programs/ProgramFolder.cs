@@ -9,12 +9,14 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 /// </summary>
 internal sealed class ProgramFolder : IDisposable
 {
-    /// <summary>Every process writes its number into the folder <c>started</c>.</summary>
+    /// <summary>Every process, also a forked one, writes its number into the folder <c>started</c>.</summary>
     private const string Program = """
         import os, pathlib, sys, time
         here = pathlib.Path(__file__).parent
         (here / "started").mkdir(exist_ok=True)
-        (here / "started" / str(os.getpid())).touch()
+        def record(): (here / "started" / str(os.getpid())).touch()
+        record()
+        if os.name == "posix": os.register_at_fork(after_in_child=record)
         import numpy as np
         from twolayerchain import serve, task
 

@@ -93,9 +93,9 @@ public class ProgramIsolationTests
     }
 
     [PythonTheory]
-    [InlineData("import threading, time; threading.Thread(target=time.sleep, args=(99,), daemon=True).start()", "threads")]
+    [InlineData("from threading import *; Thread(target=Event().wait, daemon=True).start()", "threads")]
     [InlineData("import subprocess; child = subprocess.Popen(['sleep', '99'])", "processes")]
-    [InlineData("import sqlite3; base = sqlite3.connect('base'); base.execute('create table if not exists t(a)')", "database")]
+    [InlineData("import sqlite3; base = sqlite3.connect('base')", "database")]
     public void A_program_that_cannot_be_forked_runs_in_new_processes_and_says_why(string setUp, string obstacle)
     {
         using var study = new ToyStudy($"{setUp}\ndef train(net, x, y): net += 0.1\n{Serve}");

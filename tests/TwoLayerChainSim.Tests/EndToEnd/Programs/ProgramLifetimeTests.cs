@@ -58,6 +58,26 @@ public class ProgramLifetimeTests
         Assert.Empty(folder.Left());
     }
 
+    [PythonTheory]
+    [InlineData("pass", 0)]
+    [InlineData("os.kill(os.getpid(), 9)", 1)]
+    public void Children_that_a_forked_copy_starts_end_with_it(string fault, int exitCode)
+    {
+        using var folder = new ProgramFolder($"""
+            import subprocess
+            def train_with_child(net, x, y):
+                (here / "started" / str(subprocess.Popen(["sleep", "1000"]).pid)).touch()
+                if task.episode == 2: {fault}
+                train(net, x, y)
+            serve(net, train_with_child, score)
+            """);
+        var result = Run(folder);
+
+        Assert.True(result.ExitCode == exitCode, result.Error);
+        Assert.DoesNotContain("not forked", result.Error, StringComparison.Ordinal);
+        Assert.Empty(folder.Left());
+    }
+
     [PythonFact]
     public void A_wrapper_that_exits_is_reported_although_its_child_keeps_the_pipes_open()
     {
