@@ -65,7 +65,7 @@ public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("--seed: seed: found '-1'", "run", "--seed", "-1")]
     [InlineData("--threads: found '0'", "run", "--threads", "0")]
     [InlineData("--data: learning.data-directory: found '/nowhere' (no such folder)", "run", "--data", "/nowhere")]
-    [InlineData("/proc: no file for train-images", "run", "--data", "/proc")]
+    [InlineData("/proc/sys/vm: no file for train-images", "run", "--data", "/proc/sys/vm")]
     [InlineData(
         "--set: backbone.file: found '/nowhere.graphml' (no such file)", "run", "--set",
         "backbone.file=/nowhere.graphml")]

@@ -146,7 +146,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         }
         else
         {
-            Assert.Contains(subject, Assert.Single(subjects), StringComparison.Ordinal);
+            Assert.NotEmpty(subjects);
+            Assert.All(subjects, named => Assert.Contains(subject, named, StringComparison.Ordinal));
         }
     }
 

@@ -25,8 +25,9 @@ internal static partial class CsvFormulas
     private static partial Regex FormulaStart();
 
     /// <summary>Matches a signed number with an optional unit, a dash, or an option such as <c>--set</c>.</summary>
+    /// <remarks>A remark may follow an option, unless it has a character that calls a function or program.</remarks>
     [GeneratedRegex(
-        @"\A(?:[+-][0-9.]+(?:[eE][+-]?[0-9]+)?(?: ?[A-Za-z%/]+)?|-Infinity|-|--[a-z-]+)\z",
+        @"\A(?:[+-][0-9.]+(?:[eE][+-]?[0-9]+)?(?: ?[A-Za-z%/]+)?|-Infinity|-|--[a-z-]+(?:[;:] [^(|!]*)?)\z",
         RegexOptions.CultureInvariant)]
     private static partial Regex PlainValue();
 }

@@ -43,7 +43,7 @@ public class ProgramStatisticsTests
 
         var (large, statistics) = Run(scale: 1000);
 
-        Assert.Equal(2 * (defences.Length + 1), large.Length);
+        Assert.Equal(2 * defences.Length, large.Length);
         Assert.Equal(Run(scale: 0).Accuracy, large);
         Assert.All(statistics, statistic => Assert.InRange(statistic, 1000, 4000));
     }

@@ -41,6 +41,8 @@ public class TableTests
     [InlineData("-1E-05", false)]
     [InlineData("-174 dBm", false)]
     [InlineData("--set", false)]
+    [InlineData("--set; not used", false)]
+    [InlineData("--set; SUM(A1)", true)]
     [InlineData(" a=b", false)]
     [InlineData("'quoted'", false)]
     public void No_text_is_written_as_a_formula_and_each_reads_back_unchanged(string text, bool isEscaped)
