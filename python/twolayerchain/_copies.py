@@ -11,6 +11,7 @@ import gc
 import json
 import logging
 import os
+import re
 import runpy
 import stat
 import struct
@@ -161,7 +162,19 @@ def _find_obstacle(pipe: _pipe.Pipe) -> str | None:
         is_one_way_file = stat.S_ISREG(kind) and _read_access_mode(descriptor) != os.O_RDWR
         if not (is_inherited_pipe or is_one_way_file or target in _STATELESS_DEVICES or descriptor in pipe.descriptors):
             return "it holds a connection, a device or a database open"
+    if _uses_unmanaged_temporary_files():
+        return "it uses mkdtemp or mkstemp instead of TemporaryDirectory"
     return None
+
+
+def _uses_unmanaged_temporary_files() -> bool:
+    """Returns whether the user's source creates files that the first copy to exit might delete for all others."""
+    for name, module in list(sys.modules.items()):
+        if name.partition(".")[0] != _PACKAGE and _is_own(module):
+            with suppress(OSError):
+                if re.search(rb"\bmk[ds]temp\b", Path(module.__dict__["__file__"]).read_bytes()):
+                    return True
+    return False
 
 
 def _list_open_files() -> list[tuple[int, str]]:

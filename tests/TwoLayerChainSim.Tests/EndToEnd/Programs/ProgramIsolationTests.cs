@@ -96,6 +96,7 @@ public class ProgramIsolationTests
     [InlineData("from threading import *; Thread(target=Event().wait, daemon=True).start()", "threads")]
     [InlineData("import subprocess; child = subprocess.Popen(['sleep', '99'])", "processes")]
     [InlineData("import sqlite3; base = sqlite3.connect('base')", "database")]
+    [InlineData("import atexit, tempfile; atexit.register(os.rmdir, tempfile.mkdtemp(dir='.'))", "mkdtemp")]
     public void A_program_that_cannot_be_forked_runs_in_new_processes_and_says_why(string setUp, string obstacle)
     {
         using var study = new ToyStudy($"{setUp}\ndef train(net, x, y): net += 0.1\n{Serve}");
