@@ -62,6 +62,8 @@ internal static class ModelRevision
             "backbone.file!=none and backbone.file!=site-list"),
         new(3, "processor columns and thousands separators in lists of devices", "network.device-file!=none"),
         new(3, "thousands separators in traces", "movement.model=trace"),
+        new(3, "the count of models that a colluding server has captured",
+            "scheme=vanilla-plain and attacks.malicious-mec-nodes!=0 and attacks.mec-attack=collude"),
     ];
 
     /// <summary>

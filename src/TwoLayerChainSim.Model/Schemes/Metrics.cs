@@ -217,7 +217,7 @@ public static class Metrics
         new("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
             report => report.Counts.Refetches),
         new("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
-        new("captured", "1", "Blocks that a coalition of validators forced through.",
+        new("captured", "1", "Blocks that a coalition forced through, and results that a colluding server forged.",
             report => report.Counts.Captured),
         new("handovers", "1", "Handovers between base stations.",
             report => report.Handovers?.Count),

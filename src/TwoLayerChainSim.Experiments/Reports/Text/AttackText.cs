@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -73,7 +74,7 @@ internal static class AttackText
 
     /// <summary>
     /// Describes the attacks that the runs do not count, from the scenario: sybil identities, whitewashing, skipped
-    /// training and malicious MEC nodes. Returns null if no point has any.
+    /// training, overstated samples, placement and malicious MEC nodes. Returns null if no point has any.
     /// </summary>
     private static string? DescribeOtherAttacks(ImmutableArray<ObservedPoint> points)
     {
@@ -94,6 +95,19 @@ internal static class AttackText
         if (byDevices.Any(attack => attack.SkipTraining))
         {
             clauses.Add("attackers spend no time on training");
+        }
+
+        if (byDevices.Any(attack => attack.OverstatedSamples > 1))
+        {
+            var factor = FormatRange(byDevices.Select(attack => (double)attack.OverstatedSamples));
+            clauses.Add($"attackers claim {factor} times their samples");
+        }
+
+        var placed = attacks.Where(attack => attack.Placement != AttackerPlacement.Random)
+            .Where(attack => attack.MaliciousFraction > 0 || attack.MaliciousMecNodes > 0);
+        if (JoinNames(placed.Select(attack => KeyChoice.Word(attack.Placement.ToString()))) is [_, ..] placements)
+        {
+            clauses.Add($"attackers choose their places ({placements})");
         }
 
         var byNodes = attacks.Where(attack => attack.MaliciousMecNodes > 0).ToArray();

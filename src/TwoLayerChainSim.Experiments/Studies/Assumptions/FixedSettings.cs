@@ -62,10 +62,12 @@ internal static class FixedSettings
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
             "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",
             "attacks.whitewashing-wait", "attacks.malicious-mec-nodes", "attacks.mec-attack", "attacks.skip-training",
+            "attacks.placement", "attacks.overstated-samples",
         ]),
         ("defends against a specific attack",
         [
             "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
+            "aggregation.cell-rule",
         ]),
         ("scales together with its mean",
         [

@@ -275,6 +275,7 @@ internal sealed class RunFactory(
             scenario.Settings.World.Aggregation.Quality,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation, _world.Learning.Trainable))
         {
+            CellRule = scenario.Settings.World.Aggregation.CreateCellRule(),
             Trainer = trainer,
             Backdoor = backdoor,
             MaliciousDevices = shardByDevice.Keys.Where(device => world.IsMalicious[device]).ToHashSet(),

@@ -1,3 +1,5 @@
+using System.Numerics.Tensors;
+
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>A device's update of the current episode, before any attack on it. Do not modify its array.</summary>
@@ -66,11 +68,27 @@ public sealed class AttackerKnowledge(
     /// <summary>The updates behind <see cref="Mean"/> and <see cref="Deviation"/>.</summary>
     internal IReadOnlyList<KnownUpdate> Observed => honest.Count > 0 ? honest : accomplices;
 
+    /// <summary>The smallest and the largest value of each parameter in <see cref="Observed"/>.</summary>
+    internal (float[] Smallest, float[] Largest) Extremes => field.Smallest is null ? field = FindExtremes() : field;
+
     /// <summary>
     /// The common update of an attack in which the accomplices collude. The first of them computes it, and each sends
     /// it with a little noise of its own. Null until then.
     /// </summary>
     internal double[]? AgreedUpdate { get; set; }
+
+    private (float[], float[]) FindExtremes()
+    {
+        float[] smallest = [.. Observed[0].Parameters];
+        float[] largest = [.. smallest];
+        foreach (var update in Observed)
+        {
+            TensorPrimitives.Min(smallest, update.Parameters, smallest);
+            TensorPrimitives.Max(largest, update.Parameters, largest);
+        }
+
+        return (smallest, largest);
+    }
 
     private double[] ComputeMean()
     {

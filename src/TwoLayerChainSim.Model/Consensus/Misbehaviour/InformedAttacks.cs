@@ -22,6 +22,9 @@ internal static class InformedAttacks
     /// <summary>The share of the reference check's maximum norm that <see cref="WithinBounds"/> uses.</summary>
     private const double NormShare = 0.95;
 
+    /// <summary>The factor b, by which <see cref="Fang"/> may exceed the most extreme honest value.</summary>
+    private const double FangRange = 2;
+
     /// <summary>"A little is enough": a shift that hides within the spread of the honest updates.</summary>
     public static LearningAttack Alie { get; } = new(
         "alie", "A little is enough: sends the honest mean minus z standard deviations", "Baruch 2019")
@@ -43,6 +46,15 @@ internal static class InformedAttacks
     {
         InformedUpdate =
             attacker => Collude(attacker, knowledge => CraftMinMax(knowledge, attacker.Options.MinMaxDirection)),
+    };
+
+    /// <summary>Values beyond all honest ones, which shift a trimmed mean against the honest mean.</summary>
+    /// <remarks>Fang et al. apply it to local models. Here it applies to updates, as in Cao et al. 2021.</remarks>
+    public static LearningAttack Fang { get; } = new(
+        "fang", "Sends, for each parameter, a value beyond all honest ones, against the honest mean",
+        "Fang 2020, arXiv 1911.11815: the attack on the trimmed mean")
+    {
+        InformedUpdate = attacker => CraftFang(attacker.Knowledge, attacker.Stream),
     };
 
     /// <summary>The attacker's own harmful update, changed just enough to pass the reference check.</summary>
@@ -133,6 +145,25 @@ internal static class InformedAttacks
         }
 
         return AddScaled(mean, step, direction);
+    }
+
+    /// <summary>
+    /// Draws each parameter uniformly between the extreme honest value e and be or e/b, whichever lies outside the
+    /// honest values. The extreme is the smallest value where μ is positive, and otherwise the largest.
+    /// </summary>
+    internal static float[] CraftFang(AttackerKnowledge knowledge, RandomStream stream)
+    {
+        var (smallest, largest) = knowledge.Extremes;
+        var crafted = new float[smallest.Length];
+        for (var i = 0; i < crafted.Length; i++)
+        {
+            var lowers = knowledge.Mean[i] > 0;
+            double extreme = lowers ? smallest[i] : largest[i];
+            var limit = (extreme > 0) == lowers ? extreme / FangRange : extreme * FangRange;
+            crafted[i] = (float)(extreme + (stream.NextDouble() * (limit - extreme)));
+        }
+
+        return crafted;
     }
 
     /// <summary>

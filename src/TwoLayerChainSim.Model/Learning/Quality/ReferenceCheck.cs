@@ -35,13 +35,18 @@ public sealed class ReferenceCheck(double threshold, double normBound)
             return false;
         }
 
-        // An update from more samples than the reference's may be longer in proportion, because it took more gradient
-        // steps. A zero reference gives no direction, so it accepts every update that got this far.
-        var maximumNorm = normBound * Math.Max(1, update.Weight / reference.Weight) * referenceNorm;
+        // A zero reference gives no direction, so it accepts every update that got this far.
+        var maximumNorm = normBound * GetAllowance(update.Weight, reference.Weight) * referenceNorm;
         return referenceNorm == 0
             || (norm <= maximumNorm
                 && PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= threshold * norm * referenceNorm);
     }
+
+    /// <summary>
+    /// Returns the factor by which an update's norm bound grows with its samples, which give it more gradient steps.
+    /// </summary>
+    internal static double GetAllowance(double samples, double referenceSamples) =>
+        Math.Max(1, samples / referenceSamples);
 
     /// <summary>Returns, for each update, whether it copies one that arrived earlier.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -40,8 +41,16 @@ internal sealed class AttackerIntelligence(
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
             MinimumCosine = quality.ReferenceThreshold,
-            MaximumNormRatio = quality.NormBound,
+            MaximumNormRatio = quality.NormBound * ComputeWidening(own.Samples),
         };
+    }
+
+    /// <summary>Returns the factor by which an overstated number of samples widens the check's norm bound.</summary>
+    private double ComputeWidening(double claimedSamples)
+    {
+        double GetAllowance(double samples) =>
+            ReferenceCheck.GetAllowance(samples, Math.Max(1, world.Options.Learning.ValidationSamples));
+        return GetAllowance(claimedSamples) / GetAllowance(claimedSamples / world.Options.Attacks.OverstatedSamples);
     }
 
     private KnownUpdate ToKnownUpdate(LocalUpdate update) =>

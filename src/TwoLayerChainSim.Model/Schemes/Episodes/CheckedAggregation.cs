@@ -75,7 +75,13 @@ public static class CheckedAggregation
         this Episode episode, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates)
     {
         var accepted = episode.ValidateMore(model, updates, judge: cell, holders: [cell]);
-        episode.Processing.Aggregate([cell], updates, UpdateProcessing.AveragingRule);
+        if (episode.World.MaliciousMecNodes.Colludes(cell))
+        {
+            // The node will reverse this mean, which does the most harm if it is the honest one.
+            accepted = [.. updates.Where(update => !episode.World.IsMalicious[update.Device])];
+        }
+
+        episode.Processing.Aggregate([cell], updates, episode.World.Options.Aggregation.CellRuleName);
         await episode.Processing.WaitFor([cell]);
         return accepted.Count == 0 ? [] : [episode.Task.Learning.Mean(cell, [.. accepted])];
     }

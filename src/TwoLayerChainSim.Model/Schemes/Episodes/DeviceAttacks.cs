@@ -57,6 +57,11 @@ internal sealed class DeviceAttacks(
         ILearningTask learning,
         GlobalModel model)
     {
+        if (_options.OverstatedSamples > 1 && model.Parameters is not null)
+        {
+            updates = [.. updates.Select(update => Strikes(update.Device) ? OverstateSamples(update) : update)];
+        }
+
         // A strength of 0 turns any attack on updates off.
         if (_options.UpdateAttack == LearningAttack.None.Name || _options.UpdateStrength == 0)
         {
@@ -98,6 +103,9 @@ internal sealed class DeviceAttacks(
                 : LocalUpdate.Of(update.Device, update.Samples, _trainable.Replace(update.Delta, falsified));
         }
     }
+
+    private LocalUpdate OverstateSamples(LocalUpdate update) =>
+        update with { Samples = update.Samples * _options.OverstatedSamples };
 
     /// <summary>
     /// Returns the input of an attack that is not informed, and records how long a lazy attacker waits.

@@ -207,6 +207,10 @@ public sealed class Episode
         }
     }
 
+    /// <summary>Counts a result as captured if a colluding MEC node computes it and nobody can verify it.</summary>
+    internal void CountForgery(int author) =>
+        Counts = Counts with { Captured = Counts.Captured + (World.MaliciousMecNodes.Colludes(author) ? 1 : 0) };
+
     /// <summary>Records the devices whose updates went into the decided global model.</summary>
     public void Aggregated(IReadOnlyList<int> devices)
     {

@@ -191,7 +191,10 @@ public sealed record EpisodeCounts
     /// </summary>
     public int Lost { get; init; }
 
-    /// <summary>Number of blocks in which a malicious coalition got its own proposal decided.</summary>
+    /// <summary>
+    /// Number of blocks in which a malicious coalition got its own proposal decided, and of models and cell means that
+    /// a colluding MEC node forged.
+    /// </summary>
     public int Captured { get; init; }
 
     /// <summary>Messages between members of local chains that went directly from device to device (D2D).</summary>

@@ -137,10 +137,18 @@ internal sealed class UpdateProcessing(
         }
     }
 
-    /// <summary>Returns the processor cycles for a device to verify one update and add it to a mean.</summary>
-    public double CountAveragingCycles(LocalUpdate update) => IsCounted
-        ? participation.Cycles(CountOperations([update], AveragingRule, DeviceHz)) + DeviceSignatureCycles
-        : 0;
+    /// <summary>Returns the processor cycles for a device to verify one update and apply the cell's rule.</summary>
+    public double CountAveragingCycles(LocalUpdate update)
+    {
+        if (!IsCounted)
+        {
+            return 0;
+        }
+
+        var options = world.Options;
+        var operations = CountOperations([update], options.Aggregation.CellRuleName, DeviceHz, options.DevicesPerMec);
+        return participation.Cycles(operations) + DeviceSignatureCycles;
+    }
 
     /// <summary>Returns the processor cycles for a device to hash and sign an update.</summary>
     public double CountSigningCycles(long sizeBits) => IsCounted
@@ -169,11 +177,13 @@ internal sealed class UpdateProcessing(
     private void QueueAwaited(int node, double cycles) => _doneAt[node] = Queue(node, cycles, world.Options.MecCpuHz);
 
     /// <summary>Counts the arithmetic operations to hash updates and to combine them by an aggregation rule.</summary>
-    private double CountOperations(IReadOnlyList<LocalUpdate> updates, string? rule, double frequencyHz)
+    /// <param name="combinedUpdates">The number of updates that the rule combines; null if these are all.</param>
+    private double CountOperations(
+        IReadOnlyList<LocalUpdate> updates, string? rule, double frequencyHz, int? combinedUpdates = null)
     {
         var options = world.Options.Aggregation;
         var ruleEntry = AggregationCatalog.Entries.First(entry => entry.Name == (rule ?? options.Rule));
-        var passes = ruleEntry.CountPasses(updates.Count);
+        var passes = ruleEntry.CountPasses(combinedUpdates ?? updates.Count);
 
         if (rule is null && options.Mixing != UpdateMixing.None)
         {

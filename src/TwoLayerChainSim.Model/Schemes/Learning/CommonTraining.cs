@@ -17,6 +17,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
     private readonly ConcurrentDictionary<TrainingKey, Lazy<LocalUpdate>> _updates = new();
     private readonly ConcurrentDictionary<(Digest Model, LabelledImages Test), Lazy<EvaluationResult>> _scores = new();
+    private int _lastEvictingReplication = -1;
 
     /// <summary>Returns a model's test result, which only the first run that needs it computes.</summary>
     internal EvaluationResult Evaluate(Digest model, LabelledImages test, Func<EvaluationResult> score)
@@ -66,7 +67,8 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     /// </summary>
     private bool TryMakeRoom(int replication, int parameters)
     {
-        if (IsFull())
+        // Searching a full cache for every update of one replication would find nothing new.
+        if (IsFull() && Interlocked.Exchange(ref _lastEvictingReplication, replication) != replication)
         {
             foreach (var (key, _) in _updates)
             {

@@ -73,7 +73,7 @@ public interface ILearningTask
     /// <returns>One accuracy per scorer; null in timing-only runs.</returns>
     double[]? Score(GlobalModel model, LocalUpdate update, IReadOnlyList<int> scorers) => null;
 
-    /// <summary>Returns the mean of updates, weighted by their sample counts, as one update.</summary>
+    /// <summary>Combines updates into one by the cell rule, by default their weighted mean.</summary>
     /// <param name="sender">The number that the result carries in place of a device number.</param>
     /// <param name="updates">At least one update.</param>
     LocalUpdate Join(int sender, IReadOnlyList<LocalUpdate> updates);

@@ -33,6 +33,9 @@ public sealed record LearningMaterial(
     /// </summary>
     internal BackdoorData? Backdoor { get; init; }
 
+    /// <summary>The rule with which a cell combines its updates.</summary>
+    internal IAggregationRule CellRule { get; init; } = new FedAvg();
+
     /// <summary>The ids of the malicious devices.</summary>
     internal IReadOnlySet<int> MaliciousDevices { get; init; } = new HashSet<int>();
 

@@ -113,7 +113,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         if (options.HasMecVotes)
         {
             episode.Processing.Validate(cell, options.QualityCheck, arrived.Count);
-            episode.Processing.Aggregate([cell], arrived, UpdateProcessing.AveragingRule);
+            episode.Processing.Aggregate([cell], arrived, world.Options.Aggregation.CellRuleName);
         }
     }
 

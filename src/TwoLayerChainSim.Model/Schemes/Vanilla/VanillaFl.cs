@@ -52,6 +52,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         var serverBehaviour =
             world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
         Model = serverBehaviour.Publish(previousModel, aggregate.Model);
+        episode.CountForgery(_server);
 
         // This scheme has no chain, but its aggregation time is reported under the stage of the global chain.
         episode.Clock.Finish(Stage.GlobalChain);
@@ -76,6 +77,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             {
                 means = world.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, episode.Forwarding[cell])
                     .Forward(means);
+                episode.CountForgery(cell);
                 await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
             }
 

@@ -37,11 +37,10 @@ internal readonly record struct UpdateCounts(int Trained, int Aggregated)
     }
 
     /// <summary>Counts the updates of a scheme in which each cell forwards only its mean.</summary>
-    public static UpdateCounts AverageByCell(WorldOptions world)
-    {
-        var updates = CollectByCell(world);
-        return updates with { Aggregated = Math.Min(updates.Aggregated, world.CellsPerTask) };
-    }
+    public static UpdateCounts AverageByCell(WorldOptions world) => CollectByCell(world).LimitTo(world.CellsPerTask);
+
+    /// <summary>Returns the counts if the aggregation rule gets at most a number of updates.</summary>
+    public UpdateCounts LimitTo(int aggregated) => this with { Aggregated = Math.Min(Aggregated, aggregated) };
 
     private static double CountMalicious(WorldOptions world) =>
         Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);

@@ -28,7 +28,11 @@ public class UpdateCountWarningTests
         // An edge server has no update if its few sampled devices sell no data, which the settings do not show.
         foreach (var change in changes.Except(scheme == "crowdsensing" ? ["collection.sample=0.25"] : []))
         {
-            string[] settings = [.. World, $"scheme={scheme}", "crowdsensing.sensing-cost=0", .. change.Split(", ")];
+            string[] settings =
+            [
+                .. World, $"scheme={scheme}", "crowdsensing.sensing-cost=0", "two-layer.cross-chain=updates",
+                .. change.Split(", "),
+            ];
             var scenario = SchemeRuns.Scenario(settings).Settings;
 
             var predicted = SchemeCatalog.Find(scheme).CountUpdates(scenario.World, scenario.Schemes);
@@ -45,6 +49,7 @@ public class UpdateCountWarningTests
     [InlineData("aggregation.rule=krum, collection.share=0.1", "no guarantee for 4 updates")]
     [InlineData("aggregation.rule=krum, collection.drop-out=0.9", "no guarantee for 4 updates")]
     [InlineData("aggregation.rule=krum, aggregation.at-edge=true", "no guarantee for 4 updates")]
+    [InlineData("aggregation.rule=krum, scheme=two-layer, aggregation.cell-rule=median", "no guarantee for 4 updates")]
     [InlineData("aggregation.rule=multi-krum, aggregation.at-edge=true, network.mec-nodes=3", "tolerates none")]
     [InlineData("aggregation.rule=trimmed-mean, aggregation.assumed-malicious=0.02", "gets 40 updates")]
     [InlineData("aggregation.rule=median, collection.sample=0.1, gmuc.shards=2", "gets 2 updates")]

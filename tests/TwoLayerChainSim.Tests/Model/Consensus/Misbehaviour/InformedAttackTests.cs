@@ -150,6 +150,36 @@ public class InformedAttackTests
         Assert.Equal(12, run.Last.Counts.Aggregated);
     }
 
+    [Fact]
+    public void Fang_fills_the_four_intervals_of_the_paper()
+    {
+        // The means are positive, positive, negative and negative. The relevant extremes are 1, -1, 1 and -1.
+        var knowledge = CreateKnowledge([[1, -1, 1, -1], [3, 5, -5, -3]], attackers: 1);
+        (double Low, double High)[] intervals = [(0.5, 1), (-2, -1), (1, 2), (-1, -0.5)];
+        var stream = new RandomStream(1);
+
+        float[][] updates = [.. Enumerable.Range(0, 200).Select(_ => InformedAttacks.CraftFang(knowledge, stream))];
+
+        Assert.All(intervals, (interval, i) =>
+        {
+            Assert.InRange(updates.Min(update => update[i]), interval.Low, interval.Low + 0.05);
+            Assert.InRange(updates.Max(update => update[i]), interval.High - 0.05, interval.High);
+        });
+    }
+
+    [Fact]
+    public void Overstated_samples_widen_the_norm_bound_and_raise_the_weight()
+    {
+        EpisodeReport Run(int factor) => SchemeRuns.Run(
+            "vanilla-plain", SchemeRuns.Training, "attacks.malicious-fraction=0.1", "aggregation.check=reference",
+            "attacks.update-attack=within-bounds", $"attacks.overstated-samples={factor}").Last;
+
+        var (truthful, overstating) = (Run(factor: 1), Run(factor: 20));
+
+        Assert.Equal(0, overstating.Counts.RejectedMalicious);
+        Assert.True(overstating.Loss > 1.5 * truthful.Loss, $"{overstating.Loss} against {truthful.Loss}");
+    }
+
     private static AttackerKnowledge ReadKnowledge(JsonElement input) => CreateKnowledge(
         ReadRows(input.At("honest")), input.TryGetProperty("attackers", out var attackers) ? attackers.GetInt32() : 1);
 
