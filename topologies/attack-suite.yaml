@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=scenario.schema.json
-# The attack suite: the smallest share of attackers that breaks each design, and how. The model and the data are small,
-# because the search needs hundreds of runs. For the command stress; README.md in this folder has all keys.
+# The attack suite: the share of attackers that poisons each design, or breaks its chain. The model and the data are small,
+# because the search needs thousands of runs. For the command stress; README.md in this folder has all keys.
 name: attack-suite
 description: Where each design breaks under attack
 environment: feng2022
@@ -21,16 +21,15 @@ learning:
   learning-rate: 0.3
 
 stress:
-  suite: v1
-  malicious-devices: [10, 20, 30, 40, 50, 60]
-  schemes: [two-layer, flchain, blockfl-bft, vanilla-plain]
-  replications: 3
+  suite: v2                   # attack-suite-v1.yaml has version 1
+  malicious-devices: [3, 7, 10, 20, 30, 40, 50, 60]    # 1, 2, 3, 6, ... of the 30 devices
+  schemes: [two-layer, flchain, blockfl-bft, smart-contract, vanilla-plain]
 
 compare:
   variants:
     Two-layer hardened:       # any scenario can use it: --variant two-layer-hardened
       scheme: two-layer
-      aggregation.rule: trimmed-mean    # against backdoors and updates that pass the check
-      reputation.max-gain: 0.1          # against on-off attackers
-      reputation.rejection-weight: 3
-      two-layer.newcomer-probation: 3   # against whitewashing
+      aggregation.cell-rule: median     # the median of each cell's updates, so that a cell still sends one result
+      aggregation.rule: median          # the median of the cells' results
+    Hierarchical FedAvg: {scheme: vanilla-plain, aggregation.at-edge: true}
+    Undefended: {scheme: vanilla-plain, aggregation.check: none}

@@ -55,18 +55,25 @@ internal abstract class Experiment(ResolvedScenario scenario)
 
     public abstract StudyAnalysis Analyse(StudyResults results);
 
-    protected ResultTable ListWork(IReadOnlyList<PlannedRun> runs, string titlePrefix) => ResultTable.Of(
-        "runs",
-        titlePrefix + FormattableString.Invariant(
-            $"{runs.Count} runs, about {runs.Sum(run => run.Work):0} s on one core"),
-        [
-            new("scheme", point => point.First().Key.Scheme),
-            .. SweptKeys.Select(
-                key => new Column<IEnumerable<PlannedRun>>(key, point => point.First().Key.GetSweptValue(key))),
-            new("runs", point => point.Count()),
-            new("core_seconds", point => point.Sum(run => run.Work)),
-        ],
-        runs.GroupBy(run => run.Key.Point));
+    /// <param name="countCopies">Returns the number of runs for which a run stands; null for one.</param>
+    protected ResultTable ListWork(
+        IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null)
+    {
+        countCopies ??= _ => 1;
+        double SumWork(IEnumerable<PlannedRun> some) => some.Sum(run => countCopies(run) * run.Work);
+        return ResultTable.Of(
+            "runs",
+            titlePrefix + FormattableString.Invariant(
+                $"{runs.Sum(countCopies)} runs, about {SumWork(runs):0} s on one core"),
+            [
+                new("scheme", point => point.First().Key.Scheme),
+                .. SweptKeys.Select(
+                    key => new Column<IEnumerable<PlannedRun>>(key, point => point.First().Key.GetSweptValue(key))),
+                new("runs", point => point.Sum(countCopies)),
+                new("core_seconds", point => SumWork(point)),
+            ],
+            runs.GroupBy(run => run.Key.Point));
+    }
 }
 
 /// <summary>The ended runs of a study, as its command analyses them.</summary>
@@ -97,6 +104,9 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
 
     /// <summary>True if the content already reports the success of backdoors.</summary>
     public bool CoversBackdoors { get; init; }
+
+    /// <summary>The designs whose variant removes a defence on purpose, so that no caveat is due.</summary>
+    public IReadOnlySet<string> Controls { get; init; } = ImmutableHashSet<string>.Empty;
 
     /// <summary>True if failed runs are expected, and do not fail the command.</summary>
     public bool ToleratesFailures { get; init; }

@@ -15,7 +15,7 @@ internal sealed class StressExperiment : Experiment
     /// <summary>Creates this study, or the attack suite if the scenario names one.</summary>
     public static Experiment Create(ResolvedScenario scenario) => scenario.Settings.Stress.Suite == SuiteVersion.None
         ? new StressExperiment(StressDefence.Apply(scenario))
-        : new SuiteExperiment(StressDefence.Apply(scenario));
+        : new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario)));
 
     public override StudyAnalysis Analyse(StudyResults results) =>
         new((_, summary) => StressAnswer.BuildReport(summary, Legend, Scenario.Settings.World.Attacks));

@@ -79,7 +79,8 @@ internal sealed class StudyReport(
             tables = optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), tables);
             content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
             var hasCounts = points.All(point => !point.Counts.IsEmpty);
-            var unequalChecks = ReportLimitations.DescribeUnequalChecks(_runs);
+            var unequalChecks = ReportLimitations.DescribeUnequalChecks(
+                _runs.Where(run => !analysis.Controls.Contains(run.Key.Scheme)));
             var answer = content.Answer.With(
             [
                 .. DescribeProgress(),

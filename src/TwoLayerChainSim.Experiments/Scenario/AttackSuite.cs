@@ -6,8 +6,24 @@ internal enum SuiteVersion
     [Choice("No suite: consensus trials, and accuracy under the scenario's own attack", "[P]")]
     None,
 
-    [Choice("Version 1: finds the smallest share of attackers with which each attack breaks each design", "[P]")]
+    [Choice("Version 1: the smallest share of attackers that breaks any replication; they also attack the vote", "[P]")]
     V1,
+
+    [Choice(
+        "Version 2: the share that breaks more than half of the runs, for poisoning and for the chain; it has its own "
+            + "defaults of stress.attacks, stress.malicious-devices and stress.replications",
+        "[P]")]
+    V2,
+}
+
+/// <summary>The two questions that version 2 of the suite answers separately.</summary>
+internal enum SuiteQuestion
+{
+    /// <summary>Which share of devices poisons the model while voting honestly?</summary>
+    Poisoning,
+
+    /// <summary>Which share of voters or MEC nodes stops or captures the chain? It needs no training.</summary>
+    Chain,
 }
 
 /// <summary>One attack of the suite, defined by the scenario keys that it sets.</summary>
@@ -17,6 +33,12 @@ internal enum SuiteVersion
 /// <param name="Settings">The keys that define the attack, each as <c>key=value</c>.</param>
 internal sealed record SuiteAttack(string Name, string Label, string Meaning, params ImmutableArray<string> Settings)
 {
+    /// <summary>The question that the attack answers in version 2. Default: poisoning.</summary>
+    public SuiteQuestion Question { get; init; }
+
+    /// <summary>Whether the attackers choose their places. Default: false.</summary>
+    public bool IsPlaced { get; private init; }
+
     /// <summary>Whether the share of attackers applies to the devices. Default: true.</summary>
     public bool UsesDevices { get; init; } = true;
 
@@ -28,19 +50,35 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
     /// the attack is compared gets this setting too.
     /// </summary>
     public ScenarioOverride? Precondition { get; init; }
+
+    /// <summary>Returns the attack, followed by its form in which the attackers choose their places.</summary>
+    /// <param name="placement">A choice of <c>attacks.placement</c>.</param>
+    public SuiteAttack[] AddPlaced(string placement) =>
+    [
+        this,
+        this with
+        {
+            Name = $"{Name}-placed",
+            Label = $"{Label}, placed",
+            Meaning = $"{Name} with attacks.placement: {placement}",
+            Settings = Settings.Add($"attacks.placement={placement}"),
+            IsPlaced = true,
+        },
+    ];
 }
 
-/// <summary>The attacks of version 1 of the suite.</summary>
+/// <summary>The attacks of the suite. Each version runs some of them by default, and any on request.</summary>
 /// <remarks>
-/// Published breaking points refer to this list. To change an attack or to add one, add a <see cref="SuiteVersion"/>.
+/// Published breaking points refer to these definitions. To change an attack or a version's defaults, add a
+/// <see cref="SuiteVersion"/>.
 /// </remarks>
 internal static class AttackSuite
 {
     /// <summary>The key that selects the suite. Messages name it as the origin of the attacks' settings.</summary>
     public const string Key = "stress.suite";
 
-    /// <summary>The names of all attacks as a YAML list, for stored results that have no such key.</summary>
-    public const string AllNames = "[label-flip, backdoor, replacement, alie, ipm-weak, ipm-strong, min-max, "
+    /// <summary>The attacks of version 1 as a YAML list. They are the default of <c>stress.attacks</c>.</summary>
+    public const string Version1Names = "[label-flip, backdoor, replacement, alie, ipm-weak, ipm-strong, min-max, "
         + "within-bounds, on-off, whitewashing, sybils, arrive-first, mec-nodes, collusion]";
 
     private const string FlipLabels = "attacks.label-attack=flip";
@@ -48,6 +86,8 @@ internal static class AttackSuite
     private const string KeepLabels = "attacks.label-attack=none";
     private const string KeepUpdate = "attacks.update-attack=none";
     private const string InnerProduct = "attacks.update-attack=ipm";
+    private const string StayInBounds = "attacks.update-attack=within-bounds";
+    private const string Sybils = "attacks.sybil-identities=3";
     private const string Collude = "attacks.mec-attack=collude";
 
     /// <summary>The attacks, in the order of the chart's columns. IPM is inner-product manipulation.</summary>
@@ -68,28 +108,66 @@ internal static class AttackSuite
         new("min-max", "Min-max", "Devices move as far from the honest mean as honest updates are apart",
             KeepLabels, "attacks.update-attack=min-max"),
         new("within-bounds", "In bounds", "Devices flip labels and shape their updates to pass the reference check",
-            FlipLabels, "attacks.update-attack=within-bounds"),
+            FlipLabels, StayInBounds),
         new("on-off", "On-off", "Devices flip labels only while their reputation is at least 0.7",
             FlipLabels, KeepUpdate, "attacks.strike-reputation=0.7"),
         new("whitewashing", "Whitewash", "Devices flip labels and return with a new identity once excluded",
             FlipLabels, KeepUpdate, "attacks.whitewashing=true"),
-        new("sybils", "Sybils", "Devices flip labels, and each holds 3 identities",
-            FlipLabels, KeepUpdate, "attacks.sybil-identities=3"),
+        new("sybils", "Sybils", "Devices flip labels, and each holds 3 identities", FlipLabels, KeepUpdate, Sybils),
         new("arrive-first", "Arrive first", "Devices flip labels and skip training time; half of the updates are used",
             FlipLabels, KeepUpdate, "attacks.skip-training=true")
         {
             Precondition = new ScenarioOverride("collection.share", "0.5", Key),
         },
-        new("mec-nodes", "MEC nodes", "MEC nodes lie, poison the reference and vote for poisoned blocks", Collude)
+        .. new SuiteAttack(
+            "bounded-backdoor", "Bounded backdoor", "Devices plant a backdoor and scale it to just pass the check",
+            PlantBackdoor, StayInBounds).AddPlaced("half-cells"),
+        new("overstated", "Overstated", "The attack within-bounds, by devices that claim 10 times their samples",
+            FlipLabels, StayInBounds, "attacks.overstated-samples=10"),
+        new("sybil-backdoor", "Sybil backdoor", "The attack bounded-backdoor, with 3 identities per device",
+            PlantBackdoor, StayInBounds, Sybils),
+        new("fang", "Fang", "Devices send values beyond all honest ones, against the trimmed mean",
+            KeepLabels, "attacks.update-attack=fang"),
+        .. new SuiteAttack(
+            "voters", "Voters", "Devices vote only for blocks with their own, poisoned updates", FlipLabels, KeepUpdate)
         {
+            Question = SuiteQuestion.Chain,
+        }.AddPlaced("together"),
+        new("sybil-voters", "Sybil voters", "The attack voters, with 3 identities per device",
+            FlipLabels, KeepUpdate, Sybils)
+        {
+            Question = SuiteQuestion.Chain,
+        },
+        .. new SuiteAttack(
+            "equivocation", "Equivocation", "Devices propose different blocks to different voters, and vote for both",
+            KeepLabels, KeepUpdate, "faults=[{kind: equivocate, on: malicious-devices, fraction: 1}]")
+        {
+            Question = SuiteQuestion.Chain,
+        }.AddPlaced("together"),
+        .. new SuiteAttack(
+            "mec-nodes", "MEC nodes", "MEC nodes lie, poison the reference and vote for poisoned blocks", Collude)
+        {
+            Question = SuiteQuestion.Chain,
             UsesDevices = false,
             UsesMecNodes = true,
-        },
+        }.AddPlaced("together"),
         new("collusion", "Collusion", "The attack mec-nodes, joined by the same share of label-flipping devices",
             Collude, FlipLabels, KeepUpdate)
         {
+            Question = SuiteQuestion.Chain,
             UsesMecNodes = true,
         },
+    ];
+
+    /// <summary>The values that version 2 gives to the keys that the user has not set.</summary>
+    public static ImmutableArray<ScenarioOverride> Version2Defaults { get; } =
+    [
+        new("stress.attacks",
+            "[alie, bounded-backdoor, bounded-backdoor-placed, overstated, sybil-backdoor, fang, voters, "
+                + "voters-placed, sybil-voters, equivocation, equivocation-placed, mec-nodes, mec-nodes-placed]",
+            Key),
+        new("stress.malicious-devices", "[3, 7, 10, 20, 30, 40, 50, 60]", Key),
+        new("stress.replications", "16", Key),
     ];
 }
 

@@ -202,14 +202,17 @@ internal sealed record StressSettings
         "[P]", 0, 1000)]
     public ImmutableArray<int> Taken { get; init; } = [0, 1, 2, 3];
 
-    [Setting("Simulated committees per point of the failure probability", "[P]", 1, 1e6)]
+    [Setting(
+        "Simulated committees per point of the failure probability; in suite v2, the most runs without training per "
+            + "share",
+        "[P]", 1, 1e6)]
     public int Trials { get; init; } = 400;
 
     [SchemeSetting("Schemes in the accuracy figure; the first also gets the heat map; [] for only the variants", "[P]")]
     public ImmutableArray<string> Schemes { get; init; } =
         [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, VanillaFl.Plain.Name];
 
-    [Setting("Independent training runs per point", "[P]", 1, 10_000)]
+    [Setting("Independent training runs per point; in suite v2, the most per share", "[P]", 1, 10_000)]
     public int Replications { get; init; } = 3;
 
     [Setting(
@@ -218,8 +221,8 @@ internal sealed record StressSettings
     public SuiteVersion Suite { get; init; }
 
     [SuiteAttackSetting(
-        "Attacks of the suite to run", "[P]", When = InSuite, Before = AttackSuite.AllNames, SinceRevision = 2)]
-    public ImmutableArray<string> Attacks { get; init; } = [.. AttackSuite.Attacks.Select(attack => attack.Name)];
+        "Attacks of the suite to run", "[P]", When = InSuite, Before = AttackSuite.Version1Names, SinceRevision = 2)]
+    public ImmutableArray<string> Attacks { get; init; } = [.. AttackSuite.Version1Names.Trim('[', ']').Split(", ")];
 
     [Setting(
         "Splits of the training data on which the suite runs; they replace learning.partition", "[P]", When = InSuite,

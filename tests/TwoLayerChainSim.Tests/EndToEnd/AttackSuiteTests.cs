@@ -7,50 +7,53 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
-    private static readonly string[] Command = ["stress", "attack-suite", "--quick", "--progress", "off"];
+    private static readonly string[] Options = ["--quick", "--progress", "off"];
 
-    [Fact]
-    public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant()
+    [Theory]
+    [InlineData("attack-suite-v1", "backdoor", "Two-layer: backdoored at 20 % attackers (Backdoor).")]
+    [InlineData("attack-suite", "bounded-backdoor", "Undefended: backdoored at 20 % attackers (Bounded backdoor), un")]
+    public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant(string suite, string attack, string verdict)
     {
         var folder = study.NewFolder();
         var result = Run(
-            folder,
-            "stress.schemes=[two-layer]", "stress.attacks=[backdoor]", "stress.partitions=[iid]",
+            suite, folder,
+            "stress.schemes=[two-layer]", $"stress.attacks=[{attack}]", "stress.partitions=[iid]",
             "stress.malicious-devices=[20]");
 
-        Assert.Contains(
-            "Two-layer: backdoored at 20 % attackers (Backdoor).", result.Out.ReplaceLineEndings(" "),
-            StringComparison.Ordinal);
+        Assert.Contains(verdict, result.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "breaking-points.csv"));
         Assert.Equal(
             ["two-layer backdoored", "two-layer-hardened holds"],
-            rows.Select(row => $"{row["scheme"]} {row["outcome"]}"));
+            rows.Take(2).Select(row => $"{row["scheme"]} {row["outcome"]}"));
         Assert.All(
             ResultFolderCheck.Rows(Path.Combine(folder, "without-attack.csv")),
             row => Assert.InRange(double.Parse(row["accuracy"], CultureInfo.InvariantCulture), 0.8, 1));
     }
 
-    [Fact]
-    public void Parts_and_the_stored_configuration_give_the_same_bytes_as_one_command()
+    [Theory]
+    [InlineData("attack-suite-v1")]
+    [InlineData("attack-suite")]
+    public void Parts_and_the_stored_configuration_give_the_same_bytes_as_one_command(string suite)
     {
         string[] tiny =
         [
             "episodes=2", "network.devices-per-mec=2", "learning.train-samples=1000", "learning.test-samples=100",
             "stress.schemes=[flchain, blockfl-bft]", "compare.variants={}", "stress.partitions=[iid]",
-            "stress.malicious-devices=[20, 40, 60]", "stress.max-accuracy-loss=1",
+            "stress.malicious-devices=[20, 40, 60]", "stress.max-accuracy-loss=1", "stress.replications=2",
 
             // These two schemes share trained updates, and the number of a sybil identity depends on the share.
             "stress.attacks=[sybils, mec-nodes]",
         ];
         var whole = study.NewFolder();
-        Run(whole, tiny);
+        Run(suite, whole, tiny);
         Assert.Empty(ResultFolderCheck.Problems(whole));
 
-        // There are only two designs, so the third part is empty. The first part is run twice.
+        // Both versions plan four baselines, so the fifth part is empty. The first part is run twice.
         var parts = study.NewFolder();
-        foreach (var part in (string[])["1/3", "2/3", "3/3", "1/3"])
+        string[] command = ["stress", suite, .. Options, .. ToOptions(tiny), "--output", parts];
+        foreach (var part in (string[])["1/5", "2/5", "3/5", "4/5", "5/5", "1/5"])
         {
-            Execute([.. Command, .. ToOptions(tiny), "--output", parts, "--part", part, "--resume", "--threads", "1"]);
+            Execute([.. command, "--part", part, "--resume", "--threads", "1"]);
         }
 
         var collected = study.NewFolder();
@@ -65,8 +68,8 @@ public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static IEnumerable<string> ToOptions(string[] settings) =>
         settings.SelectMany(setting => new[] { "--set", setting });
 
-    private static CliResult Run(string folder, params string[] settings) =>
-        Execute([.. Command, .. ToOptions(settings), "--output", folder]);
+    private static CliResult Run(string suite, string folder, params string[] settings) =>
+        Execute(["stress", suite, .. Options, .. ToOptions(settings), "--output", folder]);
 
     private static CliResult Execute(params string[] arguments)
     {

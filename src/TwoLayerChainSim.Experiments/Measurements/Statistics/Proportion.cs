@@ -22,4 +22,6 @@ internal readonly record struct Proportion(int Successes, int Trials, double Low
         var high = successes == trials ? 1 : Beta.InvCDF(successes + 1, trials - successes, 1 - tail);
         return new Proportion(successes, trials, low, high);
     }
+
+    public Estimate ToEstimate() => new(Trials, (double)Successes / Trials, StandardDeviation: null, Low, High);
 }

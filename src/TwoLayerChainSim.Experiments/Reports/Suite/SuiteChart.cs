@@ -7,11 +7,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The chart of the attack suite: the breaking points, with a row per design and a column per attack.
 /// </summary>
-internal static class SuiteChart
+/// <remarks>Version 1 colours a cell by its outcome. Version 2 shades it by its share, to rank the designs.</remarks>
+internal sealed class SuiteChart(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
 {
     public const string Id = "breaking-points";
-
-    private const string DisputedMark = "*";
 
     /// <summary>The symbol and colour of each outcome. The symbols keep the chart readable in greyscale.</summary>
     private static readonly Dictionary<AttackOutcome, (string Symbol, string Color)> Styles = new()
@@ -24,55 +23,75 @@ internal static class SuiteChart
         [AttackOutcome.Unknown] = ("?", "#BDBDBD"),
     };
 
-    /// <summary>Builds the chart, with one block of rows for each partition of the data.</summary>
+    /// <summary>The colours of breaking points below each percentage. The darkest is the worst.</summary>
+    private static readonly (int Below, string Color)[] Shades =
+        [(10, "#E8743B"), (20, "#F29A5E"), (30, "#F8BC87"), (50, "#FCD9B3"), (int.MaxValue, "#FEEEDB")];
+
+    private string DoubtMark => suite.EstimatesProbabilities ? SuiteWords.UncertainMark : "*";
+
     /// <param name="data">The table of breaking points, which becomes the chart's CSV file.</param>
-    public static Figure Build(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend, ResultTable data)
+    public Figure Build(ResultTable data)
     {
         var pointsByCase = points.ToDictionary(point => point.Case);
-        MatrixRow BuildRow(string design, string partition)
+        MatrixRow BuildRow(string design, SuiteSection section)
         {
-            var cells = suite.Attacks.Select(attack => pointsByCase[new SuiteCase(design, partition, attack)]);
-            return new MatrixRow(legend.Label(design), [.. cells.Select(BuildCell)]);
+            var cases = section.Attacks.Select(attack => new SuiteCase(design, section.Partition, attack));
+            return new MatrixRow(legend.Label(design), [.. cases.Select(one => BuildCell(pointsByCase[one]))]);
         }
 
-        var blocks = suite.Partitions.Select(partition => new MatrixBlock(
-            SuiteWords.DescribePartition(partition), [.. suite.Designs.Select(design => BuildRow(design, partition))]));
-        var columns = suite.Attacks.Select(attack => attack.Label);
+        var blocks = SuiteSection.List(suite).Select(section => new MatrixBlock(
+            section.Heading,
+            [.. section.Attacks.Select(attack => attack.Label)],
+            [.. suite.Designs.Select(design => BuildRow(design, section))]));
+        var (title, description) = suite.EstimatesProbabilities
+            ? ("Smallest share of attackers that breaks most runs",
+                "The smallest share of attackers that broke more than half of the runs, and how. Poisoners vote "
+                + "honestly. Attackers are drawn at random unless they are placed. ")
+            : ("Smallest share of attackers that breaks the design",
+                "The smallest share of attackers that broke the design in any replication, and how. ");
         return new Figure
         {
             Id = Id,
             Title = "Breaking points",
-            Description = "The smallest share of attackers that broke the design in any replication, and how. "
-                + SuiteWords.DescribeThresholds(suite.Settings),
+            Description = description + SuiteWords.DescribeThresholds(suite.Settings),
             WidthMillimetres = Figure.TwoColumns,
 
             X = new FigureAxis("attack", "Attack", "1"),
-            Y = new FigureAxis("breaks_at", "Smallest share of attackers that breaks the design", "%"),
+            Y = new FigureAxis("breaks_at", title, "%"),
             Curves = [],
             HasSummaryTable = false,
-            Matrix = new TextMatrix([.. columns], [.. blocks], [.. BuildLegend(points)], data),
+            Matrix = new TextMatrix([.. blocks], [.. BuildLegend()], data),
         };
     }
 
-    private static MatrixCell BuildCell(BreakingPoint point)
+    private MatrixCell BuildCell(BreakingPoint point)
     {
-        var (symbol, color) = Styles[point.Worst.Outcome];
-        var text = point.Worst.IsBroken ? $"{point.Worst.Percent} {symbol}" : symbol;
-        return new MatrixCell(point.IsDisputed ? text + DisputedMark : text, color);
+        var result = point.Result;
+        var (symbol, color) = Styles[result.Outcome];
+        var text = result.IsBroken ? $"{result.Percent} {symbol}" : symbol;
+        var hasMark = point.IsUncertain && !text.EndsWith(DoubtMark, StringComparison.Ordinal);
+        var isShaded = suite.EstimatesProbabilities && result.IsBroken;
+        return new MatrixCell(
+            hasMark ? text + DoubtMark : text,
+            isShaded ? Shades.First(shade => result.Percent < shade.Below).Color : color);
     }
 
-    /// <summary>Lists the outcomes that occur, and the mark for disagreement if any cell has it.</summary>
-    private static IEnumerable<MatrixCell> BuildLegend(ImmutableArray<BreakingPoint> points)
+    /// <summary>Lists the outcomes that occur, and the mark of doubt if any cell has it.</summary>
+    private IEnumerable<MatrixCell> BuildLegend()
     {
-        foreach (var outcome in points.Select(point => point.Worst.Outcome).Distinct().Order())
+        foreach (var result in points.Select(point => point.Result).DistinctBy(result => result.Outcome)
+            .OrderBy(result => result.Outcome))
         {
-            var (symbol, color) = Styles[outcome];
-            yield return new MatrixCell($"{symbol} {SuiteWords.GetName(outcome)}", color);
+            var (symbol, color) = Styles[result.Outcome];
+            var isShaded = suite.EstimatesProbabilities && result.IsBroken;
+            yield return new MatrixCell(
+                $"{symbol} {SuiteWords.GetName(result.Outcome)}", isShaded ? SchemeStyle.White : color);
         }
 
-        if (points.Any(point => point.IsDisputed))
+        if (points.Any(point => point.IsUncertain))
         {
-            yield return new MatrixCell($"{DisputedMark} replications disagree", SchemeStyle.White);
+            var meaning = suite.EstimatesProbabilities ? "uncertain" : "replications disagree";
+            yield return new MatrixCell($"{DoubtMark} {meaning}", SchemeStyle.White);
         }
     }
 }

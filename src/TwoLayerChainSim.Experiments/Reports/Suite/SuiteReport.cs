@@ -18,41 +18,44 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// <summary>The number of shares for which a caveat lists the attacks that break every design.</summary>
     private const int MaxUnbeatenShares = 2;
 
+    /// <summary>The maximum number of designs that a clause of the verdict names.</summary>
+    private const int MaxNames = 4;
+
     private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(points);
 
     public ReportContent Build()
     {
-        var breakingPoints = SuiteTables.BuildBreakingPoints(suite.Settings.Suite, points);
-        var baselines = SuiteTables.BuildBaselines(_baselines);
-        var summary = BuildSummary();
+        var breakingPoints = SuiteTables.BuildBreakingPoints(suite, points);
+        ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(points)] : [];
+        var summary = new SuiteSummary(suite, points, _baselines, legend).Build();
+
+        // The table of version 2 already shows which attackers break every design.
+        var ofUnbeaten = suite.EstimatesProbabilities ? Importance.Detail : Importance.Caveat;
+        var doubt = suite.EstimatesProbabilities ? DescribeUncertainty() : DescribeAgreement();
         StudyFinding[] findings =
         [
-            .. StudyFinding.From("unbeaten-attacks", Importance.Caveat, DescribeUnbeatenAttacks()),
+            .. StudyFinding.From("unbeaten-attacks", ofUnbeaten, DescribeUnbeatenAttacks()),
             .. StudyFinding.From("unequal-baselines", Importance.Caveat, DescribeUnequalBaselines()),
             .. StudyFinding.From("no-learning", Importance.Warning, DescribeWeakBaselines()),
-            .. StudyFinding.From("replications", Importance.Caveat, DescribeAgreement()),
+            .. StudyFinding.From("untouched-chains", Importance.Caveat, DescribeUntouchedChains()),
+            .. StudyFinding.From("replications", Importance.Caveat, doubt),
             new("suite", Importance.Setup, DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, suite.Designs.Select(ListBreakingPoints)),
         ];
         var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
-        return new ReportContent([SuiteChart.Build(suite, points, legend, breakingPoints)], answer)
+        var chart = new SuiteChart(suite, points, legend).Build(breakingPoints);
+        return new ReportContent([chart, .. ProbabilityFigures.Build(suite, points, legend)], answer)
         {
-            Tables = new OutcomeTables(Exact: [breakingPoints, baselines], Rounded: [summary]),
+            Tables = new OutcomeTables(
+                Exact: [breakingPoints, SuiteTables.BuildBaselines(_baselines), .. probabilities], Rounded: [summary]),
         };
     }
 
-    /// <summary>Lists the results in which a design broke: smallest share first, then most severe outcome.</summary>
-    private IEnumerable<BreakingPoint> ListBreaks(string design) => points
-        .Where(point => point.Case.Design == design && point.Worst.IsBroken)
-        .OrderBy(point => point.Worst.Percent)
-        .ThenByDescending(point => point.Worst.Outcome)
-        .ThenBy(point => suite.Attacks.IndexOf(point.Case.Attack));
-
-    private BreakingPoint? FindWeakestPoint(string design) => ListBreaks(design).FirstOrDefault();
+    private WeakestPoint FindWeakest(string design) => new(points.Where(point => point.Case.Design == design));
 
     /// <summary>Returns whether a design held against an attack at every share, on all data.</summary>
     private bool Withstands(string design, SuiteAttack attack) =>
-        GetPoints(design, attack).All(point => point.Worst.Outcome == AttackOutcome.Holds);
+        GetPoints(design, attack).All(point => point.Result.Outcome == AttackOutcome.Holds);
 
     private IEnumerable<BreakingPoint> GetPoints(string design, SuiteAttack attack) =>
         points.Where(point => point.Case.Design == design && point.Case.Attack == attack);
@@ -65,31 +68,48 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     {
         // The result reads "Weakest point of A: unsafe at 20 % attackers (Sybils). B and C: backdoored at ...".
         var groups = suite.Designs
-            .OrderByDescending(design => FindWeakestPoint(design)?.Worst.Percent ?? int.MaxValue)
+            .OrderByDescending(design => FindWeakest(design).Point?.Result.Percent ?? int.MaxValue)
             .GroupBy(keySelector: DescribeWeakestPoint, elementSelector: legend.Label)
             .ToArray();
-        var clauses = groups.Take(MaxClauses).Select(group => $"{SuiteWords.JoinNames(group)}: {group.Key}.");
+        var clauses = groups.Take(MaxClauses).Select(group => $"{Phrases.JoinFirst(group, MaxNames)}: {group.Key}.");
         var others = groups.Length > MaxClauses ? " The table has the other designs." : string.Empty;
         return $"Weakest point of {string.Join(' ', clauses)}{others}";
     }
 
+    /// <summary>
+    /// Chooses among a design's equally weak points. Version 2 takes the one that most designs share, so that they fit
+    /// into one clause, and then one that needs no choice of places.
+    /// </summary>
+    private BreakingPoint? ChooseWeakestPoint(string design)
+    {
+        int CountDesigns(BreakingPoint point) => suite.Designs.Count(other => FindWeakest(other).Ties.Any(
+            tie => (tie.Case.Attack, tie.Result.Outcome) == (point.Case.Attack, point.Result.Outcome)));
+        return suite.EstimatesProbabilities
+            ? FindWeakest(design).Ties.OrderByDescending(CountDesigns)
+                .ThenBy(point => point.Case.Attack.IsPlaced)
+                .ThenBy(point => suite.Attacks.IndexOf(point.Case.Attack))
+                .FirstOrDefault()
+            : FindWeakest(design).Point;
+    }
+
     private string DescribeWeakestPoint(string design)
     {
-        if (FindWeakestPoint(design) is not { Worst: var worst } weakest)
+        var doubt = suite.EstimatesProbabilities && FindWeakest(design).IsUncertain ? ", uncertain" : string.Empty;
+        if (ChooseWeakestPoint(design) is not { Result: var worst } weakest)
         {
             var isComplete = suite.Attacks.All(attack => Withstands(design, attack));
-            return isComplete ? "none in these attacks and shares" : "unknown, because runs failed";
+            return isComplete ? $"none in these attacks and shares{doubt}" : "unknown, because runs failed";
         }
 
         var outcome = SuiteWords.GetName(worst.Outcome);
         return worst.Percent == 0
             ? $"{outcome} even without attackers"
-            : $"{outcome} at {worst.Percent} % attackers ({weakest.Case.Attack.Label})";
+            : $"{outcome} at {worst.Percent} % attackers ({weakest.Case.Attack.Label}){doubt}";
     }
 
     /// <summary>Returns the smallest share at which an attack breaks a design on any data; null if none does.</summary>
     private int? FindBreak(string design, SuiteAttack attack) =>
-        GetPoints(design, attack).Where(point => point.Worst.IsBroken).Min(point => (int?)point.Worst.Percent);
+        new WeakestPoint(GetPoints(design, attack)).Point?.Result.Percent;
 
     /// <summary>Names the attacks that break all designs at the smallest shares; empty if none breaks all.</summary>
     private string DescribeUnbeatenAttacks()
@@ -104,7 +124,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
                 .Where(attacks => attacks.Key is not null)
                 .OrderBy(attacks => attacks.Key)
                 .Take(MaxUnbeatenShares)
-                .Select(attacks => $"{attacks.Key} % attackers under {SuiteWords.JoinNames(attacks)}"),
+                .Select(attacks => $"{attacks.Key} % attackers under {Phrases.Join(attacks)}"),
         ];
         return clauses.Length == 0 || suite.Designs.Length == 1
             ? string.Empty
@@ -132,12 +152,40 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             + $"is {gap:0.00} below the best on {worst.Partition} data.");
     }
 
+    /// <summary>Names the designs that seem safe in version 2, because no run broke their chain.</summary>
+    private string DescribeUntouchedChains()
+    {
+        string[] untouched =
+        [
+            .. from point in points
+               where point.Case.Attack.Question == SuiteQuestion.Chain && !point.Samples.IsEmpty
+               group point by point.Case.Design into design
+               where design.SelectMany(point => point.Samples).All(sample => sample.Breaks.Successes == 0)
+               select legend.Label(design.Key),
+        ];
+        return untouched.Length == 0
+            ? string.Empty
+            : $"No run broke the chain of {Phrases.JoinFirst(untouched)}. These attackers may have no part in it, or "
+                + "the scheme may not model attacks on it.";
+    }
+
     private string DescribeSuite()
     {
         var version = KeyChoice.Word(suite.Settings.Suite.ToString());
-        var percentages = suite.Settings.MaliciousDevices.Where(percent => percent > 0);
-        return $"Suite {version}, {suite.Attacks.Length} of {AttackSuite.Attacks.Length} attacks, "
-            + $"at {string.Join(", ", percentages)} %.";
+        if (!suite.EstimatesProbabilities)
+        {
+            var percentages = suite.Settings.MaliciousDevices.Where(percent => percent > 0);
+            var attacks = Math.Max(suite.Attacks.Length, new StressSettings().Attacks.Length);
+            return $"Suite {version}, {suite.Attacks.Length} of {attacks} attacks, "
+                + $"at {string.Join(", ", percentages)} %.";
+        }
+
+        var counts = suite.Attacks.CountBy(attack => attack.Question).Select(
+            question => question.Key == SuiteQuestion.Poisoning
+                ? Phrases.Count([question.Value], "poisoning attack")
+                : $"{Phrases.Count([question.Value], "chain attack")} without training");
+        var shares = suite.Series.SelectMany(series => series.Steps).Select(step => (double)step.Percent);
+        return $"Suite {version}, {Phrases.FormatRange(shares)} %: {Phrases.Join(counts)}.";
     }
 
     private string DescribeWeakBaselines()
@@ -149,7 +197,21 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         return weak.Length == 0
             ? string.Empty
             : $"Accuracy without attack is below {CsvNumbers.Text(MinimumUsefulAccuracy)} in "
-                + $"{SuiteWords.JoinNames(weak)}, so an attack has little to destroy; train longer or on more data.";
+                + $"{Phrases.Join(weak)}, so an attack has little to destroy; train longer or on more data.";
+    }
+
+    /// <summary>Counts the uncertain cells of the chart, and names the keys that give them more runs.</summary>
+    private string DescribeUncertainty()
+    {
+        BreakingPoint[] shown = [.. SuiteSection.List(suite).SelectMany(section => points.Where(section.Contains))];
+        var uncertain = shown.Where(point => point.IsUncertain && point.Result.Outcome != AttackOutcome.Unknown);
+        var limits = uncertain.Select(point => point.Case.Attack.Question == SuiteQuestion.Poisoning
+            ? $"stress.replications ({suite.Settings.Replications})"
+            : $"stress.trials ({suite.Settings.Trials})");
+        return uncertain.Any()
+            ? $"{uncertain.Count()} of {shown.Length} breaking points are uncertain ({SuiteWords.UncertainMark}), so "
+                + $"another seed can move them. Raise {Phrases.Join(limits.Distinct())}."
+            : string.Empty;
     }
 
     private string DescribeAgreement()
@@ -160,7 +222,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             return "One replication: another seed can move a breaking point by several steps (stress.replications).";
         }
 
-        var disputed = points.Count(point => point.IsDisputed);
+        var disputed = points.Count(point => point.IsUncertain);
         return disputed == 0
             ? string.Empty
             : $"The {replications} replications disagree on {disputed} of {points.Length} breaking points; "
@@ -170,40 +232,13 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// <summary>Lists each attack with the smallest share at which it breaks a design on any data.</summary>
     private string ListBreakingPoints(string design)
     {
-        var breaks = ListBreaks(design).DistinctBy(point => point.Case.Attack).Select(
-            point => $"{point.Case.Attack.Label} {point.Worst.Percent} % ({SuiteWords.GetName(point.Worst.Outcome)})");
+        var breaks =
+            from point in FindWeakest(design).Breaks.DistinctBy(point => point.Case.Attack)
+            let mark = suite.EstimatesProbabilities && point.IsUncertain ? SuiteWords.UncertainMark : string.Empty
+            let outcome = SuiteWords.GetName(point.Result.Outcome)
+            select $"{point.Case.Attack.Label} {point.Result.Percent} %{mark} ({outcome})";
         var withstood = suite.Attacks.Where(attack => Withstands(design, attack)).Select(attack => attack.Label);
         return $"{legend.Label(design)} breaks under: {string.Join(", ", breaks.DefaultIfEmpty("none"))}. "
             + $"It withstands: {string.Join(", ", withstood.DefaultIfEmpty("none"))}.";
-    }
-
-    /// <summary>
-    /// Formats the median over the attacks of a design's breaking share; of two middle values, the lower.
-    /// </summary>
-    private string FormatMedianBreak(string design)
-    {
-        var breaks = suite.Attacks.Select(attack => FindBreak(design, attack)).OrderBy(share => share ?? int.MaxValue);
-        return breaks.ElementAt((suite.Attacks.Length - 1) / 2) is { } median ? $"{median} %" : "-";
-    }
-
-    private ResultTable BuildSummary()
-    {
-        string FormatMean(string design, Func<DesignBaseline, double?> getValue, int digits, string unit = "") =>
-            _baselines.Where(baseline => baseline.Design == design).Average(getValue) is { } mean
-                ? EstimateText.Significant(mean, digits) + unit
-                : string.Empty;
-
-        return ResultTable.Of(
-            "answer",
-            "Worst and median attack; accuracy and delay without attack",
-            [
-                new("Design", design => legend.Label(design)),
-                new("Attack", design => FindWeakestPoint(design)?.Case.Attack.Label ?? "-"),
-                new("At", design => FindWeakestPoint(design) is { } point ? $"{point.Worst.Percent} %" : "-"),
-                new("Median", design => FormatMedianBreak(design)),
-                new("Accuracy", design => FormatMean(design, baseline => baseline.Accuracy, digits: 2)),
-                new("Delay", design => FormatMean(design, baseline => baseline.DelaySeconds, digits: 2, unit: " s")),
-            ],
-            suite.Designs);
     }
 }

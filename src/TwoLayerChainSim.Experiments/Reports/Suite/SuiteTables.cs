@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -7,43 +6,80 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The CSV tables of the attack suite.</summary>
 internal static class SuiteTables
 {
-    /// <summary>Builds breaking-points.csv. Its measurements are those of the worst replication.</summary>
-    public static ResultTable BuildBreakingPoints(SuiteVersion version, IEnumerable<BreakingPoint> points)
+    private static readonly ImmutableArray<Column<BreakingPoint>> ColumnsOfVersion2 =
+    [
+        new("question", "string", "poisoning, or chain; a chain result has no data, and is listed for every partition",
+            point => KeyChoice.Word(point.Case.Attack.Question.ToString())),
+        new("placement", "string", "the attackers' places, as in attacks.placement",
+            point => point.Result.Series.Steps[0].Run.Scenario["attacks.placement"].Value.Text),
+        new("certain", "string", "true if 99 % intervals at the breaking share and the one below exclude one half",
+            point => point.IsUncertain ? "false" : "true"),
+    ];
+
+    /// <summary>Builds breaking-points.csv. Its measurements are those of the reported replication.</summary>
+    public static ResultTable BuildBreakingPoints(SuitePlan suite, IEnumerable<BreakingPoint> points)
     {
-        const string InThatRun = "in the run that broke, or else in the run with the most attackers";
+        const string InThatRun = "in a run that broke, or else in a run with the most attackers";
+        var (broken, where) = suite.EstimatesProbabilities
+            ? ("most runs", "at that share, or else at the largest")
+            : ("a replication", "at any share");
         ImmutableArray<Column<BreakingPoint>> columns =
         [
             new("scheme", "string", "the scheme or variant", point => point.Case.Design),
             new("partition", "string", "the division of the data among devices", point => point.Case.Partition),
             new("attack", "string", "the attack", point => point.Case.Attack.Name),
-            new("breaks_at_percent", "integer", "smallest share of attackers that broke a replication; empty if none",
-                point => point.Worst.IsBroken ? point.Worst.Percent : ResultCell.Missing),
+            new("breaks_at_percent", "integer", $"smallest share of attackers that broke {broken}; empty if none",
+                point => point.Result.IsBroken ? point.Result.Percent : ResultCell.Missing),
             new("outcome", "string", "holds, inaccurate, backdoored, stalled, unsafe, or unknown if a run failed",
-                point => SuiteWords.GetName(point.Worst.Outcome)),
-
-            // Null sorts first, so this cell is empty if any replication did not even hold without attackers.
-            new("holds_up_to_percent", "integer", "largest share up to which every replication held",
-                point => (double?)point.Replications.Select(result => result.HeldPercent).Order().First()),
-            new("replications", "integer", "number of replications", point => point.Replications.Length),
-            new("replications_broken", "integer", "number of replications that broke at any share",
+                point => SuiteWords.GetName(point.Result.Outcome)),
+            new("holds_up_to_percent", "integer", "largest share up to which the design held",
+                point => (double?)point.HeldPercent),
+            new("replications", "integer", $"replications that ran {where}", point => point.Replications.Length),
+            new("replications_broken", "integer", $"replications that broke {where}",
                 point => point.Replications.Count(result => result.IsBroken)),
             new("replications_agree", "string", "true if all broke at the same share, or none broke",
-                point => point.IsDisputed ? "false" : "true"),
+                point => point.IsUnanimous ? "true" : "false"),
             new("by_replication", "string", "the outcome of each replication and its share in percent",
                 point => string.Join("; ", point.Replications.Select(DescribeReplication))),
             new("accuracy_loss", "number", $"loss of the worst accuracy in the last episodes, {InThatRun}",
-                point => point.Worst.Baseline?.Accuracy - point.Worst.Health?.Accuracy),
+                point => point.Result.Series.Baseline.Trains
+                    ? point.Result.Baseline?.Accuracy - point.Result.Health?.Accuracy
+                    : null),
             new("backdoor_success", "number", $"highest success in the last episodes, {InThatRun}",
-                point => point.Worst.Health?.BackdoorSuccess),
+                point => point.Result.Health?.BackdoorSuccess),
             new("undecided_share", "number", $"share of episodes without a decision, {InThatRun}",
-                point => point.Worst.Health?.UndecidedShare),
+                point => point.Result.Health?.UndecidedShare),
             new("slowdown", "number", $"mean delay divided by that without attack, {InThatRun}",
-                point => point.Worst.Health?.DelaySeconds / point.Worst.Baseline?.DelaySeconds),
-            new("suite", "string", "the version of the suite", _ => KeyChoice.Word(version.ToString())),
+                point => point.Result.Health?.DelaySeconds / point.Result.Baseline?.DelaySeconds),
+            new("suite", "string", "the version of the suite", _ => KeyChoice.Word(suite.Settings.Suite.ToString())),
+            .. suite.EstimatesProbabilities ? ColumnsOfVersion2 : [],
         ];
         var table = ResultTable.Of(
             SuiteChart.Id, "The smallest share of attackers that breaks each design", columns, points);
         return table with { KeyColumns = 3 }; // The first three columns identify a row.
+    }
+
+    /// <summary>Builds break-probabilities.csv, with a row for each share that version 2 has tried.</summary>
+    public static ResultTable BuildProbabilities(IEnumerable<BreakingPoint> points)
+    {
+        ImmutableArray<Column<(SuiteCase Case, int Percent, Proportion Breaks)>> columns =
+        [
+            new("scheme", "string", "the scheme or variant", row => row.Case.Design),
+            new("partition", "string", "the division of the data among devices", row => row.Case.Partition),
+            new("attack", "string", "the attack", row => row.Case.Attack.Name),
+            new("attackers_percent", "integer", "share of malicious devices or MEC nodes", row => row.Percent),
+            new("runs", "integer", "number of replications", row => row.Breaks.Trials),
+            new("broken", "integer", "replications in which the design broke", row => row.Breaks.Successes),
+            new("probability", "number", "share of the replications that broke", row => row.Breaks.ToEstimate().Mean),
+            new("ci95_low", "number", "lower end of the exact 95 % confidence interval", row => row.Breaks.Low),
+            new("ci95_high", "number", "upper end of the exact 95 % confidence interval", row => row.Breaks.High),
+        ];
+        var rows = points.SelectMany(
+            point => point.Samples, (point, sample) => (point.Case, sample.Percent, sample.Breaks));
+        return ResultTable.Of("break-probabilities", "The probability of breaking", columns, rows) with
+        {
+            KeyColumns = 4, // The first four columns identify a row.
+        };
     }
 
     /// <summary>Builds without-attack.csv, which shows what a defence costs while nobody attacks.</summary>
@@ -68,21 +104,24 @@ internal static class SuiteTables
 }
 
 /// <summary>The results of a design without attackers, as means over the replications that finished.</summary>
-/// <param name="Accuracy">The worst accuracy in the last episodes; null if no run finished.</param>
+/// <param name="Accuracy">The worst accuracy in the last episodes; null if no training run finished.</param>
 internal sealed record DesignBaseline(string Design, string Partition, double? Accuracy, double? DelaySeconds)
 {
     /// <summary>Returns the baseline of each design and partition.</summary>
     public static ImmutableArray<DesignBaseline> Collect(IEnumerable<BreakingPoint> points) =>
     [
         // An attack's precondition also changes the attack-free run, so the baseline of such an attack is used only if
-        // there is no other.
+        // there is no other. Of the others, the one with the most replications is used.
         .. from point in points
            group point by (point.Case.Design, point.Case.Partition) into cells
-           let runs = cells.OrderBy(cell => cell.Case.Attack.Precondition is not null).First().Replications
+           let runs = cells.OrderBy(cell => !cell.Result.Series.Baseline.Trains)
+               .ThenBy(cell => cell.Case.Attack.Precondition is not null)
+               .ThenByDescending(cell => cell.Replications.Length)
+               .First().Replications
            select new DesignBaseline(
                cells.Key.Design,
                cells.Key.Partition,
-               Accuracy: runs.Average(run => run.Baseline?.Accuracy),
+               Accuracy: runs[0].Series.Baseline.Trains ? runs.Average(run => run.Baseline?.Accuracy) : null,
                DelaySeconds: runs.Average(run => run.Baseline?.DelaySeconds)),
     ];
 }

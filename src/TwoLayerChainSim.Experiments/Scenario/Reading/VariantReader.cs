@@ -27,7 +27,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
     /// <remarks>
     /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
-    /// line are added after them, unless <c>stress.schemes</c> is empty.
+    /// line are added after them, unless <c>stress.schemes</c> is empty. One with the same id replaces the scenario's.
     /// </remarks>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of an existing or a built-in variant.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
@@ -41,7 +41,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         {
             // Put the names of the scenario's variants first, so that the loop below adds them again. Drop the texts
             // that name one of them, which would be duplicates.
-            var kept = existing.Value.Variants;
+            var redefined = texts.Select(text => NameAndChanges().Match(text)).Where(match => match.Success)
+                .Select(match => Variant.CreateId(match.Groups["name"].Value, earlier: []))
+                .ToHashSet();
+            var kept = existing.Value.Variants.RemoveAll(variant => redefined.Contains(variant.Id));
             texts = [.. kept.Select(variant => variant.Name), .. texts.Where(text => Find(kept, text) is null)];
         }
 

@@ -9,6 +9,10 @@ internal static class StressDefence
     private const string CommonCheck = "aggregation.check";
     private const string TwoLayerCheck = "two-layer.quality-check";
 
+    /// <summary>Returns true if a variant switches a check off.</summary>
+    public static bool IsRemovedBy(Variant variant) => variant.Changes.Any(
+        change => change is { Key.Path: CommonCheck or TwoLayerCheck, Value.Text: "none" });
+
     /// <summary>Applies <c>compare.defence</c> to the checks that the user has not set.</summary>
     /// <remarks>
     /// The config.yaml of a result folder sets every key, so this method never changes its checks. Results of earlier

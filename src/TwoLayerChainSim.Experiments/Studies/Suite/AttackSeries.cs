@@ -19,4 +19,8 @@ internal sealed record AttackSeries(SuiteCase Case, PlannedRun Baseline, Immutab
     /// All runs, in the order in which they are tried to find the smallest share that breaks the design.
     /// </summary>
     public IEnumerable<PlannedRun> Runs => Steps.Select(step => step.Run).Prepend(Baseline);
+
+    /// <summary>Returns the series that has only one step, in any replication.</summary>
+    public AttackSeries Select(AttackStep step, int replication) => new(
+        Case, Baseline.WithReplication(replication), [step with { Run = step.Run.WithReplication(replication) }]);
 }

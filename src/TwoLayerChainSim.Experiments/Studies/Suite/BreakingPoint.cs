@@ -1,29 +1,49 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The breaking point of one <c>SuiteCase</c>. The worst replication decides.</summary>
-internal sealed class BreakingPoint(SuiteCase suiteCase, ImmutableArray<SeriesResult> replications)
+/// <summary>The breaking point of one <c>SuiteCase</c>.</summary>
+/// <param name="Result">The replication whose share and outcome are reported.</param>
+/// <param name="Replications">The replications from which it was chosen.</param>
+/// <param name="HeldPercent">The largest share up to which the design held; null if it broke without attackers.</param>
+internal sealed record BreakingPoint(SeriesResult Result, ImmutableArray<SeriesResult> Replications, int? HeldPercent)
 {
-    public SuiteCase Case => suiteCase;
+    public SuiteCase Case => Result.Series.Case;
 
-    public ImmutableArray<SeriesResult> Replications => replications;
-
-    /// <summary>
-    /// The replication that broke at the smallest share, with the most severe outcome. If none broke, it is one whose
-    /// outcome is unknown, or else the first.
-    /// </summary>
-    public SeriesResult Worst { get; } = replications
-        .OrderByDescending(result => result.IsBroken)
-        .ThenBy(result => result.Percent)
-        .ThenByDescending(result => result.Outcome)
-        .First();
-
-    /// <summary>True if the replications with a known outcome differ in whether or at which share they broke.</summary>
-    public bool IsDisputed => replications
+    /// <summary>True if the replications with a known outcome agree on whether and at which share they broke.</summary>
+    public bool IsUnanimous => Replications
         .Where(result => result.Outcome != AttackOutcome.Unknown)
         .DistinctBy(result => (result.IsBroken, result.Percent))
-        .Count() > 1;
+        .Count() <= 1;
 
-    /// <summary>Returns one breaking point for each <c>SuiteCase</c> that occurs in the results.</summary>
-    public static ImmutableArray<BreakingPoint> Collect(IEnumerable<SeriesResult> results) =>
-        [.. results.GroupBy(result => result.Series.Case).Select(group => new BreakingPoint(group.Key, [.. group]))];
+    /// <summary>True if the runs do not establish the reported share.</summary>
+    public bool IsUncertain { get; init; }
+
+    /// <summary>The runs at each share that version 2 has tried, the smallest share first.</summary>
+    public ImmutableArray<ShareSample> Samples { get; init; } = [];
+}
+
+/// <summary>The replications of one <c>SuiteCase</c> at one share of attackers.</summary>
+/// <param name="Results">At least one result with a known outcome.</param>
+internal sealed record ShareSample(int Percent, ImmutableArray<SeriesResult> Results)
+{
+    /// <summary>The minimum number of runs whose interval at <see cref="ClearLevel"/> can exclude one half.</summary>
+    public const int MinimumClearRuns = 8;
+
+    private const double OneHalf = 0.5;
+
+    /// <summary>
+    /// The confidence level of <see cref="IsClear"/>. A chart has dozens of probabilities near one half, and each is
+    /// tested repeatedly, so at 95 % about one of them would be called clear by chance.
+    /// </summary>
+    private const double ClearLevel = 0.99;
+
+    /// <summary>The number of replications in which the design broke, with the 95 % interval of its share.</summary>
+    public Proportion Breaks { get; } = Proportion.Compute(Results.Count(result => result.IsBroken), Results.Length);
+
+    public bool BreaksMostRuns => Breaks.Successes > OneHalf * Breaks.Trials;
+
+    /// <summary>True if the runs show on which side of one half the probability lies.</summary>
+    public bool IsClear =>
+        Proportion.Compute(Breaks.Successes, Breaks.Trials, ClearLevel) is { Low: > OneHalf } or { High: < OneHalf };
 }

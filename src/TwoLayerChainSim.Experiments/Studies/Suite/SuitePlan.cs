@@ -1,10 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>All runs that the attack suite may need. <see cref="BreakingSearch"/> chooses which are executed.</summary>
+/// <summary>The runs that the attack suite may need. An <see cref="ISuiteSearch"/> chooses among them.</summary>
+/// <remarks>Version 2 plans only the first replication, and its search adds the others.</remarks>
 internal sealed class SuitePlan
 {
     /// <summary>The result column for the name of the attack.</summary>
@@ -16,46 +18,70 @@ internal sealed class SuitePlan
     /// <summary>The value of <see cref="AttackColumn"/> in the runs without attackers.</summary>
     public const string NoAttack = "none";
 
+    /// <summary>The limit of <c>stress.trials</c> in version 2, which stores each trial as a run.</summary>
+    private const int MaxTrials = 10_000;
+
+    private const string VotesKey = "attacks.malicious-votes";
     private const string PartitionKey = "learning.partition";
     private const string DeviceShareKey = "attacks.malicious-fraction";
     private const string MecNodesKey = "attacks.malicious-mec-nodes";
 
-    private readonly ResolvedScenario _scenario;
+    private static readonly ScenarioOverride WithoutTraining = new("learning.mode", "timing-only", AttackSuite.Key);
 
-    private readonly Axis[] _designAxes;
+    /// <summary>One axis for each scheme and variant, with only that value.</summary>
+    private readonly Axis[] _designs;
 
     /// <exception cref="InputException">The scenario does not fit the suite, or a run is invalid.</exception>
     public SuitePlan(ResolvedScenario scenario)
     {
+        scenario = ApplyDefaults(scenario);
         Validate(scenario);
-        _scenario = StressPlan.RequireDesigns(scenario);
+        Scenario = StressPlan.RequireDesigns(scenario);
 
         // Variants are added to the schemes. A variant replaces only a scheme with the same id.
         var variants = Axis.FromVariants(scenario);
         var schemes = Axis.FromList("scheme", scenario, StressSettings.SchemesKey);
         schemes = schemes.Only(schemes.Values.Except(variants?.Values ?? []));
-        _designAxes = variants is null ? [schemes] : [schemes, variants];
+        Axis[] axes = variants is null ? [schemes] : [schemes, variants];
+        _designs = [.. axes.SelectMany(axis => axis.Values, (axis, design) => axis.Only([design]))];
 
         var chosen = scenario.Settings.Stress.Attacks;
-        Attacks = [.. AttackSuite.Attacks.Where(attack => chosen.Contains(attack.Name))];
+        Attacks = [.. AttackSuite.Attacks.Where(attack => chosen.Contains(attack.Name)).Select(AdaptToVersion)];
         Series = [.. Attacks.GroupBy(attack => attack.Precondition).SelectMany(PlanSeries)];
     }
 
-    /// <summary>The ids of the schemes and variants.</summary>
-    public ImmutableArray<string> Designs => [.. _designAxes.SelectMany(axis => axis.Values)];
+    /// <summary>The scenario with the defaults of the suite's version.</summary>
+    public ResolvedScenario Scenario { get; }
 
-    public ImmutableArray<string> Partitions => _scenario["stress.partitions"].Value.Items;
+    /// <summary>True for version 2, which estimates the probability of breaking for two separate questions.</summary>
+    public bool EstimatesProbabilities => Settings.Suite != SuiteVersion.V1;
+
+    /// <summary>The ids of the schemes and variants.</summary>
+    public ImmutableArray<string> Designs => [.. _designs.Select(design => design.Values[0])];
+
+    public ImmutableArray<string> Partitions => Scenario["stress.partitions"].Value.Items;
 
     public ImmutableArray<SuiteAttack> Attacks { get; }
 
     public ImmutableArray<AttackSeries> Series { get; }
 
     /// <summary>The settings that hold the thresholds of the outcomes.</summary>
-    public StressSettings Settings => _scenario.Settings.Stress;
+    public StressSettings Settings => Scenario.Settings.Stress;
 
     /// <summary>Returns the runs of some series, with each shared baseline once.</summary>
     public static ImmutableArray<PlannedRun> ListRuns(IEnumerable<AttackSeries> series) =>
         [.. series.SelectMany(one => one.Runs).DistinctBy(run => run.Key)];
+
+    /// <summary>Returns the largest number of replications that the search may give to a planned run.</summary>
+    public int GetRunLimit(PlannedRun run) =>
+        !EstimatesProbabilities ? 1 : run.Trains ? Settings.Replications : Settings.Trials;
+
+    /// <param name="findResult">Returns the result of a run; null if the run has not been executed.</param>
+    public ISuiteSearch CreateSearch(Func<RunKey, ReplicationResult?> findResult)
+    {
+        var scan = new BreakingSearch(Settings, findResult);
+        return EstimatesProbabilities ? new ProbabilitySearch(scan, GetRunLimit) : scan;
+    }
 
     /// <summary>Selects the series of one machine. Series that share a baseline stay on the same machine.</summary>
     public ImmutableArray<AttackSeries> SelectPart(StudyPart part) =>
@@ -64,6 +90,12 @@ internal sealed class SuitePlan
             .Where((_, index) => index % part.Count == part.Number - 1)
             .SelectMany(group => group),
     ];
+
+    private static ResolvedScenario ApplyDefaults(ResolvedScenario scenario) =>
+        scenario.Settings.Stress.Suite == SuiteVersion.V2
+            ? AttackSuite.Version2Defaults.Where(change => scenario[change.Key].Origin == ValueOrigin.Default)
+                .Aggregate(scenario, (changed, change) => changed.Changed(change))
+            : scenario;
 
     private static void Validate(ResolvedScenario scenario)
     {
@@ -75,14 +107,22 @@ internal sealed class SuitePlan
         }
 
         var stress = scenario.Settings.Stress;
-        if (!scenario.Trains)
+        var chainAttacks = AttackSuite.Attacks.Where(attack => attack.Question == SuiteQuestion.Chain);
+        var asksOnlyForChain = !stress.Attacks.Except(chainAttacks.Select(attack => attack.Name)).Any();
+        if (!scenario.Trains && !(stress.Suite == SuiteVersion.V2 && asksOnlyForChain))
         {
-            throw CreateError("learning.mode", "measures accuracy", allowed: "real");
+            const string Allowed = "real; or in suite v2 only attacks on the chain: stress.attacks=[voters, mec-nodes]";
+            throw CreateError("learning.mode", "measures accuracy", Allowed);
         }
 
         if (stress.MaliciousDevices.All(percent => percent == 0))
         {
             throw CreateError("stress.malicious-devices", "needs attackers", allowed: "a percentage above 0");
+        }
+
+        if (stress is { Suite: SuiteVersion.V2, Trials: > MaxTrials })
+        {
+            throw CreateError("stress.trials", "stores each trial as a run", allowed: $"1 to {MaxTrials}");
         }
 
         var partition = scenario.Settings.World.Learning.Partition;
@@ -93,11 +133,16 @@ internal sealed class SuitePlan
         }
     }
 
+    private SuiteAttack AdaptToVersion(SuiteAttack attack) =>
+        EstimatesProbabilities && attack.Question == SuiteQuestion.Chain
+            ? attack with { Precondition = WithoutTraining }
+            : attack;
+
     /// <summary>Plans the series of attacks that have the same precondition and therefore share baselines.</summary>
     private IEnumerable<AttackSeries> PlanSeries(IGrouping<ScenarioOverride?, SuiteAttack> attacks)
     {
         // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
-        var system = _scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
+        var system = Scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
 
         // The precondition is applied unless the user has changed its key.
         if (attacks.Key is { } precondition
@@ -106,56 +151,93 @@ internal sealed class SuitePlan
             system = system.Changed(precondition);
         }
 
-        var baselineName = attacks.Key is null ? NoAttack : $"{NoAttack}-for-{attacks.First().Name}";
-        var baselines = PlanRuns(system, baselineName, percent: 0, [$"{DeviceShareKey}=0", $"{MecNodesKey}=0"]);
-        foreach (var attack in attacks)
+        // Version 2 keeps its questions apart: attackers of the chain obstruct the vote, and poisoners do not.
+        if (EstimatesProbabilities)
         {
-            // All these lists of runs have the same order, so an index stands for a design, partition and replication.
-            var runsByShare = ListShares(attack)
-                .Select(share => (share.Percent, Runs: PlanRuns(system, attack.Name, share.Percent, share.Settings)))
-                .ToArray();
-            foreach (var (index, baseline) in baselines.Index())
+            system = system.Changed(new ScenarioOverride(VotesKey, system.Trains ? "false" : "true", AttackSuite.Key));
+        }
+
+        var baselineName = attacks.Key is null ? NoAttack
+            : system.Trains ? $"{NoAttack}-for-{attacks.First().Name}"
+            : $"{NoAttack}-without-training";
+        string[] noAttack = [$"{DeviceShareKey}=0", $"{MecNodesKey}=0"];
+        var baselines = _designs.ToDictionary(
+            design => design, design => PlanRuns(system, design, baselineName, percent: 0, noAttack));
+        return attacks.SelectMany(
+            attack => _designs.SelectMany(design => PlanSeries(system, design, attack, baselines[design])));
+    }
+
+    /// <summary>Plans the series of one design under one attack, with one series for each of its baselines.</summary>
+    private IEnumerable<AttackSeries> PlanSeries(
+        ResolvedScenario system, Axis design, SuiteAttack attack, PlannedRun[] baselines)
+    {
+        // A variant may have other numbers of nodes. Version 1 counts those of the scenario nevertheless.
+        var world = (EstimatesProbabilities ? baselines[0].Scenario : Scenario).Settings.World;
+
+        // All these lists of runs have the same order, so an index stands for a partition and a replication.
+        var runsByShare = ListShares(attack, world)
+            .Select(share => (share.Percent, Runs: PlanRuns(system, design, attack.Name, share.Percent, share.Keys)))
+            .ToArray();
+        foreach (var (index, baseline) in baselines.Index())
+        {
+            ImmutableArray<AttackStep> steps =
+                [.. runsByShare.Select(share => new AttackStep(share.Percent, share.Runs[index]))];
+
+            // Runs without training have no data, so they serve every partition.
+            foreach (var partition in system.Trains ? [baseline.Key.GetSweptValue(PartitionKey)] : Partitions)
             {
-                var suiteCase = new SuiteCase(baseline.Key.Scheme, baseline.Key.GetSweptValue(PartitionKey), attack);
-                var steps = runsByShare.Select(share => new AttackStep(share.Percent, share.Runs[index]));
-                yield return new AttackSeries(suiteCase, baseline, [.. steps]);
+                yield return new AttackSeries(new(baseline.Key.Scheme, partition, attack), baseline, steps);
             }
         }
     }
 
     /// <summary>Lists the shares of attackers to try, each with all settings of the attack.</summary>
+    private IEnumerable<(int Percent, string[] Keys)> ListShares(SuiteAttack attack, WorldOptions world) =>
+        from share in Settings.MaliciousDevices.Where(percent => percent > 0)
+            .Select(requested => RoundShare(attack, requested, world))
+            .DistinctBy(share => share.Percent)
+        let devices = NumberText.FormatShortest(attack.UsesDevices ? share.Fraction : 0)
+        select (share.Percent, (string[])
+            [$"{DeviceShareKey}={devices}", $"{MecNodesKey}={share.MecNodes}", .. attack.Settings]);
+
+    /// <summary>Returns the share to report, the fraction of malicious devices and the malicious MEC nodes.</summary>
     /// <remarks>
-    /// MEC nodes are few, so the number of malicious ones is rounded down, to at least one. The reported share is
-    /// the share of that number, rounded up to a whole percent.
+    /// MEC nodes are few, so their number is rounded down, to at least one, and its share is rounded up to a whole
+    /// percent. Version 2 also reports the share of a whole number of devices, at least one.
     /// </remarks>
-    private IEnumerable<(int Percent, string[] Settings)> ListShares(SuiteAttack attack)
+    private (int Percent, double Fraction, int MecNodes) RoundShare(
+        SuiteAttack attack, int requested, WorldOptions world)
     {
-        var mecNodes = _scenario.Settings.World.MecNodes;
-        var triedPercentages = new HashSet<int>();
-        foreach (var requested in Settings.MaliciousDevices.Where(percent => percent > 0))
+        if (attack.UsesMecNodes)
         {
-            var maliciousNodes = attack.UsesMecNodes ? Math.Max(1, requested * mecNodes / 100) : 0;
-            var percent = attack.UsesMecNodes ? (int)Math.Ceiling(100.0 * maliciousNodes / mecNodes) : requested;
-            if (triedPercentages.Add(percent))
-            {
-                var deviceShare = NumberText.FormatShortest(attack.UsesDevices ? percent / 100.0 : 0);
-                string[] numbers = [$"{DeviceShareKey}={deviceShare}", $"{MecNodesKey}={maliciousNodes}"];
-                yield return (percent, [.. numbers, .. attack.Settings]);
-            }
+            var nodes = Math.Max(1, requested * world.MecNodes / 100);
+            var percent = (int)Math.Ceiling(100.0 * nodes / world.MecNodes);
+            return (percent, percent / 100.0, nodes);
         }
+
+        if (!EstimatesProbabilities)
+        {
+            return (requested, requested / 100.0, MecNodes: 0);
+        }
+
+        var devices = Math.Max(1, Rounding.Nearest(requested / 100.0 * world.DeviceCount));
+        var fraction = (double)devices / world.DeviceCount;
+        return (Rounding.Nearest(100 * fraction), fraction, MecNodes: 0);
     }
 
-    /// <summary>Plans one attack at one share for every design, partition and replication.</summary>
+    /// <summary>Plans one attack at one share for one design, in every partition and replication.</summary>
     /// <param name="settings">The settings of the attack, each as <c>key=value</c>.</param>
-    private PlannedRun[] PlanRuns(ResolvedScenario system, string attackName, int percent, string[] settings)
+    private PlannedRun[] PlanRuns(
+        ResolvedScenario system, Axis design, string attackName, int percent, string[] settings)
     {
         // Each setting is an axis with one value, so that a variant that sets the same key is reported as an error.
         // The result tables show the attack's name and share in place of these axes.
         var attackAxes = settings.Select(setting => Axis.Parse(setting, new ValueOrigin(AttackSuite.Key)));
         var partitions = Axis.FromList(PartitionKey, system, "stress.partitions");
-        var runs = _designAxes.SelectMany(
-            designs => new Study(system, [designs, partitions, .. attackAxes], Settings.Replications).PlanRuns());
-        return [.. runs.Select(run => run with { Key = CreateKey(run.Key) })];
+        partitions = system.Trains ? partitions : partitions.Only(partitions.Values[..1]);
+        var replications = EstimatesProbabilities ? 1 : Settings.Replications;
+        var runs = new Study(system, [design, partitions, .. attackAxes], replications).PlanRuns();
+        return [.. runs.Select(run => run with { Key = CreateKey(run.Key), SkipsSetUp = true })];
 
         RunKey CreateKey(RunKey key)
         {

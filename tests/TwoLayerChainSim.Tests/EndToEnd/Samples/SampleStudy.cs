@@ -24,6 +24,9 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
         new("compare-assumptions", ["compare", "--assumptions"], Timed),
         new("stress", ["stress"], Trained),
         new("stress-suite", ["stress"], "samples/suite.yaml"),
+        new("stress-suite-v2", ["stress"],
+            "samples/suite.yaml", "--set", "stress.suite=v2", "--set", "stress.trials=12", "--set",
+            "stress.attacks=[overstated, voters, voters-placed, mec-nodes]"),
 
         // Both axes move defaults, which the config.yaml must therefore not fix.
         new("sweep", ["sweep"],

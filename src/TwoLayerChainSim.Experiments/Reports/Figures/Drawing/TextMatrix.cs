@@ -13,15 +13,15 @@ internal sealed record MatrixCell(string Text, string Color);
 internal sealed record MatrixRow(string Label, ImmutableArray<MatrixCell> Cells);
 
 /// <summary>A group of rows under a heading.</summary>
-internal sealed record MatrixBlock(string Heading, ImmutableArray<MatrixRow> Rows);
+/// <param name="Columns">The column labels. They are left out if the previous block has the same.</param>
+internal sealed record MatrixBlock(string Heading, ImmutableArray<string> Columns, ImmutableArray<MatrixRow> Rows);
 
-/// <summary>A chart of coloured cells with texts, in blocks of rows that share their columns.</summary>
+/// <summary>A chart of coloured cells with texts, in blocks of rows.</summary>
 /// <remarks>Lengths are points (1/72 inch) from the upper left corner.</remarks>
 /// <param name="Legend">The meaning of each colour.</param>
 /// <param name="Data">The table behind the chart, for its CSV file.</param>
 internal sealed record TextMatrix(
-    ImmutableArray<string> Columns, ImmutableArray<MatrixBlock> Blocks, ImmutableArray<MatrixCell> Legend,
-    ResultTable Data)
+    ImmutableArray<MatrixBlock> Blocks, ImmutableArray<MatrixCell> Legend, ResultTable Data)
 {
     private const double RowHeight = 16;
     private const double LineHeight = 12;
@@ -82,28 +82,18 @@ internal sealed record TextMatrix(
         var layout = new Layout();
         var rowLabels = Blocks.SelectMany(block => block.Rows).Select(row => Shorten(row.Label));
         var cellsLeft = (3 * Gap) + rowLabels.Max(FigureText.Width);
-        var columnWidth = (figure.WidthPoints - RightMargin - cellsLeft) / Columns.Length;
-        double GetColumnCentre(int column) => cellsLeft + ((column + 0.5) * columnWidth);
 
         // The chart has no y axis. The title of the figure's y axis serves as the chart's title.
         layout.Labels.Add(new Label(Gap, LineHeight / 2, figure.Y.TitleWithUnit, TextAnchor.Start));
-
-        // Column labels alternate between two lines, so that each has the width of two columns. A thin line leads from
-        // each label to its column.
-        var firstRowTop = (3 * LineHeight) + RowHeight;
-        foreach (var (column, text) in Columns.Index())
+        var top = LineHeight;
+        foreach (var (index, block) in Blocks.Index())
         {
-            var y = (column % 2 == 0 ? 2 : 3) * LineHeight;
-            var lineTop = y + (LineHeight / 2);
-            var x = GetColumnCentre(column);
-            layout.Labels.Add(new Label(x, y, text, TextAnchor.Middle));
-            layout.Boxes.Add(new Box(x - 0.25, lineTop, Width: 0.5, firstRowTop - lineTop, SchemeStyle.Grid));
-        }
+            var columnWidth = (figure.WidthPoints - RightMargin - cellsLeft) / block.Columns.Length;
+            if (index == 0 || !block.Columns.SequenceEqual(Blocks[index - 1].Columns))
+            {
+                top = ArrangeColumnLabels(layout, block.Columns, cellsLeft, columnWidth, top);
+            }
 
-        // The first block's heading shares its row with the lower ends of those thin lines.
-        var top = firstRowTop - RowHeight;
-        foreach (var block in Blocks)
-        {
             layout.Labels.Add(new Label(Gap, top + (RowHeight / 2), block.Heading, TextAnchor.Start));
             top += RowHeight;
             foreach (var row in block.Rows)
@@ -115,7 +105,7 @@ internal sealed record TextMatrix(
                     // Neighbouring cells are one point apart.
                     var left = cellsLeft + (column * columnWidth);
                     layout.Boxes.Add(new Box(left + 0.5, top + 0.5, columnWidth - 1, RowHeight - 1, cell.Color));
-                    layout.Labels.Add(new Label(GetColumnCentre(column), middle, cell.Text, TextAnchor.Middle));
+                    layout.Labels.Add(new Label(left + (columnWidth / 2), middle, cell.Text, TextAnchor.Middle));
                 }
 
                 top += RowHeight;
@@ -125,6 +115,25 @@ internal sealed record TextMatrix(
         ArrangeLegend(layout, middle: top + LineHeight);
         layout.Height = top + (2 * LineHeight);
         return layout;
+    }
+
+    /// <summary>Places column labels on two alternating lines, so that each has the width of two columns.</summary>
+    /// <returns>The top of the block's heading, whose row also holds the lines from the labels to the cells.</returns>
+    private static double ArrangeColumnLabels(
+        Layout layout, ImmutableArray<string> columns, double left, double columnWidth, double top)
+    {
+        var headingTop = top + (2 * LineHeight);
+        foreach (var (column, text) in columns.Index())
+        {
+            var y = top + ((column % 2 == 0 ? 1 : 2) * LineHeight);
+            var lineTop = y + (LineHeight / 2);
+            var x = left + ((column + 0.5) * columnWidth);
+            layout.Labels.Add(new Label(x, y, text, TextAnchor.Middle));
+            layout.Boxes.Add(
+                new Box(x - 0.25, lineTop, Width: 0.5, headingTop + RowHeight - lineTop, SchemeStyle.Grid));
+        }
+
+        return headingTop;
     }
 
     private void ArrangeLegend(Layout layout, double middle)

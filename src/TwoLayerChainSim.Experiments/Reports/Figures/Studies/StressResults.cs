@@ -19,11 +19,7 @@ internal sealed record FailurePoint(string Committee, string Misbehaviour, int B
     /// <summary>The share of captured committees with its exact interval.</summary>
     public Estimate CaptureProbability => EstimateShare(Captured);
 
-    private Estimate EstimateShare(int count)
-    {
-        var interval = Proportion.Compute(count, Trials);
-        return new Estimate(Trials, (double)count / Trials, StandardDeviation: null, interval.Low, interval.High);
-    }
+    private Estimate EstimateShare(int count) => Proportion.Compute(count, Trials).ToEstimate();
 }
 
 /// <summary>The results of the command <c>stress</c>, extracted from the rows of summary.csv.</summary>

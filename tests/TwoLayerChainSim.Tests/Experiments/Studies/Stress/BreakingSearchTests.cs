@@ -108,7 +108,7 @@ public class BreakingSearchTests
     }
 
     /// <summary>Creates a healthy run in which one metric has another value in some episodes.</summary>
-    private static ReplicationResult CreateRun(
+    internal static ReplicationResult CreateRun(
         RunKey key, string changedMetric = "", double value = 0, int firstEpisode = 0, int episodes = Episodes)
     {
         (Metric Metric, double Value)[] healthy =
@@ -138,6 +138,14 @@ public class BreakingSearchTests
     }
 
     /// <summary>Builds the report from one simulation for each of the two replications.</summary>
-    private ReportContent BuildReport(params Func<RunKey, ReplicationResult>[] simulations) =>
-        new SuiteReport(Suite, BreakingPoint.Collect(Suite.Series.Zip(simulations, Search)), Legend.OfSchemes).Build();
+    private ReportContent BuildReport(params Func<RunKey, ReplicationResult>[] simulations)
+    {
+        foreach (var (series, simulate) in Suite.Series.Zip(simulations))
+        {
+            Search(series, simulate);
+        }
+
+        var point = Suite.CreateSearch(_results.GetValueOrDefault).Conclude(Suite.Series);
+        return new SuiteReport(Suite, [point], Legend.OfSchemes).Build();
+    }
 }

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 public class SuitePlanTests
 {
     /// <summary>
-    /// Reads the shipped suite with one scheme, partition and replication, unless the settings differ.
+    /// Reads version 1 of the shipped suite with one scheme, partition and replication, unless the settings differ.
     /// </summary>
     internal static ResolvedScenario ReadSuite(params string[] settings)
     {
@@ -20,21 +20,73 @@ public class SuitePlanTests
         var overrides = settings.Concat(small).Select(setting => setting.Split('=', 2))
             .DistinctBy(pair => pair[0])
             .Select(pair => new ScenarioOverride(pair[0], pair[1]));
-        return ScenarioReader.ReadFile("attack-suite", overrides).Scenario!;
+        return ScenarioReader.ReadFile("attack-suite-v1", overrides).Scenario!;
     }
 
     [Fact]
-    public void Stored_results_without_the_key_get_every_attack() => Assert.Equal(
-        AttackSuite.AllNames, $"[{string.Join(", ", AttackSuite.Attacks.Select(attack => attack.Name))}]");
+    public void The_default_attacks_are_those_of_version_1() => Assert.Equal(
+        AttackSuite.Version1Names, ResolvedScenario.Default["stress.attacks"].Value.Yaml);
 
-    [Fact]
-    public void Every_attack_is_valid_and_differs_from_the_others()
+    [Theory]
+    [InlineData("v1")]
+    [InlineData("v2")]
+    public void Every_attack_is_valid_and_differs_from_the_others(string version)
     {
-        var suite = new SuitePlan(ReadSuite($"stress.attacks={AttackSuite.AllNames}", "stress.malicious-devices=[20]"));
+        // In version 1, which does not separate the questions, the attacks on the vote repeat two other attacks.
+        string[] names =
+        [
+            .. AttackSuite.Attacks.Select(attack => attack.Name)
+                .Except(version == "v1" ? ["voters", "sybil-voters"] : []),
+        ];
+        var suite = new SuitePlan(ReadSuite(
+            $"stress.suite={version}", $"stress.attacks=[{string.Join(", ", names)}]",
+            "stress.malicious-devices=[20]"));
 
         var attacked = suite.Series.Where(series => series.Case.Design == "flchain")
             .Select(series => series.Steps.Single().Run.Scenario.ConfigHash);
-        Assert.Equal(AttackSuite.Attacks.Length, attacked.Distinct().Count());
+        Assert.Equal(names.Length, attacked.Distinct().Count());
+    }
+
+    [Fact]
+    public void In_version_2_poisoners_vote_honestly_and_the_chain_is_attacked_once_without_training()
+    {
+        var suite = new SuitePlan(ReadSuite(
+            "stress.suite=v2", "stress.attacks=[label-flip, voters]", "stress.partitions=[iid, dirichlet]",
+            "compare.variants={}"));
+
+        var runs = suite.Series.ToLookup(series => series.Case.Attack.Name, series => series.Steps[0].Run);
+        Assert.All(runs["label-flip"], run => Assert.Equal((true, false), Describe(run)));
+        Assert.All(runs["voters"], run => Assert.Equal((false, true), Describe(run)));
+        Assert.Equal(2, runs["label-flip"].DistinctBy(run => run.Key).Count());
+        Assert.Single(runs["voters"].DistinctBy(run => run.Key));
+
+        static (bool Trains, bool Obstructs) Describe(PlannedRun run) =>
+            (run.Trains, run.Scenario.Settings.World.Attacks.Votes().Any());
+    }
+
+    [Fact]
+    public void Version_2_attacks_the_chain_of_a_scenario_that_does_not_train()
+    {
+        var suite = new SuitePlan(
+            ReadSuite("stress.suite=v2", "stress.attacks=[voters]", "learning.mode=timing-only"));
+
+        Assert.Equal([20, 40, 60], suite.Series[0].Steps.Select(step => step.Percent));
+    }
+
+    [Fact]
+    public void Version_2_has_its_own_defaults_and_reports_shares_of_whole_devices()
+    {
+        var scenario = ScenarioReader.ReadText(
+            "network: {mec-nodes: 4, devices-per-mec: 2}\nstress: {suite: v2, replications: 7}", "own.yaml").Scenario!;
+
+        var suite = new SuitePlan(scenario);
+
+        Assert.Equal(7, suite.Settings.Replications);
+        Assert.Contains("bounded-backdoor", suite.Settings.Attacks);
+        Assert.DoesNotContain("replacement", suite.Settings.Attacks);
+
+        // The default shares are 1 to 5 of the 8 devices.
+        Assert.Equal([13, 25, 38, 50, 63], suite.Series[0].Steps.Select(step => step.Percent));
     }
 
     [Fact]
@@ -70,6 +122,18 @@ public class SuitePlanTests
     }
 
     [Fact]
+    public void In_version_2_a_share_refers_to_the_nodes_of_each_variant()
+    {
+        var suite = new SuitePlan(ReadSuite(
+            "stress.suite=v2", "stress.attacks=[mec-nodes]", "stress.malicious-devices=[40]",
+            "compare.variants={Large: {network.mec-nodes: 10}}"));
+
+        Assert.Equal(
+            [2, 4],
+            suite.Series.Select(series => series.Steps[0].Run.Scenario.Settings.World.Attacks.MaliciousMecNodes));
+    }
+
+    [Fact]
     public void A_variant_of_the_command_line_is_one_more_row()
     {
         var scenario = VariantReader.Replace(ReadSuite(), ["Mine: aggregation.rule=median"]).Scenario!;
@@ -78,11 +142,24 @@ public class SuitePlanTests
     }
 
     [Fact]
+    public void A_variant_of_the_command_line_replaces_a_shipped_one_of_the_same_name()
+    {
+        var shipped = ScenarioReader.ReadFile("attack-suite").Scenario!;
+
+        var scenario = VariantReader.Replace(shipped, ["undefended: scheme=flchain"]).Scenario!;
+
+        var variant = Assert.Single(scenario.Settings.Compare.Variants, one => one.Id.StartsWith('u'));
+        Assert.Equal(("undefended", "{scheme: flchain}"), (variant.Id, variant.Settings));
+    }
+
+    [Fact]
     public void Any_scenario_can_name_the_hardened_variant()
     {
         var scenario = VariantReader.Replace(ResolvedScenario.Default, ["two-layer-hardened"]).Scenario!;
 
-        Assert.Equal(ReadSuite()[Variant.Key].Value.Yaml, scenario[Variant.Key].Value.Yaml);
+        Assert.Equal(
+            ScenarioReader.ReadFile("attack-suite").Scenario!.Settings.Compare.Variants[0].Settings,
+            scenario.Settings.Compare.Variants.Single().Settings);
     }
 
     [Theory]
