@@ -8,21 +8,23 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// <summary>A user's own attack with <see cref="LearningAttack.InformedUpdate"/>, run through whole schemes.</summary>
 public class OwnInformedAttackTests
 {
-    [Fact]
-    public void The_example_of_the_manual_reverses_the_honest_mean()
+    [Theory]
+    [InlineData("reversed-mean")]
+    [InlineData("fang")] // A program for release 0.3.0 may use this name, which is now built in.
+    public void The_example_of_the_manual_reverses_the_honest_mean(string name)
     {
         // Entries must be registered before a catalogue is first read, so the test needs its own copy of the simulator.
         var assembly = new FreshSimulator().LoadFromAssemblyName(GetType().Assembly.GetName());
         var method = assembly.GetType(GetType().FullName!)!
             .GetMethod(nameof(RegisterAndRun), BindingFlags.NonPublic | BindingFlags.Static)!;
 
-        method.CreateDelegate<Action>().Invoke();
+        method.CreateDelegate<Action<string>>().Invoke(name);
     }
 
-    private static void RegisterAndRun()
+    private static void RegisterAndRun(string name)
     {
         var calls = new List<AttackerKnowledge>();
-        OwnEntries.Add(new LearningAttack("reversed-mean", "Reverses the honest mean", "docs")
+        OwnEntries.Add(new LearningAttack(name, "Reverses the honest mean", "docs")
         {
             InformedUpdate = attacker =>
             {
@@ -37,7 +39,7 @@ public class OwnInformedAttackTests
 
             var run = SchemeRuns.Run(
                 scheme, SchemeRuns.Training, "episodes=1", "two-layer.quality-check=none", "attacks.label-attack=none",
-                "attacks.malicious-fraction=0.25", "attacks.update-attack=reversed-mean");
+                "attacks.malicious-fraction=0.25", $"attacks.update-attack={name}");
 
             // Each of the 3 attackers among 12 devices knows all updates of the task.
             Assert.Equal([(9, 3), (9, 3), (9, 3)], calls.Select(call => (call.Honest.Count, call.Accomplices.Count)));
