@@ -36,6 +36,9 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
     /// <summary>The question that the attack answers in version 2. Default: poisoning.</summary>
     public SuiteQuestion Question { get; init; }
 
+    /// <summary>An item that the attack adds to the key <c>faults</c>, in YAML; null for none.</summary>
+    public string? Fault { get; init; }
+
     /// <summary>Whether the attackers choose their places. Default: false.</summary>
     public bool IsPlaced { get; private init; }
 
@@ -140,8 +143,9 @@ internal static class AttackSuite
         },
         .. new SuiteAttack(
             "equivocation", "Equivocation", "Devices propose different blocks to different voters, and vote for both",
-            KeepLabels, KeepUpdate, "faults=[{kind: equivocate, on: malicious-devices, fraction: 1}]")
+            KeepLabels, KeepUpdate)
         {
+            Fault = "{kind: equivocate, on: malicious-devices, fraction: 1}",
             Question = SuiteQuestion.Chain,
         }.AddPlaced("together"),
         .. new SuiteAttack(

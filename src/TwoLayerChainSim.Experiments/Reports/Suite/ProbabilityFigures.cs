@@ -37,8 +37,8 @@ internal static class ProbabilityFigures
             Id = $"break-probability-{section.Id}",
             Title = $"Probability of breaking: {section.Heading}",
             Description = "The share of runs that broke, at each share of attackers that the search tried. Bands are "
-                + $"exact 95 % intervals of points with at least {ShareSample.MinimumClearRuns} runs. An "
-                + "attack that broke no run is drawn without a band.",
+                + $"exact 95 % intervals between points with at least {ShareSample.MinimumClearRuns} runs, for attacks "
+                + "that broke a run. break-probabilities.csv has all intervals.",
             WidthMillimetres = Figure.TwoColumns,
             X = Attackers,
             Y = Probability,

@@ -139,6 +139,13 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>Returns the variant with the given id; null for an ordinary value.</summary>
     public Variant? FindVariant(string value) => Variants.FirstOrDefault(variant => variant.Id == value);
 
+    /// <summary>Returns a copy whose variants do not set a key.</summary>
+    public Axis WithoutChangesOf(string key) => this with
+    {
+        Variants =
+            [.. Variants.Select(one => one with { Changes = one.Changes.RemoveAll(set => set.Key.Path == key) })],
+    };
+
     /// <summary>Returns a copy restricted to the given values.</summary>
     public Axis Only(IEnumerable<string> values) => this with { Values = [.. values] };
 }

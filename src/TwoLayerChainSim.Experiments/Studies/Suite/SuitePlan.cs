@@ -21,6 +21,7 @@ internal sealed class SuitePlan
     /// <summary>The limit of <c>stress.trials</c> in version 2, which stores each trial as a run.</summary>
     private const int MaxTrials = 10_000;
 
+    private const string FaultsKey = "faults";
     private const string VotesKey = "attacks.malicious-votes";
     private const string PartitionKey = "learning.partition";
     private const string DeviceShareKey = "attacks.malicious-fraction";
@@ -173,6 +174,15 @@ internal sealed class SuitePlan
     {
         // A variant may have other numbers of nodes. Version 1 counts those of the scenario nevertheless.
         var world = (EstimatesProbabilities ? baselines[0].Scenario : Scenario).Settings.World;
+
+        // The attack's fault joins those of the scenario or the variant, which the baselines have too.
+        if (attack.Fault is { } fault)
+        {
+            var own = baselines[0].Scenario[FaultsKey].Value;
+            var faults = own.Faults.IsDefaultOrEmpty ? $"[{fault}]" : $"{own.Yaml[..^1]}, {fault}]";
+            system = system.Changed(new ScenarioOverride(FaultsKey, faults, AttackSuite.Key));
+            design = design.WithoutChangesOf(FaultsKey);
+        }
 
         // All these lists of runs have the same order, so an index stands for a partition and a replication.
         var runsByShare = ListShares(attack, world)

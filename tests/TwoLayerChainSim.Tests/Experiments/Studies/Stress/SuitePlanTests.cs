@@ -134,6 +134,21 @@ public class SuitePlanTests
     }
 
     [Fact]
+    public void Equivocation_is_added_to_the_faults_of_a_variant()
+    {
+        var suite = new SuitePlan(ReadSuite(
+            "stress.suite=v2", "stress.attacks=[equivocation]",
+            "compare.variants={Crashes: {faults: [{kind: crash, on: mec-nodes, nodes: [1, 2], from-episode: 2}]}}"));
+
+        static string ListFaults(PlannedRun run) =>
+            string.Join(' ', run.Scenario.Settings.World.Faults.Faults.Select(fault => fault.Kind.Name));
+        Assert.Equal(["", "crash"], suite.Series.Select(series => ListFaults(series.Baseline)));
+        Assert.Equal(
+            ["equivocating-leader", "crash equivocating-leader"],
+            suite.Series.Select(series => ListFaults(series.Steps[0].Run)));
+    }
+
+    [Fact]
     public void A_variant_of_the_command_line_is_one_more_row()
     {
         var scenario = VariantReader.Replace(ReadSuite(), ["Mine: aggregation.rule=median"]).Scenario!;
