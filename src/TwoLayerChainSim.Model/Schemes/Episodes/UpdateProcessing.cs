@@ -138,15 +138,14 @@ internal sealed class UpdateProcessing(
     }
 
     /// <summary>Returns the processor cycles for a device to verify one update and apply the cell's rule.</summary>
-    public double CountAveragingCycles(LocalUpdate update)
+    public double CountAveragingCycles(LocalUpdate update, string rule)
     {
         if (!IsCounted)
         {
             return 0;
         }
 
-        var options = world.Options;
-        var operations = CountOperations([update], options.Aggregation.CellRuleName, DeviceHz, options.DevicesPerMec);
+        var operations = CountOperations([update], rule, DeviceHz, world.Options.DevicesPerMec);
         return participation.Cycles(operations) + DeviceSignatureCycles;
     }
 

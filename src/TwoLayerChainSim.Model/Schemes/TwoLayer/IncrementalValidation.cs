@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// signature, run the check, and add the update to the cell's mean. The queues are evaluated after the last arrival,
 /// from the recorded times.
 /// </remarks>
-internal sealed class IncrementalValidation(LocalRound round, QualityCheck check)
+internal sealed class IncrementalValidation(LocalRound round, QualityCheck check, string cellRule)
 {
     private readonly Simulator _simulator = round.Episode.World.Simulator;
     private readonly Dictionary<int, SimTime> _readyAtByDevice = [];
@@ -78,7 +78,7 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
             var operationsAfter = isCheckDeferred ? operationsBefore : learning.JudgingOperations(check, count);
             var (update, arrivedAt) = _arrivals[count - 1];
             var checkCycles = episode.Participation.Cycles(operationsAfter - operationsBefore);
-            yield return (arrivedAt, checkCycles + episode.Processing.CountAveragingCycles(update));
+            yield return (arrivedAt, checkCycles + episode.Processing.CountAveragingCycles(update, cellRule));
             operationsBefore = operationsAfter;
         }
     }

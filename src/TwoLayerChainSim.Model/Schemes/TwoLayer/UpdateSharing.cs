@@ -10,6 +10,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
 {
     private readonly ReferenceUpdate _reference = new(world, cell, options);
     private readonly VoterSubstitution _substitution = new(world, cell, options);
+    private readonly string _cellRule = options.GetCellRule(world.Options);
 
     /// <summary>Estimates the processor cycles that one full device spends on validation in an episode.</summary>
     public double EstimateCycles(CellSelection selection, ILearningTask learning)
@@ -43,7 +44,8 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         var provider = arrived.Count > 0 ? await _reference.FindCorrectReference(round, round.FullDevices) : null;
         var operations = _reference.CountValidationOperations(
             episode.Task.Learning, arrived.Count, hasReference: provider is not null);
-        operations += arrived.Sum(episode.Processing.CountAveragingCycles) / world.Options.Devices.CyclesPerOperation;
+        var averagingCycles = arrived.Sum(update => episode.Processing.CountAveragingCycles(update, _cellRule));
+        operations += averagingCycles / world.Options.Devices.CyclesPerOperation;
         QueueWorkOfMecNode(episode, arrived);
 
         await world.ForEach(round.FullDevices, async device => await episode.Judge(device, operations));
@@ -55,7 +57,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
     private async Task<SharedUpdates> ShareWhileValidating(LocalRound round, ImmutableArray<LocalUpdate> updates)
     {
         var episode = round.Episode;
-        var validation = new IncrementalValidation(round, options.QualityCheck);
+        var validation = new IncrementalValidation(round, options.QualityCheck, _cellRule);
         var cellReferenceReady = _reference.StartTraining(round);
         var correctReferenceReady = new Completion(world.Simulator);
         var isReferenceRequested = false;
@@ -113,7 +115,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         if (options.HasMecVotes)
         {
             episode.Processing.Validate(cell, options.QualityCheck, arrived.Count);
-            episode.Processing.Aggregate([cell], arrived, world.Options.Aggregation.CellRuleName);
+            episode.Processing.Aggregate([cell], arrived, _cellRule);
         }
     }
 

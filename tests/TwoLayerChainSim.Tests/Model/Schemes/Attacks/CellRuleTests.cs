@@ -43,4 +43,17 @@ public class CellRuleTests
 
         Assert.True(Measure("median") > Measure("fedavg"));
     }
+
+    [Theory]
+    [InlineData("true")]
+    [InlineData("false")]
+    public void A_cell_rule_costs_nothing_if_every_update_crosses_to_the_shard(string isEarly)
+    {
+        string[] relaying =
+            ["network.overheads=true", "two-layer.cross-chain=updates", $"two-layer.early-validation={isEarly}"];
+        string[] withRule = [.. relaying, "aggregation.cell-rule=median"];
+
+        Assert.Equal(
+            SchemeRuns.Run("two-layer", relaying).First.Delay, SchemeRuns.Run("two-layer", withRule).First.Delay);
+    }
 }
