@@ -31,6 +31,13 @@ public class VersionTests
     public void The_Python_package_has_it() =>
         AssertLines("python/pyproject.toml", "^version = .*\n", $"version = \"{Version}\"\n");
 
+    /// <summary>If no package matches the pattern, NuGet takes the oldest later one, and ignores a new pack.</summary>
+    [Theory]
+    [InlineData("examples/my-scheme.cs")]
+    [InlineData("examples/my-process.cs")]
+    public void The_examples_ask_for_its_latest_package(string example) => AssertLines(
+        example, "^#:package .*\n", $"#:package TwoLayerChainSim@{System.Version.Parse(Version).ToString(2)}.*\n");
+
     [Fact]
     public void The_citation_has_it_with_the_date_of_its_release()
     {
