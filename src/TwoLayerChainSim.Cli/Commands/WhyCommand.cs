@@ -19,7 +19,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private static readonly Option<string?> Play = new("--play")
     {
-        Description = "Write a page that plays the episode (default: episode.html)",
+        Description = "Write a page that plays the episode; without a file, open episode.html in the browser",
         HelpName = "file.html",
         Arity = ArgumentArity.ZeroOrOne,
     };
@@ -101,6 +101,12 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             var player = new EpisodePlayer([.. recordings]) { Vocabulary = vocabulary };
             var html = vocabulary.RewordHtml(ReportPage.WritePlayer(player, scenario.Name));
             Save(Play, playerPath, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
+
+            // A script names its file or redirects the output, and must not open windows.
+            if (parsed.GetValue(Play) is null && terminal.IsOutOnScreen)
+            {
+                DesktopBrowser.TryOpen(playerPath);
+            }
         }
 
         return ExitCodes.Done;

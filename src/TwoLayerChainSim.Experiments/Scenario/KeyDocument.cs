@@ -26,7 +26,8 @@ internal static class KeyDocument
         the scenario's own values override them.
         The defaults in the other tables are those of `feng2022`, the default environment.
 
-        Files here: [feng2022.yaml](feng2022.yaml), the main job; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
+        Files here: [classroom.yaml](classroom.yaml), two layers to watch in the player;
+        [feng2022.yaml](feng2022.yaml), the main job; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
         choice at a time; [hospitals.yaml](hospitals.yaml), GPUs on cables;
         [smart-contract.yaml](smart-contract.yaml), a contract with IPFS;
         [faults-example.yaml](faults-example.yaml), faults in phases;

@@ -7,6 +7,7 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Model.Schemes;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -40,7 +41,7 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.InRange(recording.Events.Count(), 100, 200);
         Assert.Equal(12, recording.Events.Count(one => one.Activity == Activity.Training));
-        Assert.Equal(3 + 1, recording.Blocks.Count());
+        Assert.Equal(3 + 1, recording.Milestones.Blocks.Count);
         Assert.Contains(
             $"of {Record("x", 100_000).Events.Count()} events",
             ReportPage.WritePlayer(new EpisodePlayer([recording]), "x"),
@@ -94,6 +95,43 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
             Episodes(File.ReadAllText(page)).Select(one => (
                 (string)one["label"]!,
                 one["events"]!.AsArray().Chunk(5).Any(numbers => (int)numbers[2]! == (int)Activity.D2D)))));
+    }
+
+    [Fact]
+    public void The_classroom_shows_an_exclusion_and_a_refetch_in_two_shards()
+    {
+        var path = Path.Combine(study.NewFolder(), "episode.html");
+
+        Assert.Equal(0, InProcessCli.RunReal("why", "classroom", "--play", path).ExitCode);
+
+        var page = File.ReadAllText(path);
+        Assert.Matches(@"Device \d+ \(an attacker\) is excluded\. It failed the quality check in episode 2", page);
+        Assert.Matches(@"MEC node (\d) is malfunctioning(?s:.*)Shard \d refetches the block of cell \1", page);
+        var chains = Assert.Single(Episodes(page))["chains"]!.AsArray();
+        Assert.Equal(
+            ["[0,1,2,3]", "[4,5,6,7]"],
+            chains.Where(chain => chain!["cell"] is null).Select(chain => chain!["nodes"]!.ToJsonString()));
+        Assert.Equal(Enumerable.Repeat(2, 8 + 2), chains.Select(chain => chain!["blocks"]!.AsArray().Count));
+    }
+
+    /// <summary>.NET opens a page through xdg-open, which a script that records its argument replaces here.</summary>
+    [ProgramFact("script")]
+    [Trait("Category", "Linux")]
+    public void Only_a_user_at_a_desktop_who_names_no_file_gets_a_browser()
+    {
+        using var cli = new CliRunner();
+        var opener = cli.Write("xdg-open", "#!/bin/sh\necho \"$1\" >> opened.txt\n");
+        cli.Execute("chmod", "+x", opener);
+        cli.Environment["PATH"] = $"{cli.Folder}:{Environment.GetEnvironmentVariable("PATH")}";
+        cli.Environment["WAYLAND_DISPLAY"] = "";
+        var why = $"dotnet '{cli.Program}' why '{study.Scenario}' --episode 1 --play";
+
+        // The opener runs beside the command, so the last case waits for it.
+        var cases = $"DISPLAY= {why}; export DISPLAY=:0; {why} named.html; {why} > answer.txt; {why}; "
+            + "timeout 60 sh -c 'until [ -s opened.txt ]; do sleep 0.1; done'";
+        cli.Execute("script", "-qec", cases, "/dev/null");
+
+        Assert.EndsWith("/episode.html", Assert.Single(File.ReadAllLines(Path.Combine(cli.Folder, "opened.txt"))));
     }
 
     [Theory]

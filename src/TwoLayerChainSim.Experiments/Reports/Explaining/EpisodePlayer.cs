@@ -1,13 +1,11 @@
-using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The section of an HTML page that animates recorded episodes side by side on one clock. This class writes the markup
-/// and the data; the embedded script player.js draws them.
+/// The section of an HTML page that animates recorded episodes side by side on one clock. This class writes the text
+/// and the data; the scripts in the folder Player draw them.
 /// </summary>
 /// <param name="setting">The settings that distinguish these runs from the others of a study; may be empty.</param>
 internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string setting = "")
@@ -18,19 +16,12 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>The maximum number of devices per episode when the player has a page of its own.</summary>
     public const int MaximumDevices = 10_000;
 
-    /// <summary>
-    /// The number of equal time steps into which each episode is divided. The JSON data give every time as a whole
-    /// number of these ticks since the episode's start.
-    /// </summary>
-    private const int Ticks = 1_000_000;
+    /// <summary>The maximum number of rows in the table of marked nodes.</summary>
+    private const int MaxMarkRows = 100;
 
-    /// <summary>
-    /// The number of straight segments (legs) that approximate the path of a moving device in one episode.
-    /// </summary>
-    private const int Legs = 24;
-
-    /// <summary>The text of player.js in a CDATA section, so that the page is also valid XML.</summary>
-    public static Markup Script { get; } = new($"//<![CDATA[\n{ReadScript()}//]]>");
+    /// <summary>The player's scripts in one scope, in a CDATA section so that the page is also valid XML.</summary>
+    public static Markup Script { get; } =
+        new($"//<![CDATA[\n{{\n{ReadScript("layout.js")}{ReadScript("scene.js")}{ReadScript("player.js")}}}\n//]]>");
 
     /// <summary>The words of the texts that the script shows.</summary>
     public Vocabulary Vocabulary { get; init; } = Vocabulary.Mobile;
@@ -47,116 +38,128 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>Appends the player to a page.</summary>
     public void AddSection(Html html)
     {
-        var settingNote = setting.Length > 0 ? $" ({setting})" : "";
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
-            .Add($"<p class=\"soft\">One replication, timed without training{settingNote}.")
-            .Add($"■&#160;MEC node, ●&#160;device, ▲&#160;malicious device, ◆&#160;block at its proposer.</p>")
-            .Add($"<noscript>The player needs JavaScript.</noscript><div class=\"episodes\">");
+            .Add($"<noscript>The animation needs JavaScript.</noscript><div class=\"episodes\">");
         foreach (var recording in recordings)
         {
-            RecordedEvent[] events = [.. recording.Events];
-            var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, digits: 3);
-            html.Add($"<div class=\"episode\" data-episode=\"{CreateData(recording, events).ToJsonString()}\">")
-                .Add($"<h3>{recording.Label}: {seconds} s</h3>");
+            AddEpisode(html, recording);
+        }
 
-            if (events.Length < recording.Seen)
+        var settingNote = setting.Length > 0 ? $" ({setting})" : "";
+        html.Add($"</div><p class=\"soft\">One replication, timed without training{settingNote}.")
+            .Add($"Verdicts on updates are therefore drawn: a quality check catches attackers at the rates")
+            .Add($"<code>attacks.detected-first</code> and <code>attacks.detected</code>.</p>")
+            .Add($"<script>{Script}</script></section>");
+    }
+
+    private void AddEpisode(Html html, Recording recording)
+    {
+        RecordedEvent[] events = [.. recording.Events];
+        var narration = Narration.Create(recording);
+        var data = new PlayerData(recording, Vocabulary);
+        var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, digits: 3);
+        html.Add($"<div class=\"episode\" data-episode=\"{data.Create(events, narration).ToJsonString()}\">")
+            .Add($"<h3>{recording.Label}: {seconds} s</h3>");
+        AddLegend(html, recording.HasLocalChains);
+        html.Add($"<div class=\"lanes\"></div>");
+        if (events.Length < recording.Seen)
+        {
+            const string Reason = "the most frequent are thinned out";
+            html.Add($"<p class=\"soft\">Shows {events.Length} of {recording.Seen} events; {Reason}.</p>");
+        }
+
+        html.Add($"<details><summary>What the episode waits for now (critical path)</summary>")
+            .Add($"<p class=\"waiting\"></p></details>")
+            .Add($"<details class=\"story\"><summary>All steps, and the reason for each mark</summary>");
+        AddSteps(html, narration, data, recording.HasLocalChains);
+        AddMarks(html, narration, recording);
+        html.Add($"</details></div>");
+    }
+
+    private static void AddLegend(Html html, bool hasReputations)
+    {
+        html.Add($"<p class=\"legend soft\"><span>■ MEC node</span> <span>● device</span> <span>▲ attacker</span>")
+            .Add($"<span><b>✕</b> update rejected</span>");
+        if (hasReputations)
+        {
+            html.Add($"<span><b>◌</b> excluded</span> <span>0.50 reputation</span>");
+        }
+
+        html.Add($"<span>▭ block</span></p>");
+    }
+
+    /// <summary>Appends the narration, with one list per step.</summary>
+    private static void AddSteps(Html html, Narration narration, PlayerData data, bool hasLocalChains)
+    {
+        html.Add($"<ol class=\"steps\">");
+        var steps = narration.Lines.Index().GroupBy(line => line.Item.Step).OrderBy(step => step.Key);
+        foreach (var (index, step) in steps.Index())
+        {
+            var number = hasLocalChains ? (int)step.Key + 1 : index + 1;
+            html.Add($"<li><h4>{number}. {NameStep(step.Key, hasLocalChains)}</h4><ul>");
+            foreach (var (order, line) in step)
             {
-                const string Reason = "the most frequent are thinned out";
-                html.Add($"<p class=\"soft\">Shows {events.Length} of {recording.Seen} events; {Reason}.</p>");
+                var style = line.Involved is null ? "routine" : "trouble";
+                var nodes = string.Join(' ', line.Involved ?? []);
+                html.Add($"<li class=\"{style}\" data-nodes=\"{nodes}\"")
+                    .Add($"data-order=\"{order}\" data-tick=\"{data.ToTick(line.At)}\">{line.Text}</li>");
             }
 
-            html.Add($"</div>");
+            html.Add($"</ul></li>");
         }
 
-        html.Add($"</div><script>{Script}</script></section>");
+        html.Add($"</ol>");
     }
 
-    /// <summary>Creates the JSON object from which player.js draws one episode.</summary>
-    private JsonObject CreateData(Recording recording, RecordedEvent[] events)
+    private static string NameStep(WorkflowStep step, bool hasLocalChains) => step switch
     {
-        var world = recording.World;
-        var snapshots = world.DevicePositions.AreFixed ? 1 : Legs + 1;
-        var positions = Enumerable.Range(0, snapshots).Select(leg => EncodePositions(recording, leg));
-        var maliciousNodes = world.IsMalicious.Index()
-            .Where(device => device.Item)
-            .Select(device => world.NodeOfDevice(device.Index));
-        var blocks = recording.Blocks.Select(block => ToJsonArray([ToTick(recording, block.Time), block.Proposer]));
-        return new JsonObject
+        WorkflowStep.TaskPublishing => "Task publishing",
+        WorkflowStep.LocalChainCreation => "Local chain creation",
+        WorkflowStep.LocalUpdate => "Local model update",
+        WorkflowStep.CrossChain => hasLocalChains ? "Cross-chain communication" : "Collection of the updates",
+        _ => "Global model update",
+    };
+
+    /// <summary>Appends a table of the nodes that are marked at the end of the episode.</summary>
+    private static void AddMarks(Html html, Narration narration, Recording recording)
+    {
+        NodeMark[] marks =
+        [
+            .. narration.Marks.GroupBy(mark => mark.Node, (_, all) => all.Last())
+                .Where(mark => mark.Kind != MarkKind.None).OrderBy(mark => mark.Node),
+        ];
+        if (marks.Length == 0)
         {
-            ["label"] = recording.Label,
-            ["seconds"] = recording.Episode.Delay.Total.TotalSeconds,
-            ["ticks"] = Ticks,
-            ["cells"] = world.Options.MecNodes,
-            ["cellWord"] = Vocabulary.Reword("Cell"),
-            ["radius"] = world.Options.Placement.CellRadiusMetres,
-            ["places"] = new JsonArray([.. positions]),
-            ["malicious"] = ToJsonArray(maliciousNodes),
-            ["blocks"] = new JsonArray([.. blocks]),
-            ["path"] = new JsonArray([.. EncodeCriticalPath(recording)]),
-            ["events"] = ToJsonArray(EncodeEvents(recording, events)),
-        };
-    }
-
-    /// <summary>
-    /// Returns [x, y] in metres of each base station, then of each device, at the time when the fraction <c>leg /
-    /// Legs</c> of the episode has passed.
-    /// </summary>
-    private static JsonArray EncodePositions(Recording recording, int leg)
-    {
-        var world = recording.World;
-        var time = recording.Start + recording.Episode.Delay.Total.Scale((double)leg / Legs);
-        var stations = world.Topology.Cells.Select(cell => cell.BaseStation);
-        var devices = world.Topology.Devices.Select(device => world.DevicePositions.At(device.Id, time));
-        return new JsonArray([.. stations.Concat(devices).Select(EncodePosition)]);
-    }
-
-    private static JsonArray EncodePosition(Position position) =>
-        new(Math.Round(position.XMetres, 1), Math.Round(position.YMetres, 1));
-
-    /// <summary>Returns [end tick, description] for each segment of the critical path.</summary>
-    private IEnumerable<JsonArray> EncodeCriticalPath(Recording recording)
-    {
-        var end = recording.Start;
-        foreach (var segment in recording.Path?.Segments ?? [])
-        {
-            end += segment.Time;
-            yield return new JsonArray(
-                ToTick(recording, end), Vocabulary.Reword(ExplanationText.DescribeSegment(segment, recording.Names)));
+            return;
         }
-    }
 
-    /// <summary>
-    /// Returns five numbers per event: start, duration, activity, source node and target node. The start is relative to
-    /// the previous event's start, which keeps the numbers short.
-    /// </summary>
-    private static IEnumerable<int> EncodeEvents(Recording recording, RecordedEvent[] events)
-    {
-        var previousStart = 0;
-        foreach (var recorded in events)
+        var reputations = narration.Reputations.ToLookup(one => one.Node, one => Narration.FormatReputation(one.Value));
+        var extent = marks.Length > MaxMarkRows ? $" (the first {MaxMarkRows} of {marks.Length})" : "";
+        html.Add($"<div class=\"marks\"><table><caption>Marked at the end of the episode{extent}</caption>")
+            .Add($"<thead><tr><th scope=\"col\">Node</th><th scope=\"col\">State</th><th scope=\"col\">Reason</th>")
+            .Add($"{new Markup(reputations.Count > 0 ? "<th scope=\"col\">Reputation</th>" : "")}</tr></thead><tbody>");
+        foreach (var mark in marks.Take(MaxMarkRows))
         {
-            var start = ToTick(recording, recorded.Begin);
-            yield return start - previousStart;
-            yield return ToTick(recording, recorded.End) - start;
-            yield return (int)recorded.Activity;
-            yield return recorded.From;
-            yield return recorded.To;
-            previousStart = start;
+            var device = mark.Node - recording.World.Options.MecNodes;
+            var name = device < 0 ? $"MEC node {mark.Node}" : NodeWords.NameDevice(recording.World, device);
+            var state = KeyChoice.Word(mark.Kind.ToString()).Replace('-', ' ');
+            html.Add($"<tr data-node=\"{mark.Node}\"><td>{Phrases.Capitalise(name)}</td><td>{state}</td>")
+                .Add($"<td>It {mark.Reason}.</td>");
+            if (reputations.Count > 0)
+            {
+                html.Add($"<td>{string.Join(" → ", reputations[mark.Node].Distinct())}</td>");
+            }
+
+            html.Add($"</tr>");
         }
+
+        html.Add($"</tbody></table></div>");
     }
 
-    private static int ToTick(Recording recording, SimTime time)
+    private static string ReadScript(string name)
     {
-        var episodeNanoseconds = Math.Max(1, recording.Episode.Delay.Total.Nanoseconds);
-        return (int)Math.Round((double)(time - recording.Start).Nanoseconds / episodeNanoseconds * Ticks);
-    }
-
-    private static JsonArray ToJsonArray(IEnumerable<int> numbers) =>
-        new([.. numbers.Select(number => JsonValue.Create(number))]);
-
-    private static string ReadScript()
-    {
-        using var reader = new StreamReader(typeof(EpisodePlayer).Assembly.GetManifestResourceStream("player.js")!);
+        using var reader = new StreamReader(typeof(EpisodePlayer).Assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 }

@@ -20,6 +20,7 @@ internal static class ReportStyle
     public static Markup Css { get; } = new($$"""
         :root { color-scheme: light dark; }
         :root { --page: #ffffff; --ink: #1b1b1f; --soft: #5b5b66; --line: #d9d9d9; --card: #f6f6f8; }
+        :root { --alarm: #d0191c; }
         * { box-sizing: border-box; }
         body { margin: 0; background: var(--page); color: var(--ink); }
         body { font: 16px/1.5 system-ui, "Segoe UI", Roboto, Helvetica, Arial, sans-serif; }
@@ -72,17 +73,40 @@ internal static class ReportStyle
         .player .controls { position: sticky; top: 0; z-index: 1; background: var(--page); padding: .4rem 0; }
         .player .controls :is(button, select) { font: inherit; font-size: .9rem; }
         .player .controls :is(button, select) { min-height: 2.4rem; min-width: 4rem; margin: 0; }
-        .player input { flex: 1 1 14rem; min-height: 2rem; }
+        .player input { flex: 1 1 8rem; min-width: 0; min-height: 2rem; }
         .player output { min-width: 5rem; text-align: right; font-variant-numeric: tabular-nums; }
         .episodes { display: grid; gap: 0 2rem; }
         .episodes { grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr)); }
-        .episode { max-width: 40rem; break-inside: avoid; }
-        .episode h3 { font-size: 1rem; margin: .5rem 0 0; }
+        body:has(.autoplay) :is(header, main) { max-width: none; }
+        .autoplay h2 { margin: 0; border: 0; }
+        .episode { min-width: 0; container-type: inline-size; }
+        .episode h3 { font-size: 1rem; margin: .25rem 0; }
         .episode canvas { display: block; width: 100%; }
-        .episode > canvas { aspect-ratio: 4 / 3; }
-        .episode .now { font-size: .9rem; min-height: 3em; margin: .25rem 0; }
-        .lanes { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); align-items: center; font-size: .85rem; }
+        .episode .now { min-height: 3.6em; margin: 0 0 .5rem; padding: .25rem .75rem; background: var(--card); }
+        .episode .now { border-left: .3rem solid var(--soft); }
+        @container (max-width: 60rem) { .episode .now { min-height: 6.6em; font-size: .9rem; } }
+        @container (max-width: 26rem) { .episode .now { min-height: 8.1em; } }
+        .episode .now b { display: block; }
+        .episode .trouble { border-left-color: var(--alarm); }
+        .legend { font-size: .8rem; margin: .25rem 0 .5rem; }
+        .legend span { white-space: nowrap; margin-right: .6rem; }
+        .legend b { color: var(--alarm); }
+        .steps, .steps ul { list-style: none; margin: 0; padding: 0; }
+        .steps { display: grid; gap: .5rem; grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr)); }
+        .episodes:has(.episode:not([hidden]) ~ .episode:not([hidden])) .steps { grid-template-columns: 1fr; }
+        .steps h4 { margin: 0 0 .25rem; font-size: .85rem; border-bottom: .15rem solid var(--line); }
+        .steps > li:has([aria-current="true"]) h4 { border-color: var(--ink); }
+        .steps ul { position: relative; max-height: 36rem; overflow-y: auto; font-size: .8rem; line-height: 1.3; }
+        .steps ul li { padding: .1rem .4rem; margin: .15rem 0; border-left: .2rem solid var(--line); cursor: pointer; }
+        .steps ul .trouble { border-left-color: var(--alarm); }
+        .steps .ahead { color: var(--soft); }
+        .steps [aria-current="true"] { background: var(--line); }
+        .marks { overflow-x: auto; }
+        .marks :is(th, td) { white-space: normal; text-align: left; font-size: .8rem; vertical-align: top; }
+        .lanes { display: grid; grid-template-columns: 6.5rem minmax(0, 1fr); align-items: center; font-size: .85rem; }
+        .lanes { margin: .5rem 0; }
         .lanes canvas { height: 1rem; }
+        .episode summary, .waiting { margin: .25rem 0; font-size: .85rem; color: var(--soft); }
         @media screen and (max-width: 46rem) {
           figure.wide { overflow-x: auto; }
           figure.wide svg { min-width: 44rem; }
@@ -95,6 +119,7 @@ internal static class ReportStyle
         }
         @media screen and (prefers-color-scheme: dark) {
           :root { --page: #1b1b1f; --ink: #e8e8e8; --soft: #a9a9b3; --line: #45454d; --card: #26262b; }
+          :root { --alarm: #ff6b6b; }
           a { color: #56B4E9; }
           svg [fill="#FFFFFF"] { fill: #1b1b1f; }
           svg [fill="{{SchemeStyle.Black}}"] { fill: #E8E8E8; }
@@ -110,8 +135,7 @@ internal static class ReportStyle
           h2 { break-after: avoid; }
           .curves, .player .controls > :not(output) { display: none; }
           .player .controls { position: static; }
-          .player { break-inside: avoid; }
-          .episodes { grid-template-columns: 1fr 1fr; }
+          .steps ul { max-height: none; }
           pre { white-space: pre-wrap; }
           .scroll { overflow: visible; }
           table { break-inside: avoid; font-size: 7.5pt; }

@@ -11,6 +11,10 @@ internal enum Activity
     Uplink,
     Backbone,
     Votes,
+
+    // In a scheme with local chains, these two replace Votes.
+    LocalVotes,
+    GlobalVotes,
     Blocks,
     Downlink,
     Waiting,

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -36,16 +36,48 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     /// <summary>The number of events in the episode, including the dropped ones.</summary>
     public long Seen => _series.Values.Sum(series => series.Seen);
 
-    public IEnumerable<RecordedEvent> Events =>
-        _series.Values.SelectMany(series => series.Kept).OrderBy(recorded => recorded.Begin);
+    public MilestoneRecorder Milestones { get; } = new(run, episode);
 
-    /// <summary>The blocks that were proposed during the episode and made it into a chain.</summary>
-    public IEnumerable<BlockHeader> Blocks =>
-        from chain in run.Tasks.SelectMany(task => task.Scheme.Chains).Select(entry => entry.Chain).Distinct()
-        from block in chain.Blocks
-        where block.Header.Time > Start && block.Header.Time <= episode.EndedAt
-        orderby block.Header.Time
-        select block.Header;
+    /// <summary>The ledgers of the recorded tasks, each with the first task that uses it.</summary>
+    public IEnumerable<(FederatedTask Task, CertifiedChain Ledger)> Chains => Milestones.Logs
+        .SelectMany(log => ListChains(log.Episode.Task), (log, ledger) => (log.Episode.Task, Ledger: ledger))
+        .DistinctBy(chain => chain.Ledger.Chain);
+
+    /// <summary>True if the scheme has local chains below a global one.</summary>
+    public bool HasLocalChains => run.Tasks[episode.Task].Scheme.Chains.Any(chain => chain.Cell is not null);
+
+    /// <summary>The kept events, in order of their start.</summary>
+    public IEnumerable<RecordedEvent> Events
+    {
+        get
+        {
+            var events = _series.Values.SelectMany(series => series.Kept);
+            return (HasLocalChains ? AssignVotesToLayers(events) : events).OrderBy(recorded => recorded.Begin);
+        }
+    }
+
+    /// <summary>
+    /// One event without nodes for each consensus, from its proposal to its end. Unlike the events of single votes,
+    /// it includes the time that messages spend on links.
+    /// </summary>
+    public IEnumerable<RecordedEvent> VotingPeriods
+    {
+        get
+        {
+            var hasLocalChains = HasLocalChains;
+            return Milestones.Votes.Select(held => new RecordedEvent(
+                hasLocalChains ? GetActivity(held.Vote.Layer) : Activity.Votes,
+                Clip(held.Vote.StartedAt),
+                Clip(held.At),
+                From: -1,
+                To: -1));
+        }
+    }
+
+    public IReadOnlyList<CertifiedChain> ListChains(FederatedTask task) => run.Tasks[task.Index].Scheme.Chains;
+
+    /// <summary>Returns the nearest time within the episode.</summary>
+    public SimTime Clip(SimTime time) => time > episode.EndedAt ? episode.EndedAt : SimTime.Max(Start, time);
 
     /// <summary>Adds an activity that has just ended, clipped to the episode.</summary>
     /// <param name="step">The event that ended the activity.</param>
@@ -70,6 +102,32 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
         {
             _kept -= _series.Values.MaxBy(other => other.Kept.Count)!.Halve();
         }
+    }
+
+    private static Activity GetActivity(ChainLayers layer) =>
+        layer == ChainLayers.Local ? Activity.LocalVotes : Activity.GlobalVotes;
+
+    /// <summary>
+    /// Assigns each vote to the layer of the latest consensus that its node has joined. A MEC node votes in both
+    /// layers, and the cause of an event does not name the chain.
+    /// </summary>
+    private IEnumerable<RecordedEvent> AssignVotesToLayers(IEnumerable<RecordedEvent> events)
+    {
+        var mecNodes = World.Options.MecNodes;
+        var votesByMecNode = (
+            from held in Milestones.Votes
+            orderby held.Vote.StartedAt
+            from node in held.Vote.Members
+            where node < mecNodes
+            select (Node: node, held.Vote)).ToLookup(seat => seat.Node, seat => seat.Vote);
+        return events.Select(recorded => recorded.Activity == Activity.Votes
+            ? recorded with { Activity = GetActivity(FindLayer(recorded)) }
+            : recorded);
+
+        ChainLayers FindLayer(RecordedEvent recorded) => Math.Max(recorded.From, recorded.To) >= mecNodes
+            ? ChainLayers.Local
+            : votesByMecNode[recorded.From].LastOrDefault(vote => vote.StartedAt <= recorded.Begin)?.Layer
+                ?? ChainLayers.Global;
     }
 
     /// <summary>An evenly spaced sample of the events that share one cause template.</summary>

@@ -20,6 +20,9 @@ internal sealed class ReplicaCauses(CauseRecorder causes, int node)
     /// <summary>The label and time of the last received message, by message kind; null before the first.</summary>
     private readonly (Cause Cause, SimTime At)?[] _lastReceipts = new (Cause, SimTime)?[ReceiptTexts.Length];
 
+    /// <summary>The cause for the wait of a committee that gives up at its time limit.</summary>
+    public static Cause TimeLimit { get; } = new("a committee's time limit ran out", With: "the timer of a committee");
+
     /// <summary>Returns the cause for message processing at a node.</summary>
     public static Cause Processing(int node) =>
         new("{n0} processed messages", node, With: "the message processor of {n0}");

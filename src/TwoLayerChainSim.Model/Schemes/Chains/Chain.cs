@@ -83,14 +83,15 @@ internal sealed record DecisionRequest
 /// <remarks>
 /// Ledgers identify MEC nodes and devices by one node number: the MEC nodes come first, then the devices.
 /// </remarks>
-internal class Chain(SimulatedWorld world, string name)
+/// <param name="mecNodes">The MEC nodes of the committee; null unless a fixed set of them decides.</param>
+internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecNodes = null)
 {
     private readonly Blockchain _blocks = new(name);
     private readonly List<Committee?> _committees = [];
     private readonly LedgerAudit _audit = new();
 
     /// <summary>The chain with its committees, for verification.</summary>
-    public CertifiedChain Certified => new(_blocks, _committees, _audit);
+    public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes };
 
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World => world;
@@ -120,7 +121,10 @@ internal class Chain(SimulatedWorld world, string name)
 
         var members = world.Options.Chain.WithStakes(request.Members);
         var wiring = ApplyFaults(episode, request, members);
+        var startedAt = world.Simulator.Now;
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
+        episode.Observer?.Invoke(new VoteHeld(
+            name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
         if (request.IsChargedToEpisode)
         {
             CountCosts(episode, request, wiring, outcome);
@@ -160,6 +164,7 @@ internal class Chain(SimulatedWorld world, string name)
         {
             episode.Traffic.LedgerBits +=
                 proposal.SizeBits + world.Options.Chain.CertificateBits(certified) - request.ForeignBits;
+            episode.Observer?.Invoke(new BlockEnded(name, certified.Header.Height));
         }
 
         return Append(certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
@@ -307,6 +312,7 @@ internal class Chain(SimulatedWorld world, string name)
 
         await episode.Store();
         episode.Traffic.LedgerBits += sizeBits;
+        episode.Observer?.Invoke(new BlockEnded(name, block.Header.Height));
         return Append(block, committee: null, submitted);
     }
 
@@ -325,6 +331,7 @@ internal class Chain(SimulatedWorld world, string name)
     {
         _audit.Undecided(_blocks.Blocks.Count, submitted.Length, outcome, isOutvoted);
         episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
+        episode.Observer?.Invoke(new BlockEnded(name, Height: null));
         return null;
     }
 

@@ -49,7 +49,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <summary>Creates an empty chain.</summary>
     /// <param name="nodes">The MEC nodes of the committee, by replica index.</param>
     public ModelChain(SimulatedWorld world, ImmutableArray<int> nodes, string protocol, string name)
-        : base(world, name)
+        : base(world, name, nodes)
     {
         Nodes = nodes;
         _protocol = protocol;

@@ -191,12 +191,16 @@ public static class CheckedAggregation
             }
 
             var passed = episode.Task.Learning.Judge(check, validator, model, arrived, episode.Number);
-            if (holders is not null && world.MaliciousMecNodes.Lies(validator))
+            var isLie = holders is not null && world.MaliciousMecNodes.Lies(validator);
+            if (isLie)
             {
                 passed = [.. arrived.Select(update => IsFromAttacker(episode, update))];
             }
 
-            rejectedSenders.UnionWith(arrived.Where((_, i) => !passed[i]).Select(update => update.Device));
+            var rejected = arrived.Where((_, i) => !passed[i]);
+            rejectedSenders.UnionWith(rejected.Select(update => update.Device));
+            episode.Observer?.Invoke(
+                new UpdatesRejected(LocalUpdate.GetContributors(rejected), Liar: isLie ? validator : null));
         }
 
         // A rejected mean of a cell counts against all devices behind it.

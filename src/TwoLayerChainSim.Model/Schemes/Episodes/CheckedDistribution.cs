@@ -56,7 +56,9 @@ internal static class CheckedDistribution
 
             await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
             episode.Clock.Finish(retryStage);
-            if (!episode.Forwarding[neighbour].Malfunctions)
+            var isValid = !episode.Forwarding[neighbour].Malfunctions;
+            episode.Observer?.Invoke(new DownloadRepeated(cell, neighbour, isValid));
+            if (isValid)
             {
                 return true;
             }

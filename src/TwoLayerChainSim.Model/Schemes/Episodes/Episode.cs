@@ -49,6 +49,9 @@ public sealed class Episode
 
     internal SimulatedWorld World { get; }
 
+    /// <summary>The receiver of the episode's milestones; null unless the episode is recorded for the player.</summary>
+    internal Action<Milestone>? Observer { get; set; }
+
     /// <summary>The episode number, from 1; 0 for the one-off set-up.</summary>
     public int Number { get; }
 
@@ -215,6 +218,7 @@ public sealed class Episode
     public void Aggregated(IReadOnlyList<int> devices)
     {
         Work = Work with { Used = devices };
+        Observer?.Invoke(new ModelAggregated(devices.Count));
         Counts = Counts with
         {
             Aggregated = devices.Count,

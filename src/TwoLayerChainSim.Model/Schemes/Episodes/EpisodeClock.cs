@@ -93,6 +93,9 @@ public sealed class EpisodeClock(Simulator simulator)
         _attemptStart = simulator.Now;
     }
 
+    /// <summary>Returns the latest time at which a device or node finished a stage; null if none did.</summary>
+    internal SimTime? FindEnd(Stage stage) => _ends[(int)stage] > _start ? _ends[(int)stage] : null;
+
     /// <summary>Returns the duration of each stage so far.</summary>
     public DelayParts Parts()
     {

@@ -107,6 +107,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         system.Scoring.Elect(ranking);
         var rejected = ranking.Skip(system.Options.CountKept(ranking.Length)).Select(update => update.Device);
         episode.RecordRejections([.. rejected.Order()]);
+        episode.Observer?.Invoke(new UpdatesRejected([.. episode.Work.Refused], AreOutscored: true));
 
         var isRejected = episode.Work.Refused.ToHashSet();
         return [.. updates.Where(update => !isRejected.Contains(update.Device))];

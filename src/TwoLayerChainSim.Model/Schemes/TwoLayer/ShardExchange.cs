@@ -46,6 +46,7 @@ public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<Federated
 
         await _allArrivedByEpisode[episode.Number];
         await episode.Store();
+        episode.Observer?.Invoke(new ModelsExchanged(shards.Length));
         return shard.Learning.Average([.. models.Values]);
     }
 }

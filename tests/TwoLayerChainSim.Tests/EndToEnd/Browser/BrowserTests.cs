@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
@@ -45,6 +46,49 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
         await AssertFitsWithoutErrorsAsync(page);
     }
 
+    [BrowserFact]
+    public async Task Stepping_shows_every_line_of_the_narration_once_and_all_five_steps()
+    {
+        await using var page = await OpenClassroomAsync();
+
+        // The page starts to play by itself, so go back to the first line.
+        await page.RunAsync("document.querySelector('[data-order=\"0\"]').click()");
+        var lines = await page.EvaluateAsync<int>("document.querySelectorAll('[data-order]').length");
+        var captions = new List<string>();
+        for (var line = 0; line < lines; line++)
+        {
+            captions.Add(await page.EvaluateAsync<string>("document.querySelector('.now').textContent"));
+            await page.ClickAsync("Step");
+        }
+
+        Assert.Distinct(captions);
+        Assert.Equal(
+            ["Step 1", "Step 2", "Step 3", "Step 4", "Step 5"], captions.Select(text => text[..6]).Distinct());
+        await page.ClickAsync("Back");
+        Assert.Equal(captions[^2], await page.EvaluateAsync<string>("document.querySelector('.now').textContent"));
+        await AssertFitsWithoutErrorsAsync(page);
+    }
+
+    [BrowserTheory]
+    [InlineData("layOutLayers(data, 1200, 0)")]
+    [InlineData("layOutMap(data, 1200)")]
+    public async Task A_view_keeps_the_devices_of_a_hot_spot_apart_and_uses_the_width(string layOut)
+    {
+        await using var page = await OpenClassroomAsync();
+        var folder = Path.Combine(SourceTree.Root, "src", "TwoLayerChainSim.Experiments", "Reports", "Explaining");
+        await page.RunAsync(await File.ReadAllTextAsync(Path.Combine(folder, "Player", "layout.js")));
+        await page.RunAsync("var data = JSON.parse(document.querySelector('.episode').dataset.episode)");
+
+        var places = await page.EvaluateAsync<double[][]>($"{layOut}.locate(0)");
+
+        var distances = places.SelectMany(
+            (one, i) => places[..i].Select(other => double.Hypot(one[0] - other[0], one[1] - other[1])));
+        Assert.Equal(8 + 48, places.Length);
+        Assert.InRange(distances.Min(), 24, 100);
+        Assert.InRange(places.Min(place => place[0]), 0, 200);
+        Assert.InRange(places.Max(place => place[0]), 1000, 1200);
+    }
+
     [BrowserTheory]
     [InlineData("run", "--set", "replications=1")]
     [InlineData(
@@ -85,6 +129,17 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
         Assert.False(await page.IsPlayingAsync());
         Assert.Contains(page.Errors, error => error.Contains("clearRect", StringComparison.Ordinal));
         Assert.Contains("<h1> A study for tests", await page.FindOverflowAsync());
+    }
+
+    private Task<PhonePage> OpenClassroomAsync()
+    {
+        var file = study.PathOf("browser-classroom.html");
+        if (!File.Exists(file))
+        {
+            Assert.Equal(0, InProcessCli.RunReal("why", "classroom", "--play", file).ExitCode);
+        }
+
+        return chromium.OpenAsync(file);
     }
 
     private static async Task AssertFitsWithoutErrorsAsync(PhonePage page)

@@ -107,6 +107,9 @@ internal sealed class PhonePage(IPage page) : IAsyncDisposable
             "parseFloat(document.querySelector('.player output').value) > 0");
     }
 
+    /// <summary>Returns the value of a JavaScript expression, regardless of the content security policy.</summary>
+    public Task<T> EvaluateAsync<T>(string expression) => page.EvaluateExpressionAsync<T>(expression);
+
     /// <summary>Runs a script in the page, regardless of its content security policy.</summary>
     public Task RunAsync(string script) => page.EvaluateExpressionAsync(script);
 

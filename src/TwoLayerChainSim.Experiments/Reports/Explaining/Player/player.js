@@ -1,213 +1,276 @@
-// Plays the episodes that EpisodePlayer.cs writes. All times are seconds since the start of the episode.
-(player => {
-  const activities = player.dataset.activities.split(" ");
-  const GREY = "#80808a"; // Readable on white, in the dark and on paper.
-  const COLOURS = {
-    Training: "#009E73", Checking: "#8F9A00", D2D: "#CC79A7", Uplink: "#0072B2", Backbone: "#D55E00",
-    Votes: "#8E6BE0", Blocks: "#E69F00", Downlink: "#3FA7DE", Waiting: GREY, Other: GREY,
+// Plays the episodes that EpisodePlayer.cs writes: the controls, the narration and the timelines.
+// The clock counts seconds since the start of the episodes, because their ticks differ in length.
+
+const PLAY_SECONDS = 30; // What the longest episode takes on screen at normal speed.
+const player = /** @type {HTMLElement} */ (document.currentScript?.parentElement);
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Partial<HTMLElementTagNameMap[Tag]>} [properties]
+ * @param {...(Node | string)} children
+ * @returns {HTMLElementTagNameMap[Tag]}
+ */
+function createElement(tag, properties, ...children) {
+  const element = document.createElement(tag);
+  Object.assign(element, properties);
+  element.append(...children);
+  return element;
+}
+
+/** @type {(text: string, onclick: () => void) => HTMLButtonElement} */
+const createButton = (text, onclick) => createElement("button", { type: "button", onclick }, text);
+
+/** @type {(parent: Element, selector: string) => HTMLElement[]} */
+const findAll = (parent, selector) => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);
+
+/** @param {EpisodeData} data */
+function decodeLanes(data) {
+  /** @type {Lane[]} */
+  const lanes = String(player.dataset.activities)
+    .split(" ")
+    .map(name => ({ name, events: [], busy: [], canvas: createElement("canvas") }));
+  for (let i = 0, begin = 0; i < data.events.length; i += 5) {
+    const [gap, length, activity, from, to] = data.events.slice(i, i + 5);
+    begin += gap;
+    const end = begin + length;
+    const { events, busy } = lanes[activity];
+    const last = busy.at(-1);
+    events.push({ begin, end, from, to });
+    if (last && begin <= last.end + data.ticks / 1000) last.end = Math.max(last.end, end);
+    else busy.push({ begin, end });
+  }
+  return lanes.filter(lane => lane.events.length);
+}
+
+/**
+ * @param {HTMLElement} box
+ * @returns {Episode}
+ */
+function loadEpisode(box) {
+  /** @type {EpisodeData} */
+  const data = JSON.parse(String(box.dataset.episode));
+  const items = findAll(box, ".steps [data-tick]").sort((a, b) => Number(a.dataset.order) - Number(b.dataset.order));
+  const episode = {
+    data,
+    box,
+    lanes: decodeLanes(data),
+    lines: items.map(item => ({
+      item,
+      tick: Number(item.dataset.tick),
+      nodes: item.dataset.nodes?.match(/\d+/g)?.map(Number) ?? [],
+    })),
+    scene: createElement("canvas", { role: "img", ariaLabel: `${data.label}; the steps below say what happens` }),
+    caption: createElement("p", { className: "now" }),
   };
-  const PLAY_SECONDS = 15; // What the longest episode takes on screen at normal speed.
-  const MOST_MARKS = 400; // Per activity and frame; more would only cover each other.
-
-  function element(tag, properties, ...children) {
-    const made = Object.assign(document.createElement(tag), properties);
-    made.append(...children);
-    return made;
+  box.querySelector("h3")?.after(episode.caption, episode.scene);
+  for (const { name, canvas } of episode.lanes) {
+    box.querySelector(".lanes")?.append(createElement("span", {}, name.replace(/(?<=.)Votes/, " votes")), canvas);
   }
+  for (const story of findAll(box, ".story")) story.toggleAttribute("open", isAlone);
+  for (const line of episode.lines) line.item.onclick = () => seekLine({ episode, line });
+  episode.scene.onmousemove = event => showReason(episode, [event.offsetX, event.offsetY]);
+  return episode;
+}
 
-  const button = (text, onclick) => element("button", { type: "button", onclick }, text);
+/**
+ * Makes the table's row of the node under the pointer the tooltip of the scene.
+ * @param {Episode} episode
+ * @param {Point} pointer
+ */
+function showReason(episode, [x, y]) {
+  const places = getLayout(episode).locate(Math.min(1, toTick(episode, now) / episode.data.ticks));
+  const node = places.findIndex(place => place && Math.hypot(place[0] - x, place[1] - y) < 12);
+  const cells = findAll(episode.box, `[data-node="${node}"] td`);
+  episode.scene.title = cells.map(cell => cell.textContent).join("\n");
+}
 
-  // Clears a canvas and returns a pen that draws in CSS pixels.
-  function penOf(canvas) {
-    const [width, height, ratio] = [canvas.clientWidth, canvas.clientHeight, devicePixelRatio];
-    const pixels = [width, height].map(length => Math.round(length * ratio));
-    if (canvas.width !== pixels[0] || canvas.height !== pixels[1]) [canvas.width, canvas.height] = pixels;
-    const pen = canvas.getContext("2d");
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-    pen.clearRect(0, 0, width, height);
-    pen.lineWidth = 1;
-    return { pen, width, height };
+/** @type {(episode: Episode, seconds: number) => number} */
+const toTick = ({ data }, seconds) => Math.round((seconds / (data.seconds || 1e-9)) * data.ticks);
+
+/** @type {(episode: Episode, tick: number) => number} */
+const toSeconds = ({ data }, tick) => data.seconds * (tick / data.ticks);
+
+/** @param {Episode} episode */
+function getLayout(episode) {
+  const { data, scene } = episode;
+  const key = `${view.value} ${scene.clientWidth}`;
+  if (episode.cached?.key !== key) {
+    const [kind, number] = view.value.split(" ");
+    const cell = kind === "cell" && Number(number) < data.cells ? Number(number) : undefined;
+    const layout =
+      kind === "layers"
+        ? layOutLayers(data, scene.clientWidth, Number(number))
+        : layOutMap(data, scene.clientWidth, cell);
+    scene.style.height = `${layout.height}px`;
+    episode.cached = { key, layout };
   }
+  return episode.cached.layout;
+}
 
-  function polygon(pen, [x, y], radius, corners, turn = 0) {
-    pen.beginPath();
-    for (let i = 0; i < corners; i++) {
-      const angle = 2 * Math.PI * (i + turn) / corners;
-      pen.lineTo(x + radius * Math.sin(angle), y - radius * Math.cos(angle));
-    }
-    pen.fill();
+/**
+ * @param {Episode} episode
+ * @param {Lane} lane
+ */
+function drawLane(episode, { name, busy, canvas }) {
+  const pen = createPen(canvas);
+  const [width, height] = [canvas.clientWidth, canvas.clientHeight];
+  const toX = (/** @type {number} */ seconds) => (seconds * (width - 2)) / measureLongest();
+  pen.fillStyle = `${GREY}20`;
+  pen.fillRect(0, 2, width, height - 4);
+  pen.fillStyle = ACTIVITY_COLOURS[name];
+  for (const { begin, end } of busy) {
+    pen.fillRect(toX(toSeconds(episode, begin)), 2, Math.max(1, toX(toSeconds(episode, end - begin))), height - 4);
   }
+  pen.fillStyle = GREY;
+  pen.fillRect(toX(now), 0, 2, height);
+}
 
-  function arc(pen, [x, y], radius, share = 1) {
-    pen.beginPath();
-    pen.arc(x, y, radius, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
-    pen.stroke();
+/**
+ * Highlights the current line and repeats it above the scene.
+ * @param {Episode} episode
+ */
+function narrate(episode) {
+  const { lines, caption } = episode;
+  const tick = toTick(episode, now);
+  const current = chosen?.episode === episode ? chosen.line : lines.findLast(line => line.tick <= tick);
+  if (!current || current === episode.current) return;
+
+  episode.current = current;
+  const index = lines.indexOf(current);
+  for (const [i, { item }] of lines.entries()) {
+    item.ariaCurrent = String(i === index);
+    item.classList.toggle("ahead", i > index);
   }
+  const list = /** @type {HTMLElement} */ (current.item.parentElement);
+  list.scrollTop = current.item.offsetTop - list.clientHeight / 2;
+  const step = createElement("b", {}, `Step ${list.previousElementSibling?.textContent}`);
+  caption.replaceChildren(step, String(current.item.textContent));
+  caption.classList.toggle("trouble", current.item.classList.contains("trouble"));
+}
 
-  const between = (from, to, share) => from.map((value, axis) => value + share * (to[axis] - value));
-
-  function load(box) {
-    const data = JSON.parse(box.dataset.episode);
-    const seconds = ticks => data.seconds * (ticks / data.ticks);
-    const lanes = activities.map(name => ({ name, events: [], busy: [], canvas: element("canvas") }));
-    for (let i = 0, tick = 0; i < data.events.length; i += 5) {
-      const [gap, length, activity, from, to] = data.events.slice(i, i + 5);
-      const [begin, end] = [seconds(tick += gap), seconds(tick + length)];
-      const { events, busy } = lanes[activity], last = busy.at(-1);
-      events.push({ begin, end, from, to });
-      if (last && begin <= last.end + data.seconds / 1000) last.end = Math.max(last.end, end);
-      else busy.push({ begin, end });
-    }
-    const bounds = [0, 1].map(axis => data.places.flatMap(places => places.flatMap(
-      (place, node) => node < data.cells ? [place[axis] - data.radius, place[axis] + data.radius] : [place[axis]]))
-      .reduce(([low, high], value) => [Math.min(low, value), Math.max(high, value)], [Infinity, -Infinity]));
-    const episode = {
-      ...data, box, bounds,
-      malicious: new Set(data.malicious),
-      lanes: lanes.filter(lane => lane.events.length),
-      path: data.path.map(([end, words]) => ({ end: seconds(end), words })),
-      blocks: data.blocks.map(([at, node]) => ({ at: seconds(at), node })),
-      map: element("canvas", { role: "img", ariaLabel: `Map of ${data.label}; the text below says what happens` }),
-      caption: element("p", { className: "now" }),
-    };
-    const rows = episode.lanes.flatMap(lane => [element("span", {}, lane.name), lane.canvas]);
-    box.querySelector("h3").after(episode.map, episode.caption, element("div", { className: "lanes" }, ...rows));
-    return episode;
+/** @param {number} time */
+function show(time) {
+  const length = measureLongest();
+  now = Math.min(time, length);
+  slider.value = String((Number(slider.max) * now) / length);
+  slider.ariaValueText = clock.value = `${now.toFixed(length < 100 ? 3 : 1)} s`;
+  const lingering = (length * Number(speed.value)) / 150;
+  for (const episode of listShown()) {
+    const tick = toTick(episode, now);
+    narrate(episode);
+    drawScene(episode, getLayout(episode), { begin: toTick(episode, now - lingering), end: tick });
+    for (const lane of episode.lanes) drawLane(episode, lane);
+    const words = episode.data.path.find(([end]) => end > tick)?.[1];
+    findAll(episode.box, ".waiting")[0].textContent = words ? `Until ${words}.` : "Nothing.";
   }
+}
 
-  // Where the nodes are on the canvas now: the whole map, or the chosen cell with its devices.
-  function project(episode, width, height) {
-    const leg = Math.min(1, now / episode.seconds || 0) * (episode.places.length - 1);
-    const metres = episode.places[Math.floor(leg)].map((place, node) => between(place, episode.places[Math.ceil(leg)][node], leg % 1));
-    const cell = view.selectedIndex - 1;
-    const near = cell >= 0 && cell < episode.cells && episode.places[0].filter(
-      ([x, y]) => Math.hypot(x - metres[cell][0], y - metres[cell][1]) <= episode.radius);
-    const [[left, right], [bottom, top]] = near
-      ? [0, 1].map(axis => [Math.min(...near.map(at => at[axis])) - 20, Math.max(...near.map(at => at[axis])) + 20])
-      : episode.bounds;
-    const scale = 0.95 * Math.min(width / (right - left), height / (top - bottom));
-    const places = metres.map(([x, y]) => [width / 2 + (x - (left + right) / 2) * scale, height / 2 - (y - (bottom + top) / 2) * scale]);
-    return { places, scale };
-  }
+function pause() {
+  cancelAnimationFrame(frame);
+  [frame, toggle.textContent] = [0, "Play"];
+}
 
-  // A transfer is a line with a moving dot, work at a node a ring that fills. Short events linger, or no frame would show them.
-  function drawEvents(pen, lane, places) {
-    const since = now - length() * speed.value / 150;
-    const active = lane.events.filter(event => event.begin <= now && event.end >= since);
-    pen.strokeStyle = pen.fillStyle = COLOURS[lane.name];
-    for (let i = 0; i < active.length; i += Math.ceil(active.length / MOST_MARKS)) {
-      const { begin, end, from, to } = active[i];
-      const share = now >= end ? 1 : (now - begin) / (end - begin);
-      if (places[from] && places[to]) {
-        pen.lineWidth = 1;
-        pen.beginPath();
-        pen.moveTo(...places[from]);
-        pen.lineTo(...places[to]);
-        pen.stroke();
-        polygon(pen, between(places[from], places[to], share), 3, 8);
-      } else if (places[from] ?? places[to]) {
-        pen.lineWidth = 2;
-        arc(pen, places[from] ?? places[to], 8, Math.max(0.1, share));
-      }
-    }
-  }
-
-  function drawMap(episode) {
-    const { pen, width, height } = penOf(episode.map);
-    const { places, scale } = project(episode, width, height);
-    const stations = places.slice(0, episode.cells);
-    pen.strokeStyle = `${GREY}60`;
-    for (const station of stations) arc(pen, station, episode.radius * scale);
-    if (now < episode.seconds) episode.lanes.forEach(lane => drawEvents(pen, lane, places));
-    Object.assign(pen, { fillStyle: GREY, font: "bold 13px sans-serif", textAlign: "center" });
-    places.forEach((place, node) => polygon(
-      pen, place, ...node < episode.cells ? [7, 4, 0.5] : episode.malicious.has(node) ? [4.5, 3] : [2.5, 8]));
-    if (episode.radius * scale > 20) stations.forEach(([x, y], cell) => pen.fillText(cell, x, y + 22));
-    pen.fillStyle = COLOURS.Blocks;
-    for (const block of episode.blocks.filter(block => block.at <= now && places[block.node])) {
-      polygon(pen, [places[block.node][0], places[block.node][1] - 13], 7, 4);
-    }
-  }
-
-  function drawLane(lane) {
-    const { pen, width, height } = penOf(lane.canvas), scale = (width - 2) / length();
-    pen.fillStyle = `${GREY}20`;
-    pen.fillRect(0, 2, width, height - 4);
-    pen.fillStyle = COLOURS[lane.name];
-    for (const { begin, end } of lane.busy) pen.fillRect(begin * scale, 2, Math.max(1, (end - begin) * scale), height - 4);
-    pen.fillStyle = GREY;
-    pen.fillRect(now * scale, 0, 2, height);
-  }
-
-  function show(time) {
-    now = Math.min(time, length());
-    slider.value = slider.max * now / length();
-    slider.ariaValueText = clock.value = `${now.toFixed(length() < 100 ? 3 : 1)} s`;
-    for (const episode of shown()) {
-      drawMap(episode);
-      episode.lanes.forEach(drawLane);
-      const step = episode.path.find(step => step.end > now);
-      episode.caption.textContent = now >= episode.seconds ? "Finished." : step ? `Critical path: ${step.words}.` : "";
-    }
-  }
-
-  function pause() {
-    cancelAnimationFrame(frame);
-    [frame, toggle.textContent] = [0, "Play"];
-  }
-
-  function play() {
-    let last;
-    if (now >= length()) now = 0;
-    toggle.textContent = "Pause";
-    frame = requestAnimationFrame(function advance(time) {
-      show(now + Math.min(0.25, (time - (last ?? time)) / 1000) * speed.value * length() / PLAY_SECONDS);
-      last = time;
-      if (now < length()) frame = requestAnimationFrame(advance);
-      else pause();
-    });
-  }
-
-  function seek(time) {
-    pause();
-    show(time);
-  }
-
-  let now = 0, frame = 0;
-  const episodes = [...player.querySelectorAll(".episode")].map(load);
-  const shown = () => episodes.filter(episode => !episode.box.hidden);
-  const length = () => Math.max(1e-9, ...shown().map(episode => episode.seconds));
-
-  // Stepping stops in the middle of each step of a critical path, where there is something to see.
-  const stops = () => shown().flatMap(({ path }) => path.map((step, i) => (step.end + (path[i - 1]?.end ?? 0)) / 2)).sort((a, b) => a - b);
-  const back = button("Back", () => seek(stops().findLast(stop => stop < now - length() / 200) ?? 0));
-  const next = button("Step", () => seek(stops().find(stop => stop > now + length() / 200) ?? length()));
-  const toggle = button("Play", () => frame ? pause() : play());
-  const speed = element("select", { ariaLabel: "Speed" }, ...[0.02, 0.1, 0.5, 1, 4].map(
-    value => element("option", { value, selected: value === 1 }, `${value}×`)));
-  const view = element("select", { ariaLabel: "Zoom", onchange: () => show(now) }, new Option("Map"), ...Array.from(
-    { length: Math.max(...episodes.map(episode => episode.cells)) },
-    (_, cell) => new Option(`${episodes[0].cellWord} ${cell}`)));
-  const slider = element("input", { type: "range", max: 1000, ariaLabel: "Time" });
-  slider.oninput = () => seek(length() * (slider.value / slider.max));
-  const clock = element("output", { ariaLive: "off" });
-  const isAlone = player.closest(".autoplay");
-  const choices = episodes.length <= 2 ? [] : episodes.map(({ label, box }, i) => {
-    const choice = button(label, () => {
-      choice.ariaPressed = !(box.hidden = !box.hidden);
-      show(now);
-    });
-    choice.ariaPressed = !(box.hidden = i >= 2 && !isAlone);
-    return choice;
+function play() {
+  /** @type {number | undefined} */
+  let last;
+  if (now >= measureLongest()) now = 0;
+  [chosen, toggle.textContent] = [undefined, "Pause"];
+  frame = requestAnimationFrame(function advance(time) {
+    const elapsed = Math.min(0.25, (time - (last ?? time)) / 1000);
+    show(now + (elapsed * Number(speed.value) * measureLongest()) / PLAY_SECONDS);
+    last = time;
+    if (now < measureLongest()) frame = requestAnimationFrame(advance);
+    else pause();
   });
-  player.querySelector(".episodes").before(
-    element("div", { className: "curves" }, ...choices),
-    element("div", { className: "controls" }, toggle, back, next, speed, view, slider, clock));
+}
 
-  const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  reducedMotion.addEventListener("change", pause);
-  addEventListener("beforeprint", pause);
-  addEventListener("resize", () => show(now));
-  show(0);
-  if (isAlone && !reducedMotion.matches) play();
-})(document.currentScript.parentElement);
+/** @param {{ episode: Episode, line: Line }} stop */
+function seekLine(stop) {
+  pause();
+  chosen = stop;
+  show(toSeconds(stop.episode, stop.line.tick));
+}
+
+/**
+ * Goes to the next or the previous line of any shown episode.
+ * @param {1 | -1} direction
+ */
+function step(direction) {
+  const stops = listShown()
+    .flatMap(episode => episode.lines.map(line => ({ episode, line, at: toSeconds(episode, line.tick) })))
+    .sort((a, b) => a.at - b.at);
+  const index = stops.findLastIndex(stop => (chosen ? stop.line === chosen.line : stop.at <= now));
+  const stop = stops[Math.max(0, index + direction)];
+  if (stop) seekLine(stop);
+}
+
+/** Lists the views: the layers of up to CELLS_PER_VIEW cells each, the map, and the map of each cell. */
+function listViews() {
+  const cells = Math.max(...episodes.map(episode => episode.data.cells));
+  const pages = Array.from({ length: Math.ceil(cells / CELLS_PER_VIEW) }, (_, page) => {
+    const range = `${page * CELLS_PER_VIEW}–${Math.min(cells, (page + 1) * CELLS_PER_VIEW) - 1}`;
+    return new Option(cells > CELLS_PER_VIEW ? `Layers ${range}` : "Layers", `layers ${page}`);
+  });
+  const word = episodes[0].data.cellWord;
+  const zooms = Array.from({ length: cells }, (_, cell) => new Option(`${word} ${cell}`, `cell ${cell}`));
+  return [...pages, new Option("Map", "map"), ...zooms];
+}
+
+/**
+ * Creates the button that shows or hides an episode.
+ * @param {Episode} episode
+ * @param {number} index
+ */
+function createChoice({ data, box }, index) {
+  const choice = createButton(data.label, () => {
+    setShown(box.hidden);
+    chosen = undefined;
+    show(now);
+  });
+  const setShown = (/** @type {boolean} */ isShown) => {
+    [box.hidden, choice.ariaPressed] = [!isShown, String(isShown)];
+  };
+  setShown(index < 2 || isAlone);
+  return choice;
+}
+
+let now = 0;
+let frame = 0;
+// Several lines can have the same time, so the time alone does not tell where stepping has stopped.
+/** @type {{ episode: Episode, line: Line } | undefined} */
+let chosen;
+const isAlone = player.closest(".autoplay") !== null;
+const episodes = findAll(player, ".episode").map(loadEpisode);
+const listShown = () => episodes.filter(episode => !episode.box.hidden);
+const measureLongest = () => Math.max(1e-9, ...listShown().map(episode => episode.data.seconds));
+
+const toggle = createButton("Play", () => (frame ? pause() : play()));
+const speeds = [0.02, 0.1, 0.5, 1, 4].map(value => new Option(`${value}×`, String(value)));
+const speed = createElement("select", { ariaLabel: "Speed" }, ...speeds);
+speed.value = "1";
+const view = createElement("select", { ariaLabel: "View", onchange: () => show(now) }, ...listViews());
+const clock = createElement("output", { ariaLive: "off" });
+const slider = createElement("input", { type: "range", max: "1000", ariaLabel: "Time" });
+slider.oninput = () => {
+  pause();
+  chosen = undefined;
+  show((measureLongest() * Number(slider.value)) / Number(slider.max));
+};
+const [back, next] = [createButton("Back", () => step(-1)), createButton("Step", () => step(1))];
+findAll(player, ".episodes")[0].before(
+  createElement("div", { className: "curves" }, ...(episodes.length > 2 ? episodes.map(createChoice) : [])),
+  createElement("div", { className: "controls" }, toggle, back, next, speed, view, slider, clock),
+);
+
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+reducedMotion.addEventListener("change", pause);
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => show(now));
+addEventListener("beforeprint", () => {
+  pause();
+  show(now);
+});
+addEventListener("resize", () => show(now));
+if (episodes[0].lines.length) chosen = { episode: episodes[0], line: episodes[0].lines[0] };
+show(0);
+if (isAlone && !reducedMotion.matches) play();
