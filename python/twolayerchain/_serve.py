@@ -1,4 +1,4 @@
-"""Answers the simulator's requests to train, score and aggregate. docs/write-your-own.md describes the frames."""
+"""Answers the simulator's requests to train, score and aggregate. docs/program-protocol.md describes the frames."""
 
 from __future__ import annotations
 

@@ -50,7 +50,9 @@ public class DocumentationTests
     [Fact]
     public void Each_documented_step_of_a_run_is_in_the_linked_file()
     {
-        var steps = Regex.Split(Read("docs/one-run.md"), @"^\d+\. ", RegexOptions.Multiline)[1..];
+        var section = Read("docs/architecture.md").Split("\n## ")
+            .Single(text => text.StartsWith("The path of one run", StringComparison.Ordinal));
+        var steps = Regex.Split(section, @"^\d+\. ", RegexOptions.Multiline)[1..];
         var missing =
             from step in steps
             let file = Regex.Match(step, @"^\[`\w+`\]\(\.\./(src/[^)]+\.cs)\)").Groups[1].Value
