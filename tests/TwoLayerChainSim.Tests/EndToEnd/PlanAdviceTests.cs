@@ -15,7 +15,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static readonly string Towns = SensitivityContexts.GraphMl("towns.graphml");
 
     [Fact]
-    public void The_question_of_the_tutorial_gets_confirmed_remedies_with_smaller_numbers()
+    public void The_question_of_the_manual_gets_confirmed_remedies_with_smaller_numbers()
     {
         var smaller = new Dictionary<string, string> { ["3000"] = "8", ["40"] = "4", ["30s"] = "8s" };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
