@@ -7,9 +7,11 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The generator of <c>topologies/README.md</c>, the reference of all scenario keys.</summary>
 internal static class KeyDocument
 {
-    /// <summary>The text before the tables. In this text, a "verb" is a command of <c>twolayerchain</c>.</summary>
+    /// <summary>The text before the tables.</summary>
     private const string Introduction = """
-        # Scenarios
+        # All scenario keys
+
+        Most studies need only [the most used keys](../docs/reference/keys.md).
 
         A scenario is a YAML file (UTF-8) with the keys below; omitted keys take their defaults. A value with a
         dimension needs a unit (`0.1 s` and `100 ms` are the same value); delays may also be written in `t`, whose length is the
@@ -17,7 +19,9 @@ internal static class KeyDocument
         `[a, b]`. Paths are relative to the file. Aliases, tags and several documents in a file are refused.
         To list all errors in a file:
 
-            twolayerchain validate my.yaml
+        ```bash
+        twolayerchain validate my.yaml
+        ```
 
         On the command line `--set key=value` sets any key, for instance `--set network.devices-per-mec=20`. `twolayerchain
         show-config FILE` shows every value and where it came from, `twolayerchain list` the choices.
@@ -123,6 +127,8 @@ internal static class KeyDocument
 
             Keys that `rural-lte`, `wide-area` and `campus` do not name here are as in `metro-5g`, but `campus` keeps the default of
             `radio.uplink-bandwidth`, `radio.downlink-bandwidth` and `d2d.range`, which nobody measured there.
+            `cross-silo` has no phones. It takes only the backbone's delays and the settings of the implementation, such as
+            `network.overheads`, from `metro-5g`.
 
             """);
         return text.ToString();

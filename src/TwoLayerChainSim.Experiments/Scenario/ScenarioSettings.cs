@@ -29,7 +29,8 @@ internal sealed record ScenarioSettings
     public ulong Seed { get; init; } = 1;
 
     [EnvironmentSetting(
-        "Preset of measured values for links, radio, processors and the model; a scenario can override each of them",
+        "Preset of measured values for links, radio, processors and the model, which also switches from the papers' "
+        + "protocols to those of a real implementation; a scenario can override each key",
         "[P]", Before = "feng2022")]
     public string Environment { get; init; } = EnvironmentCatalog.Feng2022.Name;
 

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Cli;
 using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Manual;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -47,6 +48,21 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         IEnumerable<string> ListFiles(string results) => ResultFolderCheck.Hashes(results)
             .Where(file => name != "calibrate" || file.Key is not ("calibrated.yaml" or "manifest.json"))
             .Select(file => $"{file.Key} {file.Value}");
+    }
+
+    [Fact]
+    public void The_reference_describes_every_file_that_a_command_writes()
+    {
+        // No sample has named variants, which add a file.
+        var withVariants = scratch.NewFolder();
+        Run(["compare", "samples/timed.yaml", "--variant", "Mine: scheme=flchain", "--output", withVariants]);
+        var folders = SampleStudy.All.Where(study => study.WritesResults).Select(study => new SampleFolder(
+            string.Join(' ', study.Command.Concat(study.Input).Where(
+                (word, index) => index == 0 || word is "--assumptions" or "--devices")),
+            RunOnce(study.Name).Folder!));
+
+        ReferencePage.AssertIsCurrent(
+            "result-files.md", ResultFileReference.Write([.. folders, new("compare", withVariants)]));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
@@ -55,12 +56,15 @@ public class ScenarioKeysTests
     [Fact]
     public void The_description_of_the_keys_is_up_to_date()
     {
-        var file = File.ReadAllText(Path.Combine(SourceTree.Root, "topologies", "README.md"));
+        var file = Path.Combine(SourceTree.Root, "topologies", "README.md");
+        if (GoldenFile.IsUpdating)
+        {
+            File.WriteAllText(file, KeyDocument.ToMarkdown());
+        }
 
         Assert.True(
-            file == KeyDocument.ToMarkdown(),
-            "topologies/README.md differs from the table of keys; write it with: "
-                + "dotnet run -c Release --project src/TwoLayerChainSim.Cli -- list --markdown > topologies/README.md");
+            File.ReadAllText(file) == KeyDocument.ToMarkdown(),
+            "topologies/README.md differs from the table of keys; run the test with UPDATE_GOLDEN=1");
     }
 
     [Fact]

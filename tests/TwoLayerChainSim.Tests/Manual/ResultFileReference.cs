@@ -1,0 +1,158 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using static TwoLayerChainSim.Tests.Manual.ReferencePage;
+
+namespace TwoLayerChainSim.Tests.Manual;
+
+/// <summary>A result folder, and the command that wrote it.</summary>
+internal sealed record SampleFolder(string Command, string Path);
+
+/// <summary>The generator of result-files.md, from sample result folders and their datapackage.json.</summary>
+internal static class ResultFileReference
+{
+    /// <summary>The content of each file and subfolder, in the order of the page.</summary>
+    private static readonly (string Name, string Content)[] Files =
+    [
+        ("report.html", "the answer, figures, tables and episode player; works offline"),
+        ("figures/", "each figure as SVG, PNG and pgfplots, with the CSV file that the LaTeX file reads"),
+        ("config.yaml",
+            "the scenario that [gives these results again](../results.md); values that the command derives are "
+            + "comments"),
+        ("manifest.json", "the status, the failed runs and the hash of each file"),
+        ("timing.json",
+            "when, where and on which [engine](../benchmarks.md#engines) the study ran; the only file that differs "
+            + "between repeats"),
+        ("datapackage.json",
+            "the meaning and unit of every metric and column (a Frictionless Data Package), except those of "
+            + "`points.csv` and `results.csv`"),
+        ("metrics.csv", "one measured number per row; see [the metrics](metrics.md)"),
+        ("summary.csv", "means and 95 % intervals, cut to what the metric can be"),
+        ("verdicts.csv", "whether each ledger was safe and live; of `reproduce`, the verdict on each claim"),
+        ("scores.csv", "each design's accuracy and time to a target accuracy, if runs train"),
+        ("variants.csv", "the keys that each named variant sets, if there are variants"),
+        ("what-if.csv", "the means under each what-if, if there are what-ifs"),
+        ("assumptions.csv", "one row per changed setting"),
+        ("worlds.csv", "one row per drawn world, in which several settings change at once"),
+        ("breaking-points.csv", "of the attack suite: the share of attackers that breaks each design"),
+        ("break-probabilities.csv", "of version 2 of the attack suite: how many runs broke at each share"),
+        ("without-attack.csv", "of the attack suite: each design's accuracy and delay without attackers"),
+        ("plan.csv", "each candidate configuration, and whether it meets the targets"),
+        ("changes.csv", "the changes that were tried, and whether each meets the deadline"),
+        ("calibration.csv", "each measurement beside its simulated value"),
+        ("calibrated.yaml", "the scenario with the fitted constants"),
+        ("inputs/", "copies of the input files that `calibrated.yaml` names"),
+        ("points.csv", "the points of all reproduced figures, with their means and 95 % intervals"),
+        ("verdicts.md", "the verdicts in the form of [the record of claims](../reproduce.md)"),
+        ("results.csv", "the outcome of the game; the columns depend on its kind"),
+    ];
+
+    /// <summary>Columns whose names depend on the study, found by the text "name: description".</summary>
+    private static readonly (string Text, string Name, string Meaning)[] Families =
+    [
+        (": swept key of", "KEY",
+            "one column for each key that the study varies, in the key's unit, or for a label of the run's purpose; "
+            + "empty where it does not apply"),
+        (": A key that varies", "KEY", "One column for each key that varies."),
+        (", in SI units.$", "KEY", "One column for each drawn key, in SI units."),
+        ("^delay_.*: Delay of .* in s.$", "delay_DESIGN", "One column for each design, with its delay in s."),
+        (": Measured over all runs", "TARGET", "The value of each target over all runs, such as `delay_p95_s`."),
+        ("_score: ", "TARGET_score", "Mean score for the target; a percentile such as p95 needs 0.95."),
+        ("_score_low: ", "TARGET_score_low", "Lower end of the score's 95 % interval, from all runs."),
+        ("_score_high: ", "TARGET_score_high", "Upper end of that interval."),
+    ];
+
+    public static string Write(IReadOnlyList<SampleFolder> folders)
+    {
+        var writers = folders
+            .SelectMany(folder => ListEntries(folder.Path), (folder, name) => (folder.Command, Name: name))
+            .ToLookup(entry => entry.Name, entry => entry.Command);
+        var names = Files.Select(file => file.Name).ToArray();
+        var undescribed = writers.Select(file => file.Key).Except(names).ToArray();
+        Assert.True(undescribed.Length == 0, $"describe in ResultFileReference: {string.Join(", ", undescribed)}");
+        Assert.Empty(names.Except(writers.Select(file => file.Key)));
+
+        var tables = folders.SelectMany(ReadTables).Where(table => names.Contains(table.File))
+            .GroupBy(table => (table.File, table.Kind)).OrderBy(kind => Array.IndexOf(names, kind.Key.File))
+            .ToLookup(kind => kind.Key.File);
+        var commands = folders.Select(folder => folder.Command).Distinct().ToArray();
+        var text = new StringBuilder("## Files\n\n");
+        text.Append(FormatTable(["file", "content", "written by"], Files.Select(file => new[]
+        {
+            tables.Contains(file.Name) ? $"[`{file.Name}`](#{ToAnchor(file.Name)})" : FormatCode(file.Name),
+            file.Content,
+
+            // Only one sample has variants, but every command that measures runs writes their file.
+            FormatCommands(writers[file.Name == "variants.csv" ? "metrics.csv" : file.Name], commands),
+        })));
+        foreach (var file in tables)
+        {
+            text.Append("## ").Append(file.Key).Append("\n\n");
+            foreach (var kind in file)
+            {
+                var ofCommands = FormatCommands(kind.Select(table => table.Command), commands);
+                text.Append(file.Count() > 1 ? FormatParagraph($"As written by {ofCommands}:") : "");
+                text.Append(FormatTable(["column", "type", "meaning"], MergeColumns(kind)));
+            }
+        }
+
+        return text.ToString();
+    }
+
+    private static IEnumerable<string> ListEntries(string folder) => new DirectoryInfo(folder)
+        .EnumerateFileSystemInfos().Select(entry => entry is DirectoryInfo ? $"{entry.Name}/" : entry.Name);
+
+    private static string FormatCommands(IEnumerable<string> writers, string[] commands)
+    {
+        // A command with an option is named only if the command alone does not write the file.
+        string[] bare = [.. commands.Where(command => !command.Contains(' '))];
+        string[] others = [.. bare.Except(writers)];
+        return others.Length == 0 ? "all"
+            : others.Length < bare.Length / 2 ? $"all but {FormatCode(others)}"
+            : FormatCode(writers.Distinct().Where(
+                writer => bare.Contains(writer) || !writers.Contains(writer.Split(' ')[0])));
+    }
+
+    private static IEnumerable<SampleTable> ReadTables(SampleFolder folder)
+    {
+        var package = JsonElement.Parse(File.ReadAllText(Path.Combine(folder.Path, DataPackage.FileName)));
+        return package.GetProperty("resources").EnumerateArray().Select(resource => new SampleTable(
+            folder.Command,
+            resource.GetProperty("path").GetString()!,
+            resource.GetProperty("schema").GetProperty("fields").Deserialize<Column[]>(JsonSerializerOptions.Web)!));
+    }
+
+    /// <summary>Lists the columns that any of the tables has, each after the column that precedes it there.</summary>
+    private static IEnumerable<string[]> MergeColumns(IEnumerable<SampleTable> tables)
+    {
+        List<Column> merged = [];
+        foreach (var table in tables)
+        {
+            var previous = -1;
+            foreach (var column in table.Columns.Select(Generalize))
+            {
+                var index = merged.FindIndex(other => other.Name == column.Name);
+                previous = index < 0 ? previous + 1 : index;
+                if (index < 0)
+                {
+                    merged.Insert(previous, column);
+                }
+            }
+        }
+
+        return merged.Select(column => new[] { FormatCode(column.Name), column.Type, Escape(column.Description) });
+    }
+
+    private static Column Generalize(Column column)
+    {
+        var family = Array.Find(Families, family => Regex.IsMatch($"{column.Name}: {column.Description}", family.Text));
+        return family.Name is null ? column : column with { Name = family.Name, Description = family.Meaning };
+    }
+
+    private sealed record SampleTable(string Command, string File, Column[] Columns)
+    {
+        /// <summary>What tells different tables of one file name apart.</summary>
+        public string Kind => File is "verdicts.csv" or "assumptions.csv" ? Columns[0].Name : "";
+    }
+}
