@@ -119,8 +119,8 @@ internal sealed class CSharpReference
         [
             isPrimaryConstructor ? "" : summary,
             .. FindComment(member).Elements("param")
-                .Select(parameter => $"`{(string?)parameter.Attribute("name")}`: {ToMarkdown(parameter)}"),
-            returns.Length == 0 ? "" : $"Result: {returns}",
+                .Select(parameter => $"**{(string?)parameter.Attribute("name")}:** {ToMarkdown(parameter)}"),
+            returns.Length == 0 ? "" : $"**Result:** {returns}",
         ];
         var isStatic = member.IsStatic && member is not IMethodSymbol { IsExtensionMethod: true };
         var prefix = member.Name == Constructor ? "new " : isStatic ? "static " : "";
