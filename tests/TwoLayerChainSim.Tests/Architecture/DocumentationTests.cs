@@ -43,6 +43,7 @@ public class DocumentationTests
         var sections = ScenarioKeys.All.Select(key => key.Section).Where(section => section.Length > 0).Distinct();
         var unknown = Regex.Matches(Read(document), $@"(?:`|--set )((?:{string.Join('|', sections)})\.[a-z][a-z0-9-]*)")
             .Select(match => match.Groups[1].Value)
+            .Where(key => key != "plan.csv") // A result file.
             .Where(key => ScenarioKeys.IndexOf(key) < 0);
         Assert.True(!unknown.Any(), string.Join('\n', unknown));
     }
@@ -50,7 +51,9 @@ public class DocumentationTests
     [Fact]
     public void Each_documented_step_of_a_run_is_in_the_linked_file()
     {
-        var steps = Regex.Split(Read("docs/one-run.md"), @"^\d+\. ", RegexOptions.Multiline)[1..];
+        var section = Read("docs/architecture.md").Split("\n## ")
+            .Single(text => text.StartsWith("The path of one run", StringComparison.Ordinal));
+        var steps = Regex.Split(section, @"^\d+\. ", RegexOptions.Multiline)[1..];
         var missing =
             from step in steps
             let file = Regex.Match(step, @"^\[`\w+`\]\(\.\./(src/[^)]+\.cs)\)").Groups[1].Value
