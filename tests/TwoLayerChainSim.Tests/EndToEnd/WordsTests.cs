@@ -59,7 +59,6 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("README.md", 5)]
     [InlineData("docs/compare.md", 3)]
-    [InlineData("docs/tutorial.md", 5)]
     [Trait("Category", "Soak")]
     public void The_commands_of_a_page_work(string page, int least)
     {

@@ -1,13 +1,14 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Support;
 
-/// <summary>Pages of <c>docs</c> that show in their generated section what their first command prints.</summary>
+/// <summary>Pages of <c>docs</c> that show what their commands print. UPDATE_GOLDEN=1 writes them anew.</summary>
 internal static class CommandPage
 {
-    /// <summary>Runs the command; with UPDATE_GOLDEN=1 the page is written anew.</summary>
+    /// <summary>Runs the first command, and compares its output with the generated section.</summary>
     /// <param name="options">What a test needs beside the command, such as a folder for its results.</param>
     public static void AssertIsTrue(string page, params string[] options)
     {
@@ -20,8 +21,27 @@ internal static class CommandPage
                 : word);
 
         var output = InProcessCli.RunAsTyped([.. arguments, .. options]).Out;
-        var expected = GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!;
+        AssertHasText(path, GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!);
+    }
 
+    /// <summary>Runs every command in order. The output of one with the prompt <c>$</c> must follow it.</summary>
+    /// <param name="run">Calls the program with the given arguments.</param>
+    public static List<CliResult> AssertTranscriptIsTrue(string page, Func<string[], CliResult> run)
+    {
+        var path = Path.Combine(SourceTree.Root, "docs", page);
+        var results = new List<CliResult>();
+        AssertHasText(path, Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
+        {
+            results.Add(run(command.Groups[2].Value.Split(' ')));
+            return command.Groups[1].Success
+                ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
+                : command.Value;
+        }));
+        return results;
+    }
+
+    private static void AssertHasText(string path, string expected)
+    {
         if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(path, expected);

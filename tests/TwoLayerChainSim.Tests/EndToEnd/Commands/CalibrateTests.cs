@@ -19,23 +19,14 @@ public class CalibrateTests : ResultScratch
     [Fact]
     public void The_documented_example_calibrates_and_detects_a_wrong_model()
     {
-        var path = Path.Combine(SourceTree.Root, "docs", "calibrate.md");
-        var results = new List<CliResult>();
-        var page = Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
-        {
-            results.Add(InProcessCli.RunAsTyped([.. command.Groups[2].Value.Split(' ').Select(word =>
-                word.StartsWith("examples/", StringComparison.Ordinal) ? Path.Combine(SourceTree.Root, word)
-                : word.Replace("output/", Scratch + "/", StringComparison.Ordinal))]));
-            return command.Groups[1].Success
-                ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
-                : command.Value;
-        });
-        if (GoldenFile.IsUpdating)
-        {
-            File.WriteAllText(path, page);
-        }
+        var results = CommandPage.AssertTranscriptIsTrue("calibrate.md", arguments => InProcessCli.RunAsTyped(
+        [
+            .. arguments.Select(word => word.StartsWith("examples/", StringComparison.Ordinal)
+                ? Path.Combine(SourceTree.Root, word)
+                : word.Replace("output/", Scratch + "/", StringComparison.Ordinal)),
+        ]));
 
-        Assert.Equal(File.ReadAllText(path), page);
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "calibrate.md"));
         Assert.Equal([0, 4, 0, 0], results.Select(result => result.ExitCode));
         Says("The errors have a pattern", results[1]);
         Assert.All(ResultFolderCheck.Problems($"{Scratch}/etcd"), problem =>
