@@ -193,7 +193,7 @@ function seekLine(stop) {
 }
 
 /**
- * Goes to the next or the previous line of any shown episode.
+ * Goes to the next or the previous line of any shown episode. The first line follows the last.
  * @param {1 | -1} direction
  */
 function step(direction) {
@@ -201,7 +201,7 @@ function step(direction) {
     .flatMap(episode => episode.lines.map(line => ({ episode, line, at: toSeconds(episode, line.tick) })))
     .sort((a, b) => a.at - b.at);
   const index = stops.findLastIndex(stop => (chosen ? stop.line === chosen.line : stop.at <= now));
-  const stop = stops[Math.max(0, index + direction)];
+  const stop = stops[Math.max(0, index + direction) % stops.length];
   if (stop) seekLine(stop);
 }
 
