@@ -82,7 +82,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
     {
         if (World.Faults.IsDown(mecNode, Episode.Number, Episode.StartedAt))
         {
-            return (MarkKind.Down, "down", "takes no part in this episode");
+            return (MarkKind.Down, "down", "misses this episode");
         }
 
         if (Episode.Forwarding[mecNode].Malfunctions)
@@ -157,10 +157,14 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
             }
         }
 
-        foreach (var (at, block) in log.List<BlockEnded>().Where(entry => !localChains.Contains(entry.Milestone.Chain)))
+        var outcomes = log.List<ModelDecided>()
+            .Select(entry => (entry.At, entry.Milestone.Chain, IsDecided: entry.Milestone.IsRecorded))
+            .Concat(log.List<BlockEnded>().Select(
+                entry => (entry.At, entry.Milestone.Chain, IsDecided: entry.Milestone.Height is not null)));
+        foreach (var (at, chain, isDecided) in outcomes.Distinct().Where(one => !localChains.Contains(one.Chain)))
         {
-            var outcome = block.Height is null ? "reaches no decision, so its updates are lost" : "agrees on its block";
-            Say(at, Step, $"{NameChain(block.Chain)} {outcome}.", involved: block.Height is null ? [] : null);
+            var outcome = isDecided ? "agrees on its block" : "reaches no decision, so its updates are lost";
+            Say(at, Step, $"{NameChain(chain)} {outcome}.", involved: isDecided ? null : []);
         }
 
         var capturedCells = log.List<LocalBlockAgreed>().Count(entry => entry.Milestone.IsCaptured);

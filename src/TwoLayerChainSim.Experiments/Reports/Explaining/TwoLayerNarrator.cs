@@ -33,11 +33,16 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
 
         var cells = NodeWords.List("cell", Episode.Task.Cells);
         var devices = Phrases.Count([recording.World.DevicesOf(Episode.Task).Length], "device");
-        var selection = $"In {cells}, {Episode.Counts.Selected} of {devices} are selected by reputation. Those of "
+        var selection = $"The task selects {Episode.Counts.Selected} of {devices} in {cells}, by reputation. Those of "
             + "each cell form its local chain (LMUC).";
         narration.Say(Episode.StartedAt, WorkflowStep.LocalChainCreation, selection);
 
         var counts = Episode.Counts;
+        if (counts.Selected == 0)
+        {
+            return;
+        }
+
         var links = counts.MessagesOverD2d > counts.MessagesOverCellular ? "over D2D links" : "through their MEC node";
         var training = $"The devices of {cells} train, then share their updates, mostly {links}.";
         narration.Say(Episode.StartedAt, WorkflowStep.LocalUpdate, training);

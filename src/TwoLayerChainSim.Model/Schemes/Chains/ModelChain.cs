@@ -119,6 +119,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         await DecideBlock();
         await part.Done;
+        episode.Observer?.Invoke(new ModelDecided(Certified.Chain.Name, IsRecorded: part.Decided is not null));
         return part.Decided;
     }
 

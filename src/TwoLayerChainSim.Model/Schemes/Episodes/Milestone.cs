@@ -21,6 +21,10 @@ internal sealed record VoteHeld(
 /// <param name="Height">The height at which the block was appended; null if it was lost.</param>
 internal sealed record BlockEnded(string Chain, long? Height) : Milestone;
 
+/// <summary>The decision of a chain of MEC nodes on the episode's model.</summary>
+/// <remarks>Of the tasks that share a block, only the first also gets the milestones of its vote.</remarks>
+internal sealed record ModelDecided(string Chain, bool IsRecorded) : Milestone;
+
 /// <summary>The aggregation of the next global model.</summary>
 /// <param name="Updates">The number of devices whose updates went into it.</param>
 internal sealed record ModelAggregated(int Updates) : Milestone;

@@ -78,6 +78,19 @@ public class NarrationTests
         Narration.Create(Record(2, [.. Attacked, setting])).Lines, line => line.Text.Contains(outcome));
 
     [Fact]
+    public void Each_task_that_shares_a_block_hears_once_that_it_is_decided()
+    {
+        var explainer = new Explainer(
+            SchemeRuns.Scenario("network.mec-nodes=4", "load.tasks=3", "gmuc.chains=area", "gmuc.batch-time=5 s"), 0);
+
+        var narrations = Enumerable.Range(0, 3).Select(
+            task => Narration.Create(explainer.Record("x", 1, task, 1000, default))).ToList();
+
+        Assert.Single(narrations, one => one.Lines.Any(line => line.Text.Contains("Shard 0 starts to vote")));
+        Assert.All(narrations, one => Assert.Single(one.Lines, line => line.Text == "Shard 0 agrees on its block."));
+    }
+
+    [Fact]
     public void Votes_of_a_MEC_node_count_as_local_until_its_shard_votes()
     {
         var recording = Record(2, Attacked);
