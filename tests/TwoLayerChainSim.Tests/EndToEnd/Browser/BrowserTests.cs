@@ -49,6 +49,7 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
     [BrowserFact]
     public async Task Stepping_shows_every_line_of_the_narration_once_and_all_five_steps()
     {
+        const string ReadCaption = "document.querySelector('.now').textContent";
         await using var page = await OpenClassroomAsync();
 
         // The page starts to play by itself, so go back to the first line.
@@ -57,15 +58,18 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
         var captions = new List<string>();
         for (var line = 0; line < lines; line++)
         {
-            captions.Add(await page.EvaluateAsync<string>("document.querySelector('.now').textContent"));
+            captions.Add(await page.EvaluateAsync<string>(ReadCaption));
             await page.ClickAsync("Step");
         }
 
         Assert.Distinct(captions);
         Assert.Equal(
             ["Step 1", "Step 2", "Step 3", "Step 4", "Step 5"], captions.Select(text => text[..6]).Distinct());
+        Assert.Equal(captions[0], await page.EvaluateAsync<string>(ReadCaption));
+        await page.ClickAsync("Step");
+        await page.ClickAsync("Step");
         await page.ClickAsync("Back");
-        Assert.Equal(captions[^2], await page.EvaluateAsync<string>("document.querySelector('.now').textContent"));
+        Assert.Equal(captions[1], await page.EvaluateAsync<string>(ReadCaption));
         await AssertFitsWithoutErrorsAsync(page);
     }
 
