@@ -7,7 +7,6 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Model.Schemes;
-using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

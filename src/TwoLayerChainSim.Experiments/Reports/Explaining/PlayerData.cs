@@ -60,6 +60,7 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
     private IEnumerable<JsonObject> EncodeChains()
     {
         var hasLocalChains = recording.HasLocalChains;
+        var hasSeveral = recording.Chains.Skip(1).Any();
         var votes = recording.Milestones.Votes.ToLookup(held => held.Vote.Chain);
         var blocks = recording.Milestones.Blocks.ToLookup(ended => ended.Block.Chain);
         foreach (var (task, ledger) in recording.Chains)
@@ -67,9 +68,10 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
             var name = ledger.Chain.Name;
             var periods = votes[name].Select(
                 held => ToJsonArray([ToTick(recording.Clip(held.Vote.StartedAt)), ToTick(recording.Clip(held.At))]));
+            var owner = hasSeveral ? $" of task {task.Index}" : "";
             yield return new JsonObject
             {
-                ["title"] = hasLocalChains ? $"Global chain (GMUC), {NodeWords.NameShard(name)}" : "The chain",
+                ["title"] = hasLocalChains ? $"Global chain (GMUC), {NodeWords.NameShard(name)}" : $"The chain{owner}",
                 ["cell"] = ledger.Cell,
                 ["nodes"] = ToJsonArray(ledger.Cell is null ? ledger.MecNodes ?? task.Cells : []),
                 ["votes"] = new JsonArray([.. periods]),

@@ -53,8 +53,11 @@ function breakRows(groups, measure, width) {
   for (const group of groups) {
     const needed = group.reduce((sum, cell) => sum + measure(cell), 0);
     if (used + needed > width) used = Number.POSITIVE_INFINITY;
+
+    // The rows of a long group get similar lengths, because each row is stretched to the full width.
+    const evenWidth = needed > width ? needed / Math.ceil(needed / width) : width;
     for (const cell of group) {
-      if (used + measure(cell) > width) {
+      if (used + measure(cell) > width || used >= evenWidth) {
         rows.push([]);
         used = 0;
       }
