@@ -25,10 +25,13 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         var search = suite.CreateSearch(runner.Folder.Find);
-        var ownSeries = suite.SelectPart(runner.Part).DistinctBy(series => series.Steps[0].Run.Key).ToArray();
+        var open = suite.SelectPart(runner.Part).DistinctBy(series => series.Steps[0].Run.Key);
         var doneWork = 0.0;
-        while (ownSeries.Select(search.PlanRound).Where(round => !round.Runs.IsEmpty).ToArray() is [_, ..] rounds)
+        while (PlanRounds(search, open) is [_, ..] planned)
         {
+            // A search reads only stored results, which never change, so one that has ended is not replayed.
+            open = planned.Select(one => one.Series);
+            var rounds = planned.Select(one => one.Round);
             PlannedRun[] runs =
             [
                 .. rounds.SelectMany(round => round.Runs)
@@ -57,6 +60,11 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
             BuildTables = content => content.Tables,
         };
     }
+
+    /// <summary>Returns the next round of each series whose search has not ended.</summary>
+    private static (AttackSeries Series, SearchRound Round)[] PlanRounds(
+        ISuiteSearch search, IEnumerable<AttackSeries> series) =>
+        [.. series.Select(one => (Series: one, Round: search.PlanRound(one))).Where(one => !one.Round.Runs.IsEmpty)];
 
     private static bool IsStored(Metric metric) =>
         StoredMetrics.Contains(metric.Name) || ProgramMetrics.Find(metric.Name) is not null;

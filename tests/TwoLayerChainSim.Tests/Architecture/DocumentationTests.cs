@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Tests.Manual;
 
 namespace TwoLayerChainSim.Tests.Architecture;
 
@@ -128,7 +129,7 @@ public class DocumentationTests
     /// <summary>Returns the anchors that GitHub derives from the headings of a page.</summary>
     private static IEnumerable<string> ListAnchors(string page) =>
         from Match heading in Regex.Matches(Read(page), "^#+ (.*)$", RegexOptions.Multiline)
-        select Regex.Replace(heading.Groups[1].Value.ToLowerInvariant(), @"[^\w -]", "").Replace(' ', '-');
+        select ReferencePage.ToAnchor(heading.Groups[1].Value);
 
     private static string Read(string document) => File.ReadAllText(Path.Combine(SourceTree.Root, document));
 }

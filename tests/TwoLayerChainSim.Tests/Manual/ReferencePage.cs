@@ -16,16 +16,7 @@ internal static class ReferencePage
         var path = GetPath(page);
         var expected = GeneratedSection.Replace(File.ReadAllText(path), section);
         Assert.True(expected is not null, $"{page} has no generated section");
-        if (GoldenFile.IsUpdating)
-        {
-            File.WriteAllText(path, expected);
-        }
-
-        var actual = File.ReadAllText(path);
-        var missing = expected.Split('\n').Except(actual.Split('\n')).Take(10);
-        Assert.True(
-            expected == actual,
-            $"docs/reference/{page} is out of date; run the test with UPDATE_GOLDEN=1\n{string.Join('\n', missing)}");
+        GoldenFile.AssertHasText(path, expected);
     }
 
     public static string GetPath(string page) => Path.Combine(SourceTree.Root, "docs", "reference", page);

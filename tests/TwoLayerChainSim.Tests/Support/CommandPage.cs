@@ -21,7 +21,7 @@ internal static class CommandPage
                 : word);
 
         var output = InProcessCli.RunAsTyped([.. arguments, .. options]).Out;
-        AssertHasText(path, GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!);
+        GoldenFile.AssertHasText(path, GeneratedSection.Replace(text, $"```text\n{output}```\n\n")!);
     }
 
     /// <summary>Runs every command in order. The output of one with the prompt <c>$</c> must follow it.</summary>
@@ -30,23 +30,14 @@ internal static class CommandPage
     {
         var path = Path.Combine(SourceTree.Root, "docs", page);
         var results = new List<CliResult>();
-        AssertHasText(path, Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
+        var text = Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
         {
             results.Add(run(command.Groups[2].Value.Split(' ')));
             return command.Groups[1].Success
                 ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
                 : command.Value;
-        }));
+        });
+        GoldenFile.AssertHasText(path, text);
         return results;
-    }
-
-    private static void AssertHasText(string path, string expected)
-    {
-        if (GoldenFile.IsUpdating)
-        {
-            File.WriteAllText(path, expected);
-        }
-
-        Assert.Equal(expected, File.ReadAllText(path));
     }
 }

@@ -13,9 +13,12 @@ internal static class GoldenFile
     /// <summary>True if the tests write the files that they otherwise compare.</summary>
     public static bool IsUpdating { get; } = Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
 
-    public static void AssertEqual(string name, string actual)
+    public static void AssertEqual(string name, string actual) =>
+        AssertHasText(Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", name), actual);
+
+    /// <summary>Compares any generated file of the repository, such as a page of the manual, with a text.</summary>
+    public static void AssertHasText(string path, string actual)
     {
-        var path = Path.Combine(SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Golden", name);
         if (IsUpdating)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -28,7 +31,7 @@ internal static class GoldenFile
         var added = actual.Split('\n').Except(expected.Split('\n')).Select(line => $"+ {line}");
         Assert.True(
             expected == actual,
-            $"{name} differs; if that is intended, run the test with UPDATE_GOLDEN=1\n"
+            $"{path} differs; if that is intended, run the test with UPDATE_GOLDEN=1\n"
                 + string.Join('\n', removed.Take(MaxShownLines).Concat(added.Take(MaxShownLines))));
     }
 }

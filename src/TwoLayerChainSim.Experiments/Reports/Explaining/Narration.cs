@@ -69,7 +69,7 @@ internal sealed class Narration(Recording recording)
 
     /// <summary>Formats a reputation, rounded down so that one below a threshold never seems to reach it.</summary>
     public static string FormatReputation(double value) =>
-        (Math.Floor((value * 100) + 1e-9) / 100).ToString("0.00", CultureInfo.InvariantCulture);
+        (Rounding.Down(value * 100) / 100.0).ToString("0.00", CultureInfo.InvariantCulture);
 
     /// <param name="involved">See <see cref="NarrationLine.Involved"/>.</param>
     public void Say(SimTime at, WorkflowStep step, string text, IEnumerable<int>? involved = null)

@@ -68,10 +68,12 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
             var name = ledger.Chain.Name;
             var periods = votes[name].Select(
                 held => ToJsonArray([ToTick(recording.Clip(held.Vote.StartedAt)), ToTick(recording.Clip(held.At))]));
-            var owner = hasSeveral ? $" of task {task.Index}" : "";
+            var title = hasLocalChains ? $"Global chain (GMUC), {NodeWords.NameShard(name)}"
+                : hasSeveral ? $"The chain of task {task.Index}"
+                : "The chain";
             yield return new JsonObject
             {
-                ["title"] = hasLocalChains ? $"Global chain (GMUC), {NodeWords.NameShard(name)}" : $"The chain{owner}",
+                ["title"] = ledger.Cell is null ? title : null,
                 ["cell"] = ledger.Cell,
                 ["nodes"] = ToJsonArray(ledger.Cell is null ? ledger.MecNodes ?? task.Cells : []),
                 ["votes"] = new JsonArray([.. periods]),

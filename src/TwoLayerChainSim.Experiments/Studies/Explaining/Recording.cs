@@ -83,8 +83,7 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
     /// <param name="step">The event that ended the activity.</param>
     public void Add(CausalStep step, Cause cause)
     {
-        var begin = SimTime.Max(Start, step.Before!.At);
-        var end = step.At < episode.EndedAt ? step.At : episode.EndedAt;
+        var (begin, end) = (Clip(step.Before!.At), Clip(step.At));
         if (end <= begin)
         {
             return;

@@ -54,18 +54,8 @@ public class ScenarioKeysTests
     }
 
     [Fact]
-    public void The_description_of_the_keys_is_up_to_date()
-    {
-        var file = Path.Combine(SourceTree.Root, "topologies", "README.md");
-        if (GoldenFile.IsUpdating)
-        {
-            File.WriteAllText(file, KeyDocument.ToMarkdown());
-        }
-
-        Assert.True(
-            File.ReadAllText(file) == KeyDocument.ToMarkdown(),
-            "topologies/README.md differs from the table of keys; run the test with UPDATE_GOLDEN=1");
-    }
+    public void The_description_of_the_keys_is_up_to_date() =>
+        GoldenFile.AssertHasText(Path.Combine(SourceTree.Root, "topologies", "README.md"), KeyDocument.ToMarkdown());
 
     [Fact]
     [Trait("Category", "Soak")]

@@ -115,15 +115,20 @@ function getLayout(episode) {
 function drawLane(episode, { name, busy, canvas }) {
   const pen = createPen(canvas);
   const [width, height] = [canvas.clientWidth, canvas.clientHeight];
-  const toX = (/** @type {number} */ seconds) => (seconds * (width - 2)) / measureLongest();
+  const scale = (width - 2) / measureLongest();
   pen.fillStyle = `${GREY}20`;
   pen.fillRect(0, 2, width, height - 4);
   pen.fillStyle = ACTIVITY_COLOURS[name];
   for (const { begin, end } of busy) {
-    pen.fillRect(toX(toSeconds(episode, begin)), 2, Math.max(1, toX(toSeconds(episode, end - begin))), height - 4);
+    pen.fillRect(
+      scale * toSeconds(episode, begin),
+      2,
+      Math.max(1, scale * toSeconds(episode, end - begin)),
+      height - 4,
+    );
   }
   pen.fillStyle = GREY;
-  pen.fillRect(toX(now), 0, 2, height);
+  pen.fillRect(scale * now, 0, 2, height);
 }
 
 /**

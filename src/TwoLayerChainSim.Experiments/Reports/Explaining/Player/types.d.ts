@@ -5,7 +5,8 @@ type Point = [x: number, y: number];
 type MarkKind = "None" | "Malfunctioning" | "Malicious" | "Down" | "Rejected" | "Excluded" | "OnProbation";
 
 interface Chain {
-  title: string;
+  /** The heading of a global chain; null for a local one. */
+  title: string | null;
   /** The cell of a local chain; null for a global one. */
   cell: number | null;
   /** The MEC nodes of a global chain. */
