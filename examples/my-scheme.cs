@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.4.*
+#:package TwoLayerChainSim@0.5.*
 #:property PublishAot=false
 using TwoLayerChainSim;
 using TwoLayerChainSim.Model;
