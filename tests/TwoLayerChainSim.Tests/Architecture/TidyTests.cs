@@ -53,16 +53,17 @@ public class TidyTests
     public void The_editor_configuration_has_the_same_line_limit() => Assert.Contains(
         $"max_line_length = {LongestLine}", File.ReadAllLines(Path.Combine(SourceTree.Root, ".editorconfig")));
 
+    /// <summary>Only <c>dotnet format style</c> checks this otherwise, and it compiles every project again.</summary>
     [Fact]
-    public void Test_classes_have_the_end_to_end_trait_exactly_when_they_are_in_that_folder()
+    public void Using_directives_are_sorted()
     {
         var wrong =
-            from file in SourceTree.CSharpFiles("tests/TwoLayerChainSim.Tests")
-            where Regex.IsMatch(file.Text, @"^public (sealed )?class \w+Tests\b", RegexOptions.Multiline)
-            let hasTrait = file.Text.Contains("[Trait(\"Category\", \"EndToEnd\")]", StringComparison.Ordinal)
-            where hasTrait != file.Path.Contains("/EndToEnd/", StringComparison.Ordinal)
+            from file in SourceTree.CSharpFiles("src", "tests")
+            let names = Regex.Matches(file.Text, @"(?m)^using ([\w.]+);").Select(match => match.Groups[1].Value)
+            where !names.SequenceEqual(
+                names.OrderBy(name => name.Split('.')[0] != "System").ThenBy(name => name.ToUpperInvariant()))
             select file.Path;
-        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+        Assert.Empty(wrong);
     }
 
     /// <summary>Without the category, the soak tests would never run a class at its full size.</summary>

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
@@ -15,8 +16,23 @@ internal static class InProcessCli
     public static CliResult RunReal(params string[] arguments) => RunAsTyped(CliRunner.AddVerbose(arguments));
 
     /// <summary>Calls it with the real experiments and without adding --verbose.</summary>
-    public static CliResult RunAsTyped(params string[] arguments) =>
-        Run(new StudyPipeline(TimeProvider.System), arguments);
+    /// <remarks>Its PNG files are empty, because drawing them takes longer than a small study.</remarks>
+    public static CliResult RunAsTyped(params string[] arguments)
+    {
+        Figure.LeavesPngEmpty.Value = true;
+        try
+        {
+            return Run(new StudyPipeline(TimeProvider.System), arguments);
+        }
+        finally
+        {
+            Figure.LeavesPngEmpty.Value = false;
+        }
+    }
+
+    /// <summary>Calls it like <see cref="RunReal"/>, but also draws the PNG files.</summary>
+    public static CliResult RunFull(params string[] arguments) =>
+        Run(new StudyPipeline(TimeProvider.System), CliRunner.AddVerbose(arguments));
 
     /// <summary>Calls it with the given runner of experiments.</summary>
     public static CliResult Run(IExperimentRunner runner, string[] arguments)

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Tests.Conformance;
 /// <summary>
 /// The properties that every protocol of the catalogue must have, checked by an observer on many random runs.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ConsensusConformanceTests
 {
     public static TheoryData<string> Protocols() =>
@@ -49,7 +49,7 @@ public class ConsensusConformanceTests
     {
         var protocol = ConsensusCatalog.FindCommittee(name);
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(Soak.Scale(600)).WithReplay(new Replay(new Rnd(2022, 11), null)),
+            Config.QuickThrowOnFailure.WithMaxTest(600).WithReplay(new Replay(new Rnd(2022, 11), null)),
             Prop.ForAll(Scenarios(ConsensusCatalog.Find(name)).ToArbitrary(), scenario =>
             {
                 var (outcome, checkers) = scenario.Judge(protocol);

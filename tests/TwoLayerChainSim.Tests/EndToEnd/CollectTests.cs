@@ -51,7 +51,7 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
         Succeed("run", file, "--output", PathOf("parts"), "--part", "1/1");
         Directory.Delete(PathOf("study"), recursive: true);
 
-        var rejected = InProcessCli.RunReal("collect", PathOf("parts"), "--output", PathOf("all"));
+        var rejected = InProcessCli.RunFull("collect", PathOf("parts"), "--output", PathOf("all"));
         Write("parts/r.csv", Table);
         Succeed("collect", PathOf("parts"), "--output", PathOf("all"));
 
@@ -71,7 +71,7 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private static string Succeed(params string[] arguments)
     {
-        var result = InProcessCli.RunReal([.. arguments, "--progress", "off"]);
+        var result = InProcessCli.RunFull([.. arguments, "--progress", "off"]);
         Assert.True(result.ExitCode == 0, result.Out + result.Error);
         return result.Out + result.Error;
     }

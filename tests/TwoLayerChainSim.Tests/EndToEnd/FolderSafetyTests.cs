@@ -175,7 +175,7 @@ public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(@"\Aerror: cannot use the output folder \S+: Read-only file system[^\n]*\n\z", result.Error);
     }
 
-    private CliResult Run(string output, params string[] more) => InProcessCli.RunReal(
+    private CliResult Run(string output, params string[] more) => InProcessCli.RunFull(
         ["run", study.Scenario, "--set", "episodes=1", "--progress", "off", "--output", output, .. more]);
 
     /// <summary>A shell with mounts of its own, which go when it ends.</summary>

@@ -17,7 +17,7 @@ public class PartTests(TinyStudy study) : IClassFixture<TinyStudy>
         string[] shares = ["1/3", "2/3", "3/3"];
         Assert.All(shares, share => Works(Sweep("--output", parts, "--part", share, "--threads", "2")));
 
-        var result = InProcessCli.RunReal("collect", parts, "--output", all, "--progress", "off");
+        var result = InProcessCli.RunFull("collect", parts, "--output", all, "--progress", "off");
 
         Works(result);
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(all));
@@ -84,11 +84,11 @@ public class PartTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     private CliResult Sweep(params string[] more) =>
-        InProcessCli.RunReal(["sweep", study.Scenario, "--axis", "network.devices-per-mec=2,3", .. Small, .. more]);
+        InProcessCli.RunFull(["sweep", study.Scenario, "--axis", "network.devices-per-mec=2,3", .. Small, .. more]);
 
     private string Refused(string parts)
     {
-        var result = InProcessCli.RunReal("collect", parts, "--output", study.PathOf("never"));
+        var result = InProcessCli.RunFull("collect", parts, "--output", study.PathOf("never"));
         Assert.Equal(2, result.ExitCode);
         return result.Error;
     }

@@ -30,14 +30,14 @@ public class ReplayTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_doctor_command_detects_changed_files()
     {
         var folder = study.Compare("doctor");
-        Assert.Equal(0, InProcessCli.RunReal("doctor", folder).ExitCode);
+        Assert.Equal(0, InProcessCli.RunFull("doctor", folder).ExitCode);
 
         File.AppendAllText(Path.Combine(folder, "metrics.csv"), "\n");
         File.Delete(Path.Combine(folder, "summary.csv"));
-        var ill = InProcessCli.RunReal("doctor", folder);
+        var ill = InProcessCli.RunFull("doctor", folder);
 
         Assert.Equal((1, "error: metrics.csv was changed\nerror: summary.csv is missing\n"), (ill.ExitCode, ill.Error));
-        Assert.Equal(2, InProcessCli.RunReal("doctor", Path.Combine(folder, "figures")).ExitCode);
+        Assert.Equal(2, InProcessCli.RunFull("doctor", Path.Combine(folder, "figures")).ExitCode);
     }
 
     [Theory]

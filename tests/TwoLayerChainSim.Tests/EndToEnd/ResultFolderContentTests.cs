@@ -90,8 +90,8 @@ public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy
             ["compare", study.Scenario, "--set", "attacks.malicious-fraction=0.5", "--progress", "off", "--force"];
         var output = study.PathOf("printed");
 
-        var csv = InProcessCli.RunReal([.. compare, "--output", output, "--format", "csv"]).Out;
-        var json = InProcessCli.RunReal([.. compare, "--output", output, "--format", "json"]).Out;
+        var csv = InProcessCli.RunFull([.. compare, "--output", output, "--format", "csv"]).Out;
+        var json = InProcessCli.RunFull([.. compare, "--output", output, "--format", "json"]).Out;
 
         var means = ResultFolderCheck.Rows(Path.Combine(output, "summary.csv"))
             .Where(row => row["metric"] is "accuracy" or "delay")

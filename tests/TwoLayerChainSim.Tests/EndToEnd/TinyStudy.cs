@@ -67,7 +67,7 @@ public sealed class TinyStudy : IDisposable
     public string Done(string verb, string scenario, string output, params string[] more)
     {
         var folder = PathOf(output);
-        var result = InProcessCli.RunReal(
+        var result = InProcessCli.RunFull(
             [
                 verb, scenario, "--output", folder, "--set", "attacks.malicious-fraction=0.5", "--progress", "off",
                 .. more,

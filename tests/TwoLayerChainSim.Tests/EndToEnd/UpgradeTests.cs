@@ -179,7 +179,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Enumerable.Range(0, ModelRevision.Current),
         revision => Assert.True(File.Exists(Path.Combine(Released, $"revision-{revision}", "journal.ndjson"))));
 
-    private static CliResult Run(params string[] arguments) => InProcessCli.RunReal(arguments);
+    private static CliResult Run(params string[] arguments) => InProcessCli.RunFull(arguments);
 
     /// <summary>Copies a part, whose command then names s.yaml in this test's folder.</summary>
     private void CopyPart(string release, bool hasScenario)

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Engine;
 /// Goal: the engine's queues agree with queueing theory. Method: independent replications, mean time in the system
 /// against the Erlang C closed form, tolerance from the confidence interval of the replications.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class QueueTests
 {
     [Theory]
@@ -18,13 +18,12 @@ public class QueueTests
     public void Mean_time_in_an_M_M_c_queue_agrees_with_Erlang_C(double lambda, double mu, int servers, double expected)
     {
         Assert.True(
-            Agrees(lambda, mu, servers, expected, replications: Soak.Scale(60), from: 0, sigmas: 3.5)
+            Agrees(lambda, mu, servers, expected, replications: 60, from: 0, sigmas: 3.5)
             || Agrees(lambda, mu, servers, expected, replications: 240, from: 1000, sigmas: 3.9),
             $"M/M/{servers} with {lambda}/{mu} does not give {expected}");
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
     public void A_wrong_closed_form_is_noticed()
     {
         Assert.False(Agrees(4, 5, 1, 1.1, replications: 240, from: 1000, sigmas: 3.9));

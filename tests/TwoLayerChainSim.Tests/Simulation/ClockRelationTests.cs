@@ -6,7 +6,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Tests that unrelated events and the start time never change a run.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ClockRelationTests
 {
     private static readonly SimTime Late = SimTime.Zero + SimDuration.FromSeconds(1e6);

@@ -8,7 +8,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Tests that the way a run is executed and observed never changes it.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ExecutionRelationTests
 {
     private static readonly string[] Learning =

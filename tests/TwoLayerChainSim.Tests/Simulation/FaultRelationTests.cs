@@ -9,7 +9,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Faults of whole runs: nothing of strength 0 does anything, and only those chosen change.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class FaultRelationTests
 {
     private static readonly FaultWindow AfterTheEnd = FaultWindow.From(SimTime.Zero + SimDuration.FromSeconds(1e8));

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Learning and attacks against a reference without them.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class LearningRelationTests
 {
     private static readonly string[] Small = [SchemeRuns.Training, "learning.samples-per-device=20"];

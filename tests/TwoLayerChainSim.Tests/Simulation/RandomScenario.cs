@@ -13,8 +13,8 @@ internal static class RandomScenario
     /// <summary>Settings after which no MEC node malfunctions.</summary>
     public const string WorkingNodes = "attacks.malfunctioning-mec-nodes=0";
 
-    /// <summary>The first <paramref name="count"/> scenarios, scaled by <see cref="Soak"/>.</summary>
-    public static IEnumerable<string[]> Some(int count) => Enumerable.Range(0, Soak.Scale(count)).Select(Draw);
+    /// <summary>The first <paramref name="count"/> scenarios.</summary>
+    public static IEnumerable<string[]> Some(int count) => Enumerable.Range(0, count).Select(Draw);
 
     /// <summary>Both give the same reports, bit by bit.</summary>
     public static void AssertSame(string scheme, IEnumerable<string> one, IEnumerable<string> other) =>

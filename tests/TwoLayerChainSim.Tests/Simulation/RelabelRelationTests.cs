@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Tasks, shards and local chains under other numbers.</summary>
 /// <remarks>MEC nodes and devices keep their names, which name their streams.</remarks>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class RelabelRelationTests
 {
     /// <summary>

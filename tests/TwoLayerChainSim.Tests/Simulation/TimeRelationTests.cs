@@ -8,7 +8,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Units of time, and what scaling them must do.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class TimeRelationTests
 {
     /// <summary>

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Tests.Simulation;
 /// Malfunctioning nodes are off where the world changes: which node malfunctions is drawn among all of them, and a
 /// block that does not verify is fetched through any neighbouring base station.
 /// </remarks>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class WorldRelationTests
 {
     public static TheoryData<string> Schemes => SchemeRuns.Schemes;

@@ -9,7 +9,7 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The promises that all commands share, tested on one small study of each kind.</summary>
-[Trait("Category", "EndToEnd")]
+/// <remarks>The snapshots are the end-to-end tests of the README's command.</remarks>
 public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private static readonly ConcurrentDictionary<string, (CliResult Result, string? Folder)> Finished = new();
@@ -33,6 +33,7 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [Trait("Category", "EndToEnd")]
     [MemberData(nameof(StudiesWithConfig))]
     public void The_config_of_a_result_gives_the_same_files_again(string name)
     {

@@ -8,7 +8,7 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
 /// <summary>Damaged scenario files end in a list of errors, never in an exception.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ScenarioFuzzTests
 {
     private static readonly string[] Tokens =
@@ -28,7 +28,7 @@ public class ScenarioFuzzTests
             var bytes = Damaged(new System.Random(seed));
             var result = ScenarioBytes.Read(bytes, "fuzz.yaml");
             return result.Scenario is not null ^ result.Diagnostics.Any(item => item.Severity == Severity.Error);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Soak.Scale(3_000)));
+        }).Check(Config.QuickThrowOnFailure.WithMaxTest(3_000));
 
     [Fact]
     public void A_damaged_override_is_a_scenario_or_a_list_of_errors() =>
@@ -40,7 +40,7 @@ public class ScenarioFuzzTests
                 .Insert(random.Next(key.Default.Length + 1), Tokens[random.Next(Tokens.Length)]);
             var result = ScenarioReader.ReadText("{}", "fuzz.yaml", new ScenarioOverride(key.Path, value.ToString()));
             return result.Scenario is not null ^ result.Diagnostics.Any(item => item.Severity == Severity.Error);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Soak.Scale(3_000)));
+        }).Check(Config.QuickThrowOnFailure.WithMaxTest(3_000));
 
     /// <summary>Guards the properties above: the damage must neither always nor never matter.</summary>
     [Fact]

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// Scaling hash rate and difficulty together cannot be tested, because the model has only their quotient: a miner's
 /// blocks per second.
 /// </remarks>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class LongestChainTests
 {
     public static TheoryData<int> StaleRows()
@@ -34,7 +34,7 @@ public class LongestChainTests
         var blocks = miners > 100 ? 150 : 1_000;
         TwoStage.Means(
             [new("stale", reference.Number("stale_mc"), reference.Number("ci"))],
-            miners > 100 ? 6 : Soak.Scale(40),
+            miners > 100 ? 6 : 40,
             replication =>
             {
                 var chain = Mine(replication, miners, 1.0 / miners, delay, blocks);

@@ -10,7 +10,7 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
 /// <summary>Consensus over a backbone in which two nodes have the same location.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class OnePlaceTests
 {
     private static readonly int[] Sizes = [4, 5, 7, 10];
@@ -21,7 +21,7 @@ public class OnePlaceTests
     [MemberData(nameof(Protocols))]
     public void M23_colocated_nodes_are_interchangeable(string protocol)
     {
-        for (var replication = 0; replication < Soak.Scale(50); replication++)
+        for (var replication = 0; replication < 50; replication++)
         {
             var (graph, a, b) = Graph(replication);
             ImmutableArray<int> nodes = [.. Enumerable.Range(0, graph.Nodes.Length)];

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// <summary>
 /// Latencies of PBFT against independently computed tables, with the statistical test <see cref="TwoStage"/>.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class PbftReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_bft.json");
@@ -128,7 +128,7 @@ public class PbftReferenceTests
             [row.Mean("first")], 200, replication => [TestCommittee.Times(committee.Decide(replication), 4)[0]]));
     }
 
-    private static int Replications(int replicas) => Soak.Scale(replicas > 16 ? 100 : 1000);
+    private static int Replications(int replicas) => replicas > 16 ? 100 : 1000;
 
     private static double[] FourTimes(ConsensusOutcome outcome, int replicas) =>
     [

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Model.Consensus;
 /// <summary>
 /// Latencies and message counts of the protocols other than PBFT against independently computed tables.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ProtocolReferenceTests
 {
     private static readonly System.Text.Json.JsonElement Reference = ReferenceData.Load("s5_protocols.json");
@@ -52,7 +52,7 @@ public class ProtocolReferenceTests
         var committee = (new TestCommittee(replicas) { Law = new NormalDistribution(mu, sigma) }).Of(protocol);
         TwoStage.Means(
             [row.Mean("first"), row.Mean("q"), row.Mean("all"), row.Mean("leader")],
-            Soak.Scale(replicas > 16 ? 100 : 1000),
+            replicas > 16 ? 100 : 1000,
             replication =>
             {
                 var outcome = committee.Decide(replication);
@@ -62,7 +62,6 @@ public class ProtocolReferenceTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
     public void The_latency_test_detects_the_table_row_of_a_similar_protocol()
     {
         // Canary: a leader that does not prepare is 1.5 % faster to the first decision.

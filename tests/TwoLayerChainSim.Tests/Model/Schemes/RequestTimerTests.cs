@@ -10,11 +10,11 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// <summary>
 /// A committee without a fault never changes its view, however much work its size, blocks and links make.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class RequestTimerTests
 {
     /// <summary>More messages than this take too long for a test.</summary>
-    private static readonly int MessagesMax = Soak.IsOn ? 200_000 : 10_000;
+    private const int MessagesMax = 200_000;
 
     public static TheoryData<string> Committees => ConsensusSelectionTests.Committees;
 
@@ -50,7 +50,6 @@ public class RequestTimerTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
     public void A_thousand_replicas_that_all_talk_to_all_decide_in_the_first_view() => Decides("pbft", 1_000);
 
     [Fact]

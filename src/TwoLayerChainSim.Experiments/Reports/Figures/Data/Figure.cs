@@ -50,6 +50,9 @@ public sealed record Figure
     /// <summary>Width of two columns of a printed paper, in millimetres.</summary>
     public const int TwoColumns = 180;
 
+    /// <summary>Set by tests that read no PNG file.</summary>
+    internal static AsyncLocal<bool> LeavesPngEmpty { get; } = new();
+
     /// <summary>The file name without extension, e.g. <c>fig5a</c>.</summary>
     public required string Id { get; init; }
 
@@ -222,7 +225,7 @@ public sealed record Figure
         var path = $"figures/{Id}";
         folder.Write($"{path}.svg", ToSvg());
         folder.Write($"{path}.tex", ToTex());
-        if (ToPng() is { } png)
+        if ((LeavesPngEmpty.Value ? [] : ToPng()) is { } png)
         {
             folder.WritePicture($"{path}.png", png);
         }

@@ -6,12 +6,12 @@ using TwoLayerChainSim.Tests.Support;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 
 /// <summary>The suite's runs without training against the hypergeometric distribution of the attackers.</summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class ChainClosedFormTests
 {
     private const double Level = 0.999;
 
-    private static readonly int Runs = Soak.Scale(400);
+    private const int Runs = 400;
 
     /// <summary>A local chain of 6 devices and a MEC node has a quorum of 5.</summary>
     [Theory]

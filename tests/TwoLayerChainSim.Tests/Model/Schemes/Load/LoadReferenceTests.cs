@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 /// The schemes on shared MEC nodes against an independent simulation of the load model (load.json): the same stations,
 /// and a stand-in for what happens in the cells.
 /// </summary>
-[Trait("Category", "Scaled")]
+[Trait("Category", "Soak")]
 public class LoadReferenceTests
 {
     /// <summary>The reference has five replications; that is the t quantile of their interval.</summary>
@@ -36,12 +36,10 @@ public class LoadReferenceTests
         "everywhere, T=4, S=6", "digests, near, T=12, S=6", "chain a task, T=48, m=10", "30 devices, T=12, S=6",
     ];
 
-    private static readonly string[] Cheapest = ["near, T=12, S=1", "T=1, E=24, S=1"];
-
     public static TheoryData<string> Systems =>
         [
             .. Reference.At("configurations").EnumerateArray().Select(system => system.At("name").GetString()!)
-                .Except(LeftOut).Where(name => Soak.IsOn || Cheapest.Contains(name)),
+                .Except(LeftOut),
         ];
 
     [Theory]
