@@ -32,7 +32,7 @@ internal static class ScenarioSource
     /// <summary>
     /// Reads the scenario and applies the options. Returns the diagnostics and, if valid, the scenario.
     /// </summary>
-    /// <param name="file">The scenario file, or null for <see cref="BuiltInScenario"/>.</param>
+    /// <param name="file">The scenario file, or null for a question without one.</param>
     /// <param name="forced">The overrides that the command itself sets; they take precedence over the options.</param>
     public static ScenarioReadResult Read(string? file, ParseResult parsed, params IEnumerable<ScenarioOverride> forced)
     {
@@ -47,9 +47,13 @@ internal static class ScenarioSource
             .Where(fromOption => !IsForced(fromOption.Key))
             .Concat(forced)
             .ToList();
-        var result = file is null
-            ? ScenarioReader.ReadText(BuiltInScenario.Text, BuiltInScenario.Name, overrides)
-            : ScenarioReader.ReadFile(file, overrides);
+        var isQuestion = QuestionOptions.AreGiven(parsed)
+            || parsed.CommandResult.Command.Name is "compare" or "sweep" or "stress" or "why";
+        ScenarioReadResult ReadWith(IEnumerable<ScenarioOverride> changes) => file is null
+            ? ScenarioReader.ReadText(
+                isQuestion ? ScenarioTemplate.Write("question") : BuiltInScenario.Text, BuiltInScenario.Name, changes)
+            : ScenarioReader.ReadFile(file, changes);
+        var result = ReadWith([.. overrides, .. QuestionOptions.Translate(parsed, overrides, ReadWith)]);
         if (parsed.GetValue(SharedOptions.Variant) is { Length: > 0 } variants && result.Scenario is not null)
         {
             result = VariantReader.Replace(result.Scenario, variants);
@@ -122,7 +126,7 @@ internal static class ScenarioSource
     }
 }
 
-/// <summary>The small scenario that <c>run</c> uses when no file is given; it takes a few seconds.</summary>
+/// <summary>The small scenario that <c>run</c> uses without a file or a question; it takes a few seconds.</summary>
 internal static class BuiltInScenario
 {
     public const string Name = "built-in";

@@ -244,6 +244,10 @@ internal static class SharedOptions
         return words.ToImmutable();
     }
 
+    /// <summary>Creates the file argument of a command that has the <see cref="QuestionOptions"/>.</summary>
+    public static Argument<string?> CreateScenarioArgument() => CreateFileArgument(
+        "Scenario file or built-in name; without it, 4 sites with 10 devices each in metro-5g", isRequired: false);
+
     /// <summary>Creates a file argument. It rejects a value that starts with <c>-</c> as a misspelt option.</summary>
     public static Argument<string?> CreateFileArgument(string description, bool isRequired) => new("file")
     {

@@ -6,32 +6,34 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The command <c>compare</c>: accuracy and delay of several designs or incentives.</summary>
-internal sealed class CompareExperiment(ResolvedScenario scenario) : Experiment(Comparison.AddOwnSize(scenario))
+internal sealed class CompareExperiment(Comparison comparison) : Experiment(comparison.Scenario)
 {
-    public override IReadOnlyList<PlannedRun> Runs => field ??= Comparison.PlanRuns(Scenario);
+    public override IReadOnlyList<PlannedRun> Runs => comparison.Runs;
 
     public override bool ExpectsVerdicts => true;
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
-        var compare = Scenario.Settings.Compare;
-        var secondEnvironment = compare.HasEdge ? Comparison.MoveToEdge(Scenario).Settings.Environment : null;
-        var report = new ComparisonReport(compare, secondEnvironment, Runs, Comparison.GetVerdictDevices(Scenario));
-        var blockchains = results.Ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
-        var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
-        return new StudyAnalysis(BuildContent)
+        var timed = comparison.Studies.Where(study => study.Kind == comparison.VerdictKind && !Scenario.Trains)
+            .SelectMany(study => study.Runs, (_, run) => run.Key)
+            .ToHashSet();
+        return new StudyAnalysis((table, summary) => BuildContent(results, table, summary))
         {
             HasPlayer = true,
-            FindReasons = results.CanReplay
-                ? (table, summary) => delays.Explain(table, report.DrawDelays(summary))
-                : null,
+            IsDescribed = run => timed.Count == 0 || timed.Contains(run.Key),
         };
+    }
 
-        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary)
-        {
-            var content = report.Build(table, summary);
-            return content.Conclude(
-                () => new ComparisonAnswer(table, Scenario, Runs, blockchains, Legend).Build(content.Figures));
-        }
+    private ReportContent BuildContent(StudyResults results, MetricTable table, IReadOnlyList<SummaryRow> summary)
+    {
+        var studies = comparison.Studies.Select(study => new StudyResult(study, results.Runs, table, summary, Legend));
+        var blockchains = results.Ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
+        var result = new ComparisonResult(comparison, [.. studies], blockchains, Legend);
+        var tolerance = new ToleranceAnswer(table, Runs, result.Settings.MaliciousValidators).Describe();
+        var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
+        var reason = ReportContent.TryBuild("why the slowest scheme is slow", () => ReportContent.FromDetails(
+            "delay-reason",
+            results.CanReplay ? delays.Explain(result.RankTasks(StudyKind.StatedDelay, StudyKind.Delay)) : []));
+        return ReportContent.Join(ComparisonReport.Build(result, tolerance), reason);
     }
 }

@@ -16,17 +16,16 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="threads">The maximum number of simulations at a time.</param>
 internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder folder, Legend legend, int threads)
 {
-    /// <summary>Explains the largest clear gap between the first design of a delay figure and another one.</summary>
-    /// <returns>One finding; none if there is no such gap, or if repeating the episode would need training.</returns>
-    public IEnumerable<StudyFinding> Explain(MetricTable table, IReadOnlyList<Figure> figures)
+    /// <summary>Explains the largest clear gap between the first design of a delay study and another one.</summary>
+    /// <returns>One sentence; none if there is no such gap, or if repeating the episode would need training.</returns>
+    public string[] Explain(IEnumerable<CurveRanking> rankings)
     {
-        if (figures.SelectMany(figure => ListGaps(table, figure, figures)).MaxBy(gap => gap.Seconds) is not { } gap)
+        if (rankings.SelectMany(ListGaps).MaxBy(gap => gap.Seconds) is not { } gap)
         {
             return [];
         }
 
-        var slowRows = table.GetRows(Metrics.Delay)
-            .Where(row => row.Run.Scheme == gap.SlowScheme && gap.Figure.Rows!.IsAt(gap.Figure.RankedX, row));
+        var slowRows = gap.Ranked.Rows.Where(row => row.Run.Scheme == gap.SlowScheme);
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
         var slowRun = runs.First(run => run.Key == medianRow.Run);
         if (slowRun.Trains)
@@ -55,19 +54,18 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
 
         var text = $"{gap.Ranked.Prefix}{legend.Label(gap.SlowScheme)} is slower than {legend.Label(gap.FastScheme)} "
             + $"{gap.Ranked.Place}, mainly because of {DelayReason.Describe(slow, slowPath, fastPath)}.";
-        return [new StudyFinding("delay-reason", Importance.Detail, text)];
+        return [text];
     }
 
-    private IEnumerable<Gap> ListGaps(MetricTable table, Figure figure, IReadOnlyList<Figure> figures)
+    private IEnumerable<Gap> ListGaps(CurveRanking ranked)
     {
-        var ranked = new FigureRanking(table, figure, figures);
         var designs = ranked.Ranking.Designs;
         var first = designs.MinBy(design => legend.Rank(design.Id));
         return
             from fast in designs
             from slow in designs
             where (fast == first || slow == first) && fast != slow && ranked.Ranking.IsBetter(fast.Id, slow.Id)
-            select new Gap(figure, ranked, slow.Id, fast.Id, slow.Mean - fast.Mean);
+            select new Gap(ranked, slow.Id, fast.Id, slow.Mean - fast.Mean);
     }
 
     /// <summary>Returns the number of the episode with the median delay in a row's run and task.</summary>
@@ -87,6 +85,5 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         return ordered[ordered.Length / 2];
     }
 
-    private sealed record Gap(
-        Figure Figure, FigureRanking Ranked, string SlowScheme, string FastScheme, double Seconds);
+    private sealed record Gap(CurveRanking Ranked, string SlowScheme, string FastScheme, double Seconds);
 }

@@ -82,12 +82,15 @@ internal abstract class Experiment(ResolvedScenario scenario)
 internal sealed record StudyResults(
     ResultFolder Folder, IReadOnlyList<PlannedRun> Runs, LedgerVerdicts Ledgers, bool CanReplay, int Threads);
 
+/// <summary>Builds the content of a report from the rows of metrics.csv and summary.csv.</summary>
+internal delegate ReportContent ContentBuilder(MetricTable table, IReadOnlyList<SummaryRow> summary);
+
 /// <summary>A command's instructions for its report.</summary>
 /// <param name="BuildContent">Builds the figures and the answer from metrics.csv and summary.csv.</param>
 internal sealed record StudyAnalysis(ContentBuilder BuildContent)
 {
-    /// <summary>An optional search for the causes of the results. It runs while the files are written.</summary>
-    public ReasonFinder? FindReasons { get; init; }
+    /// <summary>Tells the runs that the answer's setup describes. Default: all.</summary>
+    public Func<PlannedRun, bool> IsDescribed { get; init; } = _ => true;
 
     /// <summary>A collector of means over the runs, filled before <see cref="BuildContent"/> is called.</summary>
     public RunMeans? Means { get; init; }

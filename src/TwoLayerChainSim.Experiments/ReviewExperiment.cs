@@ -12,9 +12,12 @@ namespace TwoLayerChainSim.Experiments;
 /// The command <c>collect</c> repeats the whole search, and finds every run in the merged journals.
 /// </remarks>
 /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
-internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(Comparison.AddOwnSize(scenario))
+internal sealed class ReviewExperiment(ResolvedScenario scenario, bool mayAddRuns = true)
+    : Experiment(ComparisonTerms.DeriveKeys(scenario))
 {
-    private ImmutableArray<RankingQuestion> _questions = RankingQuestion.Create(Comparison.AddOwnSize(scenario));
+    private ImmutableArray<RankingQuestion> _questions =
+        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario), mayAddRuns);
+
     private ImmutableArray<AssumptionReview> _reviews = [];
 
     /// <summary>The search among worlds; null if the scenario has no question on delay.</summary>
@@ -30,7 +33,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(C
     public override Preparation Prepare(StudyRunner runner)
     {
         // The alternatives to the size of the model depend on what a training program reports.
-        _questions = RankingQuestion.Create(runner.Introduce(Scenario));
+        _questions = RankingQuestion.Create(runner.Introduce(Scenario), mayAddRuns);
         return base.Prepare(runner);
     }
 
@@ -60,7 +63,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(C
 
     private ReportContent BuildContent()
     {
-        var content = new AssumptionAnswer(_reviews, Legend).Build(Scenario);
+        var content = new AssumptionAnswer(_reviews, Legend).Build();
         return _worlds is null ? content : new WorldAnswer(_worlds, Legend).AddTo(content);
     }
 

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
@@ -20,7 +21,8 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             .. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All,
             FaultTimeline.Lost,
         ]);
-        return new StudyAnalysis((table, summary) => ComparisonReport.BuildPlain(table, summary)
+        return new StudyAnalysis((table, summary) => ComparisonReport
+            .BuildCurves(table, summary, ComparisonFigures.Accuracy)
             .Conclude(() => RunAnswer.Build(table, Scenario.Settings, means)))
         {
             Means = means,

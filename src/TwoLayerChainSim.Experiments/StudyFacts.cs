@@ -60,7 +60,7 @@ internal static class StudyFacts
             Notes =
                 [
                     .. LearningPrograms.ListNotes(runs), .. ListNotes(scenario.Settings),
-                    .. ReportLimitations.DescribeUnequalChecks(runs),
+                    .. ReportLimitations.DescribeUnequalChecks(runs, new(scenario.Settings.Compare.Variants)),
                 ],
             Limitations = [scenario.Settings.World.IsWired ? WiredLimitation : RadioLimitation, .. Limitations],
         };

@@ -29,10 +29,13 @@ internal sealed class StudyReport(
     /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
     public ExperimentOutcome Publish(int threads)
     {
-        var ledgers = new LedgerVerdicts(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null);
+        var ledgers = new LedgerVerdicts(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null)
+        {
+            NameDesign = experiment.Legend.Name,
+        };
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
         var analysis = experiment.Analyse(new StudyResults(folder, _runs, ledgers, canReplay, threads));
-        var points = ObservedPoint.Collect(_runs, _ended, experiment.Legend);
+        var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
         StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
         var facts = analysis.AdjustFacts(_facts with
         {
@@ -50,11 +53,30 @@ internal sealed class StudyReport(
         var player = analysis.HasPlayer && canReplay
             ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
             : null;
-        var tables = OutcomeTables.None;
         var vocabulary = Vocabulary.Choose(
-            [.. _runs.DistinctBy(run => run.Scenario).Select(run => run.Scenario.Settings)]);
-        var published =
-            Publication.Write(folder, facts, BuildContent, analysis.FindReasons, analysis.Means, Complete, vocabulary);
+            [.. _runs.DistinctBy(run => run.Scenario).Select(run => run.Scenario.Settings)],
+            quotations: FailedRuns.ListErrors(_ended));
+        var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = vocabulary };
+        var content = ReportContent.TryBuild("the figures and the answer", () => BuildContent(analysis, publication));
+        content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
+        var tables =
+            optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
+        string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
+        var hasCounts = points.All(point => !point.Counts.IsEmpty);
+        var unequalChecks = ReportLimitations.DescribeUnequalChecks(
+            _runs.Where(run => !analysis.Controls.Contains(run.Key.Scheme)), experiment.Legend);
+        var answer = content.Answer.With(
+        [
+            .. DescribeProgress(),
+            .. FailedRuns.ListWarnings(_ended, experiment.Legend),
+            .. aboutRuns,
+            .. StudyFinding.From("left-out", Importance.Caveat, leftOut),
+            .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
+            .. ledgers.Verdicts.Select(DescribeLedgers),
+            .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
+        ]);
+        var published = publication.Finish(
+            content with { Answer = answer.Complete(points, tables.Rounded).Reword(vocabulary), LeftOut = leftOut });
         return new ExperimentOutcome
         {
             Folder = folder.Path,
@@ -66,33 +88,13 @@ internal sealed class StudyReport(
                 : FailedRuns.Summarise(_ended.Select(result => result.Outcome), folder.Results().Count),
             IsAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false),
         };
+    }
 
-        ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary)
-        {
-            var content = analysis.BuildContent(table, summary).WithLegend(experiment.Legend);
-            content = content with { Map = content.Map ?? map, Player = player };
-            return analysis.CoversBackdoors ? content : new BackdoorReport(summary, experiment.Legend).AddTo(content);
-        }
-
-        ReportContent Complete(ReportContent content)
-        {
-            tables = optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), tables);
-            content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
-            var hasCounts = points.All(point => !point.Counts.IsEmpty);
-            var unequalChecks = ReportLimitations.DescribeUnequalChecks(
-                _runs.Where(run => !analysis.Controls.Contains(run.Key.Scheme)));
-            var answer = content.Answer.With(
-            [
-                .. DescribeProgress(),
-                .. FailedRuns.ListWarnings(_ended, experiment.Legend),
-                .. aboutRuns,
-                .. StudyFinding.From("left-out", Importance.Caveat, content.LeftOut),
-                .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
-                .. ledgers.Verdicts.Select(DescribeLedgers),
-                .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
-            ]);
-            return content with { Answer = answer.Complete(points, tables.Rounded).Reword(vocabulary) };
-        }
+    private ReportContent BuildContent(StudyAnalysis analysis, Publication publication)
+    {
+        var summary = publication.SummaryRows;
+        var content = analysis.BuildContent(publication.Table, summary).WithLegend(experiment.Legend);
+        return analysis.CoversBackdoors ? content : new BackdoorReport(summary, experiment.Legend).AddTo(content);
     }
 
     private static StudyFinding DescribeLedgers(Verdict verdict) => verdict.IsAsExpected == false
@@ -102,6 +104,8 @@ internal sealed class StudyReport(
     /// <summary>Lists the ways in which the runs differ from what the scenario asks for.</summary>
     private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)
     {
+        var legend = experiment.Legend;
+
         // The other runs of a search are trials, which may be invalid on purpose.
         var planned = _runs.Select(run => run.Key.Point).ToHashSet();
         ReplicationResult[] atPoints = [.. _ended.Where(result => planned.Contains(result.Run.Point))];
@@ -111,8 +115,8 @@ internal sealed class StudyReport(
             .. StudyFinding.From("program", Importance.Caveat, LearningPrograms.ListWarnings(_runs)),
             .. StudyFinding.From("leaked-state", Importance.Warning, FailedRuns.DescribeLeakedState(_ended)),
             .. StudyFinding.From("other-build", Importance.Caveat, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
-            .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints)),
-            .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints)),
+            .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints, legend)),
+            .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
             .. StudyFinding.From("data", Importance.Setup, _dataNotes),
         ];

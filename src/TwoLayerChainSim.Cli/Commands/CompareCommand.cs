@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>compare FILE</c>, which compares schemes, variants or incentives by accuracy and by delay.
+/// The command <c>compare [FILE]</c>, which compares schemes, variants or incentives by accuracy and by delay.
 /// </summary>
 internal sealed class CompareCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
@@ -13,9 +13,16 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 
     public override Command Create() => Create(
         name: "compare",
-        description: "Compares the schemes: accuracy against episode, and delay against devices per MEC node",
-        example: "compare topologies/feng2022.yaml --quick",
-        extraOptions: [SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
-        (scenario, parsed) =>
-            parsed.GetValue(Assumptions) ? new ReviewExperiment(scenario) : new CompareExperiment(scenario));
+        description: "Compares the schemes: accuracy against episode, and delay against devices",
+        example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
+        extraOptions: [.. QuestionOptions.All, SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
+        (scenario, parsed) => parsed.GetValue(Assumptions)
+            ? new ReviewExperiment(scenario, MayAddRuns(parsed))
+            : new CompareExperiment(Comparison.Create(scenario, MayAddRuns(parsed))));
+
+    /// <summary>Returns false if the command finishes the runs of a release that did not time the deployment.</summary>
+    private static bool MayAddRuns(ParseResult parsed) =>
+        !parsed.GetValue(SharedOptions.Resume)
+        || EarlierStudy.Read(SharedOptions.GetSettings(parsed).Location.Output!, new DiskStore()) is not { } earlier
+        || StoredConfig.Find(earlier.Basis) is not { PredatesOwnDeployment: true };
 }

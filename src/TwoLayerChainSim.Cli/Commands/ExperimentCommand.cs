@@ -7,7 +7,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
     public abstract Command Create();
 
     /// <summary>Creates a command with the options that all experiment commands share.</summary>
-    /// <param name="file">The argument for the scenario file, or null for the usual, required argument.</param>
+    /// <param name="file">The argument for the scenario file, or null for an optional one.</param>
     protected Command Create(
         string name,
         string description,
@@ -16,7 +16,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         Func<ResolvedScenario, ParseResult, Experiment> createExperiment,
         Argument<string?>? file = null)
     {
-        file ??= SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        file ??= SharedOptions.CreateScenarioArgument();
         var command = new CommandWithExample(
             name, description, example, file,
             [

@@ -13,5 +13,6 @@ internal sealed class MapCommand(Terminal terminal, Interruption interruption, I
         example: "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 "
             + "--replications 3",
         extraOptions: [.. SharedOptions.MapOptions.Select(entry => entry.Option), SharedOptions.Variant],
-        createExperiment: (scenario, _) => new MapExperiment(scenario));
+        createExperiment: (scenario, _) => new MapExperiment(scenario),
+        file: SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true));
 }

@@ -28,7 +28,8 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new CommandWithExample(
-            "new", "Writes a commented scenario to start from", example: "new my-study", name, [From, Python, CSharp]);
+            "new", "Writes a commented scenario to start from", example: "new my-study", name,
+            [.. QuestionOptions.All, From, Python, CSharp]);
         command.SetAction(parsed => Run(parsed.GetValue(name), parsed));
         return command;
     }
@@ -39,14 +40,15 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         var csharp = parsed.GetValue(CSharp);
         if (parsed.GetValue(From) is { } from)
         {
-            return python || csharp
-                ? throw new InputException("--python and --csharp write a scenario of their own; leave out --from")
+            return python || csharp || QuestionOptions.AreGiven(parsed)
+                ? throw new InputException(
+                    "--python, --csharp and options such as --sites write a scenario of their own; leave out --from")
                 : CopyBuiltInScenario(from, name);
         }
 
         return name is null
             ? throw new InputException("new needs a name: new my-study, or new --from feng2022")
-            : WriteTemplate(name, python, csharp);
+            : WriteTemplate(name, python, csharp, parsed);
     }
 
     private int CopyBuiltInScenario(string from, string? name)
@@ -76,7 +78,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         return read.Scenario is not null;
     }
 
-    private int WriteTemplate(string name, bool python, bool csharp)
+    private int WriteTemplate(string name, bool python, bool csharp, ParseResult parsed)
     {
         var scenarioFile = $"{name}.yaml";
         if (!ValidateName(name))
@@ -87,21 +89,26 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         // The C# example is a program of its own that includes the simulator, so it replaces "twolayerchain".
         var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
 
-        var learningProgram = python ? $"[python, {name}.py]" : null;
-        var extraScheme = csharp ? ExampleScheme : null;
-        List<(string File, string Text)> files =
-            [(scenarioFile, ScenarioTemplate.Write(name, command, learningProgram, extraScheme))];
+        ScenarioReadResult Read(IEnumerable<ScenarioOverride> overrides) =>
+            ScenarioReader.ReadText(ScenarioTemplate.Write(name), scenarioFile, overrides);
+        var changes = QuestionOptions.Translate(parsed, others: [], Read);
+        var read = Read(changes);
+        var designs = read.Scenario?.Settings.Compare.Designs ?? throw new InputException(read.Diagnostics);
+        List<(string File, string Text)> files = [];
         if (python)
         {
             files.Add(($"{name}.py", ReadExample("my_model.py")));
+            changes.Add(new("learning.program", $"[python, {name}.py]"));
         }
 
         if (csharp)
         {
             files.Add(($"{name}.cs", ReadExample("my-scheme.cs")));
+            changes.Add(new(CompareSettings.DesignsKey, $"[{string.Join(", ", designs.Union([ExampleScheme]))}]"));
         }
 
-        return Save(files, $"{command} compare {scenarioFile} --quick");
+        files.Insert(0, (scenarioFile, ScenarioTemplate.Write(name, command, changes)));
+        return Save(files, $"{command} compare {scenarioFile}");
     }
 
     /// <summary>Writes the files and the schema, unless one of the files exists.</summary>

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Cli.QuestionOptions;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -21,14 +22,11 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
     /// <summary>The value of <c>--backhaul</c> that asks for the least sufficient rate.</summary>
     private const string Least = "least";
 
-    /// <summary>The maximum of <c>--parameters</c>, which is that of the key <c>learning.parameters</c>.</summary>
-    private const double MaximumParameters = 1e9;
-
     /// <summary>The maximum of <c>--time</c>: 1000 hours.</summary>
     private const double MaximumSeconds = 3.6e6;
 
     /// <summary>The options of an operator's question, each with the scenario key that it sets.</summary>
-    private static readonly (Option<string?> Option, string Key)[] QuestionOptions =
+    private static readonly (Option<string?> Option, string Key)[] KeyOptions =
     [
         CreateKeyOption("--devices", "Number of devices", "n", "plan.devices"),
         CreateKeyOption("--sites", "Number of edge sites", "n", "plan.sites"),
@@ -36,10 +34,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         CreateKeyOption("--outages", "Sites that may be down at once", "n", "plan.outages"),
         CreateKeyOption("--model-size", "Size of the model, such as 2MB", "size", ModelSizeKey),
         CreateKeyOption("--network", "CSV list of sites, or network in GraphML, GML or JSON", "file", "backbone.file"),
+        (QuestionOptions.Environment, "environment"),
     ];
-
-    private static readonly Option<string?> Parameters = SharedOptions.CreateTextOption(
-        "--parameters", "Parameters of the model, such as 1.6M; replaces --model-size", "n");
 
     /// <summary>The key also accepts 0, which gives each shard a task and so multiplies the devices.</summary>
     private static readonly Option<long?> Tasks = SharedOptions.CreateIntegerOption(
@@ -70,7 +66,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var command = new CommandWithExample(
             "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
             [
-                .. QuestionOptions.Select(entry => entry.Option), Parameters, Tasks, Backhaul, Quick, Time,
+                .. KeyOptions.Select(entry => entry.Option), Parameters, Attackers, Shards, Tasks, Backhaul,
+                Quick, Time,
                 SharedOptions.Set, SharedOptions.Seed, SharedOptions.Format, SharedOptions.Verbose,
                 SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
                 SharedOptions.Progress,
@@ -87,7 +84,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
     private static List<ScenarioOverride> ListOverrides(ParseResult parsed)
     {
         var overrides = SharedOptions.GetOverrides(parsed).ToList();
-        foreach (var (option, key) in QuestionOptions)
+        foreach (var (option, key) in KeyOptions)
         {
             if (parsed.GetValue(option) is { } value)
             {
@@ -132,6 +129,20 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         return others.FirstOrDefault(change => change.Key is RateKey or VaryKey) is { Key: { } key }
             ? throw new InputException($"{Backhaul.Name} {Least} varies the rate, which --set {key} prevents; keep one")
             : new ScenarioOverride(VaryKey, OperatorQuestion.LeastBackhaul, Backhaul.Name);
+    }
+
+    /// <summary>Applies <c>--shards</c>, which leaves one number of shards among the candidates.</summary>
+    private static ScenarioReadResult FixShards(ScenarioReadResult read, ParseResult parsed)
+    {
+        const string Key = "gmuc.shards";
+        if (parsed.GetValue(Shards) is not { } shards || read.Scenario is not { } scenario)
+        {
+            return read;
+        }
+
+        var axes = scenario.Settings.Plan.Vary.Where(axis => axis.Split('=')[0].Trim() != Key)
+            .DefaultIfEmpty($"{Key}={shards}");
+        return scenario.With(new(Key, $"{shards}", Shards.Name), ScenarioOverride.OfList(VaryKey, axes, Shards.Name));
     }
 
     /// <summary>Rejects options that contradict the expanded scenario.</summary>
@@ -181,26 +192,14 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
                     + "--deadline 10s");
         }
 
-        return OperatorQuestion.Expand(read);
-    }
-
-    /// <summary>Parses a number of parameters, such as <c>25000</c>, <c>25k</c> or <c>1.6M</c>.</summary>
-    private static int ParseParameters(string text)
-    {
-        // The suffix m cannot mean "milli" here. B is not accepted for a billion, because it could mean bytes.
-        var (digits, factor) = text.Trim() switch
+        if (read.Scenario is { Settings: var settings } peaceful && ParseAttackers(
+            parsed, settings.Plan.Devices > 0 ? settings.Plan.Devices : settings.World.DeviceCount) is { } share)
         {
-            [.. var number, 'k' or 'K'] => (number.TrimEnd(), 1e3),
-            [.. var number, 'm' or 'M'] => (number.TrimEnd(), 1e6),
-            [.. var number, 'G'] => (number.TrimEnd(), 1e9),
-            var number => (number, 1),
-        };
-        var isNumber = NumberText.FindProblem(digits) is null;
-        var count = isNumber ? Math.Round(double.Parse(digits, CultureInfo.InvariantCulture) * factor, digits: 3) : 0;
-        return count is >= 1 and <= MaximumParameters && double.IsInteger(count)
-            ? (int)count
-            : throw new InputException(
-                $"{Parameters.Name}: found '{text}'; allowed: a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
+            var text = NumberText.FormatShortest(share);
+            read = peaceful.With(new ScenarioOverride("attacks.malicious-fraction", text, Attackers.Name));
+        }
+
+        return read;
     }
 
     /// <summary>Parses a time with a unit, such as <c>5min</c>. Null means no limit.</summary>
@@ -228,7 +227,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
         var limit = ParseTimeLimit(parsed.GetValue(Time));
         stop.CancelAfter(limit);
-        var read = ReadScenario(file, parsed);
+        var written = ReadScenario(file, parsed);
+        var read = FixShards(OperatorQuestion.Expand(written), parsed);
         ScenarioSource.PrintDiagnostics(read.Diagnostics);
         if (read.Scenario is not { } scenario)
         {
@@ -240,6 +240,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ResolvedScenario[] candidates = [.. PlanStudy.ListCandidates(scenario)];
         ScenarioSource.PrintDiagnostics([.. UpdateCountWarnings.Collect(candidates.Where(point => point.Trains))]);
         ScenarioSource.PrintCorrections(scenario, candidates);
+        ScenarioSource.PrintDiagnostics([.. new IgnoredKeys(written.Scenario!, candidates).ListUnread()]);
         if (parsed.GetValue(DryRun))
         {
             var (sentences, estimate) = new PlanExperiment(scenario, TimeProvider.System).Estimate(stop.Token);

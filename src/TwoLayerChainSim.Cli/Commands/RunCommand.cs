@@ -10,8 +10,9 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
         name: "run",
         description: "Runs one scheme and shows each episode, with means over the replications",
         example: "run --scheme flchain",
-        extraOptions: [SharedOptions.Scheme],
+        extraOptions: [.. QuestionOptions.AllBut(QuestionOptions.Designs), SharedOptions.Scheme],
         createExperiment: (scenario, _) => new RunExperiment(scenario),
         file: SharedOptions.CreateFileArgument(
-            "Scenario file; without it a small built-in scenario", isRequired: false));
+            "Scenario file; without it, a small built-in one or, with --sites and the like, that of compare",
+            isRequired: false));
 }

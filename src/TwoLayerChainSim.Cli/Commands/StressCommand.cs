@@ -10,6 +10,6 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
         name: "stress",
         description: "Finds the share of attackers that breaks each design, and how often consensus fails",
         example: "stress topologies/stress-gmuc.yaml --quick",
-        extraOptions: [SharedOptions.Variant],
+        extraOptions: [.. QuestionOptions.AllBut(QuestionOptions.Attackers), SharedOptions.Variant],
         createExperiment: (scenario, _) => StressExperiment.Create(scenario));
 }

@@ -28,10 +28,19 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
             "sweep", "Runs a scenario for every combination of the given settings",
             example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
                 + "scheme=two-layer,flchain",
-            extraOptions: [axes, metric, SharedOptions.Scheme, SharedOptions.Variant],
-            createExperiment: (scenario, parsed) => new SweepExperiment(
-                new SweepStudy(scenario, ParseAxes(parsed.GetValue(axes) ?? []), parsed.GetValue(metric) ?? [])));
+            extraOptions: [axes, metric, .. QuestionOptions.All, SharedOptions.Scheme, SharedOptions.Variant],
+            createExperiment: (scenario, parsed) => new SweepExperiment(new SweepStudy(
+                scenario, AddDesigns(ParseAxes(parsed.GetValue(axes) ?? []), scenario, parsed),
+                parsed.GetValue(metric) ?? [])));
     }
+
+    /// <summary>Makes the schemes of <c>--designs</c> the curves, in place of the file's axis of schemes.</summary>
+    private static ImmutableArray<Axis> AddDesigns(
+        ImmutableArray<Axis> axes, ResolvedScenario scenario, ParseResult parsed) =>
+        QuestionOptions.ListDesigns(parsed) is { } designs
+            ? (axes.IsEmpty ? Axis.FromSweep(scenario).RemoveAll(axis => axis.Key == "scheme") : axes)
+                .Add(new Axis("scheme", [.. designs]) { Source = QuestionOptions.Designs.Name })
+            : axes;
 
     /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
     private static string? FindMetricError(string name)

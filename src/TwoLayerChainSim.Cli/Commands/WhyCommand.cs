@@ -37,21 +37,22 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     public Command Create()
     {
-        var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        var file = SharedOptions.CreateScenarioArgument();
         var command = new CommandWithExample(
             "why", "Explains the delay of an episode: what it waited for, and what would have made it shorter",
             example: "why topologies/feng2022.yaml --episode 3",
             file,
             [
                 Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes,
+                .. QuestionOptions.AllBut(QuestionOptions.Designs),
                 SharedOptions.Set, SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
                 SharedOptions.Verbose,
             ]);
-        command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
+        command.SetAction(parsed => Run(parsed.GetValue(file), parsed));
         return command;
     }
 
-    private int Run(string file, ParseResult parsed)
+    private int Run(string? file, ParseResult parsed)
     {
         // The command explains delays only, so no model is trained.
         var timingOnly = new ScenarioOverride("learning.mode", "timing-only", Option: "why");
@@ -64,7 +65,9 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         }
 
         var subjects = GetSubjects(scenario, parsed);
-        ScenarioSource.PrintCorrections(scenario, subjects.Select(subject => subject.Scenario));
+        ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
+        ScenarioSource.PrintCorrections(scenario, points);
+        ScenarioSource.PrintDiagnostics([.. new IgnoredKeys(scenario, points).ListUnread()]);
         var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
 
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));

@@ -22,6 +22,7 @@ internal static class AnswerText
     /// <summary>The height of a table for which the later caveats give way.</summary>
     private const int PreferredTableLines = 8;
 
+    private const string FurtherHeading = "Further studies";
     private const string Bullet = "! ";
     private const string Ellipsis = " ...";
 
@@ -43,6 +44,8 @@ internal static class AnswerText
         WriteSentences([answer.Verdict, .. answer.Explanation]);
         WriteBlock<ResultTable>(answer.Table is null ? [] : [answer.Table], WriteTables);
         WriteBlock([.. answer.Caveats.Select(caveat => Bullet + caveat.Text), .. answer.Setup], WriteSentences);
+        WriteBlock<string>(
+            answer.FurtherStudies.Count > 0 ? [FurtherHeading, .. answer.FurtherStudies] : [], WriteSentences);
         WriteBlock([.. answer.Details], WriteSentences);
         WriteBlock(
             [.. tables.Where(table => (table.Name, table.Title) != (answer.Table?.Name, answer.Table?.Title))],
@@ -95,18 +98,28 @@ internal static class AnswerText
 
         var closing = FormatClosing(answer, caveats, report);
         var table = answer.Table is null ? [] : FitTable(answer.Table, GetRoom(closing));
+
+        // The further studies precede the last lines, which say where the rest is.
+        var further = FormatFurtherStudies(answer.FurtherStudies, GetRoom(closing) - table.Length);
+        closing.InsertRange(closing.Count - (report is null ? 1 : 2), further);
         return (table.Length > 0 ? [.. verdict, "", .. table, "", .. closing] : [.. verdict, "", .. closing], caveats);
     }
 
+    /// <summary>Lays out as many of the further studies as fit into some lines.</summary>
+    private static string[] FormatFurtherStudies(IReadOnlyList<string> studies, int maxLines) => (
+        from count in Enumerable.Range(1, studies.Count).Reverse()
+        let heading = count < studies.Count ? $"{FurtherHeading} ({count} of {studies.Count})" : FurtherHeading
+        let items = studies.Take(count).SelectMany(text => FormatItem("- ", text, MaxSetupLines))
+        select (string[])["", heading, .. items]).FirstOrDefault(lines => lines.Length <= maxLines, []);
+
+    private static IEnumerable<string> FormatItem(string bullet, string text, int maxLines) =>
+        Wrap(text, Width - bullet.Length, maxLines)
+            .Select((line, i) => (i == 0 ? bullet : new string(' ', bullet.Length)) + line);
+
     private static List<string> FormatClosing(StudyAnswer answer, int caveats, string? report)
     {
-        var closing = new List<string>();
-        foreach (var caveat in answer.Caveats.Take(caveats))
-        {
-            var lines = Wrap(caveat.Text, Width - Bullet.Length, MaxCaveatLines);
-            closing.AddRange(lines.Select((line, i) => (i == 0 ? Bullet : new string(' ', Bullet.Length)) + line));
-        }
-
+        List<string> closing =
+            [.. answer.Caveats.Take(caveats).SelectMany(caveat => FormatItem(Bullet, caveat.Text, MaxCaveatLines))];
         closing.AddRange(answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines)));
         var omitted = answer.Caveats.Count - caveats;
         var more = omitted > 0 ? $"{Phrases.Count([omitted], "more caveat")} and " : string.Empty;

@@ -89,8 +89,8 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
         var (key, value, _) = resolved;
         if (word is "0" or "none")
         {
-            var isEmpty = key.IsList
-                ? value.Items.IsEmpty
+            var isEmpty = key.Kind == KeyKind.Variants ? value.Variants.IsEmpty
+                : key.IsList ? value.Items.IsEmpty
                 : value.Text.Length == 0 || (HasNumber(key, value) && value.Number == 0);
             return isEmpty || value.Text == "none";
         }

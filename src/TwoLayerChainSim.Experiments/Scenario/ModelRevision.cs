@@ -64,6 +64,8 @@ internal static class ModelRevision
         new(3, "thousands separators in traces", "movement.model=trace"),
         new(3, "the count of models that a colluding server has captured",
             "scheme=vanilla-plain and attacks.malicious-mec-nodes!=0 and attacks.mec-attack=collude"),
+        new(4, "the deployment for which compare tries its what-ifs",
+            "compare.what-if!=none and compare.city-sites=none or network.mec-nodes!=3 or network.devices-per-mec!=10"),
     ];
 
     /// <summary>

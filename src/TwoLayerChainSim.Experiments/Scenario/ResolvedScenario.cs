@@ -68,6 +68,14 @@ internal sealed class ResolvedScenario
         }
     }
 
+    /// <summary>Returns whether a key has the value that it has in an empty scenario.</summary>
+    public bool HasDefault(string key) => this[key].Value.Yaml == Default[key].Value.Yaml;
+
+    /// <summary>Returns whether a person set a value. The lines of a config.yaml do not count.</summary>
+    public bool IsChosen(ResolvedValue value) =>
+        value.Origin != ValueOrigin.Default && value.Origin != ValueOrigin.Derived
+        && value.Origin.Source != Stored?.File;
+
     /// <summary>Applies overrides and validates the resulting scenario.</summary>
     public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
 
@@ -79,7 +87,7 @@ internal sealed class ResolvedScenario
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         binder.BindResolved(Values.Concat(changes));
         binder.BindOverrides(overrides);
-        var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
+        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, Stored);
         if (read.Scenario is not { } changed || (_program is null && Stored is null))
         {
             return read;
@@ -126,14 +134,14 @@ internal sealed class ResolvedScenario
     /// </summary>
     /// <param name="mayMoveDefaults">
     /// True if the study may change keys on which defaults depend. Such defaults are then written as comments, because
-    /// values would stay fixed in a rerun. Variants, what-ifs and <c>compare.edge</c> imply it.
+    /// values would stay fixed in a rerun. Variants, what-ifs, studies and <c>compare.edge</c> imply it.
     /// </param>
     public string ToYaml(bool mayMoveDefaults = false)
     {
         var yaml = new StringBuilder(StoredConfig.Head);
         var section = "";
         var compare = Settings.Compare;
-        mayMoveDefaults |= !compare.Variants.IsEmpty || !compare.WhatIf.IsEmpty || compare.HasEdge;
+        mayMoveDefaults |= compare.HasEdge || Values.Any(value => !value.Value.Variants.IsEmpty);
         foreach (var (key, value, origin) in Portable)
         {
             if (key.Section != section)
@@ -143,7 +151,7 @@ internal sealed class ResolvedScenario
             }
 
             // A rerun must derive these values from the same keys again, because the answer depends on their origin.
-            var isCommentedOut = origin is { Line: 0, Source: "compare.defence" or "network.devices-per-mec" }
+            var isCommentedOut = origin == ValueOrigin.Derived || origin is { Line: 0, Source: "compare.defence" }
                 || (mayMoveDefaults && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path));
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
                 .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');

@@ -69,7 +69,12 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        var stored = StoredConfig.Find(text, file);
+        var stored = StoredConfig.Find(text, file, keys: binder.Written.Count(value => value is not null));
+        if (stored is not null)
+        {
+            binder.TranslateOldValues();
+        }
+
         if (stored is { Revision: > 0 })
         {
             // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
@@ -79,7 +84,7 @@ internal static class ScenarioReader
 
         binder.BindOverrides(overrides);
         binder.BindName(file);
-        var result = ScenarioResolver.Resolve(binder.Written, diagnostics);
+        var result = ScenarioResolver.Resolve(binder.Written, diagnostics, stored);
         return stored is not null && result.Scenario is { } scenario
             ? result with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
             : result;

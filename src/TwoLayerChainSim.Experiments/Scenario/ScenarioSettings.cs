@@ -95,7 +95,7 @@ internal sealed record ScenarioSettings
 
     /// <summary>The schemes that the commands <c>run</c> and <c>compare</c> simulate.</summary>
     internal IEnumerable<string> NamedSchemes =>
-        Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Append(Scheme).Distinct();
+        Compare.AccuracySchemes.Concat(Compare.DelaySchemes).Concat(Compare.Designs).Append(Scheme).Distinct();
 
     /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
@@ -104,6 +104,18 @@ internal sealed record ScenarioSettings
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference;
+
+    /// <summary>True if the data decide how many samples a device has, which runs without training ignore.</summary>
+    internal bool HasUnequalData => World.Learning
+        is { Partition: PartitionKind.Natural or PartitionKind.QuantitySkew } or { ProgramFacts.LoadsOwnData: true };
+
+    /// <summary>True if the data or the values of updates may decide something that takes time.</summary>
+    internal bool DelayDependsOnTraining => HasUnequalData
+        || !World.Learning.Program.IsNone
+        || Incentive != "none"
+        || World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
+        || SchemeCatalog.Find(Scheme).Check(World, Schemes) != QualityCheck.None
+        || SchemeCatalog.Find(Scheme) is { Keys.IsDefault: true } or { Metrics: not null };
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 
@@ -138,6 +150,7 @@ internal sealed record ScenarioSettings
             World = world with
             {
                 TimeUnit = unit,
+                Load = world.Load.TaskCells == 0 ? world.Load with { TaskCells = world.MecNodes } : world.Load,
                 MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
                 Learning = world.Learning with { ProgramFacts = programFacts },
                 Gmuc = settings.Schemes.TwoLayer.Gmuc,

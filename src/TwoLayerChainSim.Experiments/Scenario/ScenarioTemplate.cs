@@ -3,64 +3,55 @@ using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>
-/// The starter scenario for a new study: the keys that most studies change, with their defaults and meanings.
-/// </summary>
+/// <summary>The plain scenario of a question without a file, which the command <c>new</c> also writes.</summary>
 internal static class ScenarioTemplate
 {
-    private static readonly ImmutableArray<string> Keys =
+    private const int CommentColumn = 30;
+
+    /// <summary>The keys in the order of the file. One without a value is written only if an option sets it.</summary>
+    private static readonly (string Key, string? Value, string Comment)[] Lines =
     [
-        "environment", "seed", "episodes", "replications",
-        "network.mec-nodes", "network.devices-per-mec",
-        "learning.partition", "learning.samples-per-device",
-        "attacks.malicious-fraction", "attacks.malfunctioning-mec-nodes",
-        "compare.accuracy-schemes", "compare.delay-schemes", "compare.delay-devices",
+        ("environment", EnvironmentCatalog.Metro.Name, "measured links, devices and model size"),
+        ("episodes", "10", "rounds of federated learning"),
+        ("replications", "3", "more give narrower intervals"),
+        ("network.mec-nodes", "4", "sites"),
+        ("network.devices-per-mec", "10", "devices at each site"),
+        ("gmuc.shards", null, "groups of sites, each with its own chain"),
+        ("gmuc.chains", null, ""),
+        ("gmuc.shared-sending", null, ""),
+        ("load.tasks", null, "all shards train one model ..."),
+        ("load.task-cells", null, "... at all sites"),
+        ("learning.program", null, "trains and scores the model"),
+        ("learning.parameters", null, "model size for transfers and training times"),
+        ("learning.mode", null, "real also measures accuracy"),
+        ("attacks.malicious-fraction", "0", "share of the devices that flip labels"),
+        ("attacks.malfunctioning-mec-nodes", "0", "faulty sites in each episode"),
+        (CompareSettings.DesignsKey, "[two-layer, flchain, blockfl-pow, vanilla-plain]", ""),
     ];
 
-    /// <summary>Returns the YAML of a starter scenario.</summary>
-    /// <param name="name">Name of the study.</param>
+    /// <summary>Returns the YAML of the plain scenario.</summary>
     /// <param name="command">The command name to show in the usage comments.</param>
-    /// <param name="program">The user's training command as a YAML list; null for the built-in model.</param>
-    /// <param name="scheme">A scheme to add to the default lists of compared schemes; null for none.</param>
+    /// <param name="changes">Values that replace those of the template; the last one of a key counts.</param>
     public static string Write(
-        string name, string command = "twolayerchain", string? program = null, string? scheme = null)
+        string name, string command = "twolayerchain", params IEnumerable<ScenarioOverride> changes)
     {
-        var text = new StringBuilder($"""
-            {ScenarioSchema.Modeline}
-            # {command} compare {name}.yaml      draws accuracy and delay of the schemes
-            # {command} validate {name}.yaml     lists everything that is wrong
-            # All other keys and their defaults: {command} list --keys
-            name: {name}
-
-            """);
-        var section = "";
-        foreach (var key in Keys.Select(path => ScenarioKeys.All[ScenarioKeys.IndexOf(path)]))
+        List<string> text =
+        [
+            ScenarioSchema.Modeline, $"# Run it:     {command} compare {name}.yaml",
+            $"# Other keys: {command} list --keys", $"name: {name}",
+        ];
+        var sections =
+            from line in Lines
+            let key = ScenarioKeys.Get(line.Key)
+            let value = changes.LastOrDefault(change => change.Key == line.Key).Value ?? line.Value
+            where value is not null
+            let entry = $"{(key.Section.Length == 0 ? "" : "  ")}{key.Leaf}: {value}"
+            group line.Comment.Length == 0 ? entry : $"{entry,-CommentColumn} # {line.Comment}" by key.Section;
+        foreach (var section in sections)
         {
-            if (key.Section != section)
-            {
-                section = key.Section;
-                text.Append(CultureInfo.InvariantCulture, $"\n{section}:\n");
-
-                if (section == "learning" && program is not null)
-                {
-                    text.Append(CultureInfo.InvariantCulture, $"  # What trains and scores\n  program: {program}\n");
-                }
-            }
-
-            var indent = section.Length == 0 ? "" : "  ";
-            text.Append(CultureInfo.InvariantCulture, $"{indent}# {key.Description}: {key.Allowed}\n");
-            var value = key.Path switch
-            {
-                "compare.accuracy-schemes" or "compare.delay-schemes" when scheme is not null =>
-                    key.Default.Replace("]", $", {scheme}]", StringComparison.Ordinal),
-
-                // A new study starts with the measured values of a city with 5G, not with the default environment.
-                "environment" => EnvironmentCatalog.Metro.Name,
-                _ => key.Default,
-            };
-            text.Append(CultureInfo.InvariantCulture, $"{indent}{key.Leaf}: {value}\n");
+            text.AddRange(section.Key.Length == 0 ? section : ["", $"{section.Key}:", .. section]);
         }
 
-        return text.ToString();
+        return string.Join('\n', text) + "\n";
     }
 }

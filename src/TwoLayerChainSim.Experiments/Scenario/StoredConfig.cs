@@ -14,6 +14,9 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     /// <summary>The first revision that stores the axes of a sweep as a key, and the defaults that they move.</summary>
     private const int FirstRevisionWithAxes = 3;
 
+    /// <summary>More keys than a person writes, and fewer than any config.yaml has.</summary>
+    private const int MaxHandwrittenKeys = 200;
+
     /// <summary>The two lines that precede the keys in a config.yaml of this build.</summary>
     public static string Head { get; } =
         FormattableString.Invariant($"{Signature}\n# Model revision {ModelRevision.Current}.\n");
@@ -23,13 +26,21 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     /// </summary>
     public bool PredatesStoredAxes => Revision < FirstRevisionWithAxes;
 
+    /// <summary>True if <c>compare</c> timed only the sizes of <c>compare.delay-devices</c>.</summary>
+    public bool PredatesOwnDeployment => Revision < 4;
+
+    /// <summary>True if the first release wrote the file, which had no environments.</summary>
+    public bool IsOfFirstRelease { get; } = Revision == 0;
+
     /// <summary>Recognises a config.yaml; returns null for a scenario that a person wrote.</summary>
-    public static StoredConfig? Find(string yaml, string file = "config.yaml")
+    /// <param name="keys">The number of keys in the file, which tells a config.yaml that has lost its comments.</param>
+    public static StoredConfig? Find(string yaml, string file = "config.yaml", int keys = 0)
     {
         var signature = yaml.IndexOf(Signature, StringComparison.Ordinal);
         if (signature < 0)
         {
-            return null;
+            var assumedRevision = EnvironmentKey().IsMatch(yaml) ? ModelRevision.Current : 0;
+            return keys > MaxHandwrittenKeys ? new StoredConfig(file, assumedRevision, Comments: []) : null;
         }
 
         // Revisions 0 and 1 wrote no revision comment. Of these two, only revision 1 has the key "environment".
@@ -46,6 +57,6 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]
     private static partial Regex RevisionComment();
 
-    [GeneratedRegex("^environment:", RegexOptions.Multiline)]
+    [GeneratedRegex("^environment:|\"environment\":", RegexOptions.Multiline)]
     private static partial Regex EnvironmentKey();
 }

@@ -34,6 +34,16 @@ internal enum CompareDefence
 /// </remarks>
 internal sealed record CompareSettings
 {
+    public const string DesignsKey = "compare.designs";
+    public const string StudiesKey = "compare.studies";
+    public const int MaxDelayEpisodes = 10_000;
+
+    [SchemeSetting(
+        "Schemes of a plain comparison, which has one figure and times the scenario around its own size; [] draws the "
+            + "figures of Feng et al.",
+        "[P]", Before = "[]", SinceRevision = 4)]
+    public ImmutableArray<string> Designs { get; init; } = [];
+
     [SchemeSetting("Schemes in the accuracy figure", "Feng 2022, Fig. 5a")]
     public ImmutableArray<string> AccuracySchemes { get; init; } =
         [VanillaFl.Ideal.Name, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name];
@@ -62,7 +72,7 @@ internal sealed record CompareSettings
     [Setting("Independent runs per point of the delay figure; 0 switches the delay study off", "[P]", 0, 100_000)]
     public int DelayReplications { get; init; } = 30;
 
-    [Setting("Episodes per run of the delay figure", "[P]", 1, 10_000)]
+    [Setting("Episodes per run of the delay figure", "[P]", 1, MaxDelayEpisodes)]
     public int DelayEpisodes { get; init; } = 1;
 
     [Setting(
@@ -80,8 +90,8 @@ internal sealed record CompareSettings
     public int DelayMecNodes { get; init; }
 
     [Setting(
-        "Numbers of sites of a growing city, for which compare then gives its verdict; flchain-edge runs beside "
-            + "flchain; [] for no city",
+        "Numbers of sites of a growing city, which gets the verdict unless the network has a size of its own; "
+            + "flchain-edge runs beside flchain; [] for no city",
         "[P]", 1, 1000, Before = "[]", SinceRevision = 3)]
     public ImmutableArray<int> CitySites { get; init; } = [];
 
@@ -120,10 +130,17 @@ internal sealed record CompareSettings
     public ImmutableArray<Variant> WhatIf { get; init; } = [];
 
     [Setting(
+        "Further studies by name. Each may have designs, an axis (key=a,b,c), a metric and keys to change", "[P]",
+        Before = "{}", SinceRevision = 4)]
+    public ImmutableArray<Variant> Studies { get; init; } = [];
+
+    [Setting(
         "Malicious members that a chain of MEC nodes should tolerate; compare says how many validators that takes, and "
             + "tries stress.misbehaviours on them; 0 does not ask",
         "[P]", 0, 333, Before = "0", SinceRevision = 3)]
     public int MaliciousValidators { get; init; }
+
+    public bool IsPlain => !Designs.IsEmpty;
 
     /// <summary>Whether <see cref="Edge"/> names an environment other than the paper's.</summary>
     public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;

@@ -49,7 +49,7 @@ internal static class DryRun
         yield return () => Study.FromScenario(scenario).PlanRuns();
         if (SetsKeyOf(scenario, "compare"))
         {
-            yield return () => Comparison.PlanRuns(Comparison.AddOwnSize(scenario));
+            yield return () => Comparison.Create(scenario).Runs;
         }
 
         if (SetsKeyOf(scenario, "map"))
@@ -75,17 +75,10 @@ internal static class DryRun
         }
     }
 
-    /// <summary>Returns true if the user set a key in a command's section.</summary>
-    private static bool SetsKeyOf(ResolvedScenario scenario, string command)
-    {
-        // A result folder's config.yaml is generated and lists every key. In such a file, a key counts as set only if
-        // its value differs from the default. A file is taken as generated if it has more keys than a user would write.
-        // Only the values that were read from a file have a line number.
-        var isGenerated = scenario.Values.Count(value => value.Origin.Line > 0) > KeyBinder.MaxHandwrittenKeys;
-        return scenario.Values
-            .Where(value => value.Key.Section == command && value.Origin != ValueOrigin.Default)
-            .Any(value => !isGenerated || value.Value.Yaml != ResolvedScenario.Default[value.Key.Path].Value.Yaml);
-    }
+    /// <summary>Returns true if the user set a key in a command's section, or a config.yaml has changed one.</summary>
+    private static bool SetsKeyOf(ResolvedScenario scenario, string command) => scenario.Values
+        .Where(value => value.Key.Section == command)
+        .Any(value => scenario.IsChosen(value) || !scenario.HasDefault(value.Key.Path));
 
     /// <summary>Plans and prepares one study, and returns its errors or warnings.</summary>
     /// <param name="runs">The list to which the runs of a valid study are added.</param>

@@ -71,6 +71,15 @@ public sealed record SchemeEntry(
 
     /// <summary>The scheme's own metrics; null if it has only the common ones.</summary>
     public SchemeMetrics? Metrics { get; init; }
+
+    /// <summary>
+    /// The keys and sections that the scheme reads, besides those that no scheme lists. A key that any scheme lists
+    /// does not count as part of its section. A user's scheme has no list, and may read any key.
+    /// </summary>
+    internal ImmutableArray<string> Keys { get; init; }
+
+    /// <summary>Describes what each cell sends with <c>consensus.early-broadcast</c>; null for nothing.</summary>
+    internal Func<EpisodePlan, (int Receivers, bool IsOneMessage)>? EarlyBroadcast { get; init; }
 }
 
 /// <summary>A combination of settings with which a scheme cannot run.</summary>

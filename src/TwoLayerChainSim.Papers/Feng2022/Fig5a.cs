@@ -93,13 +93,13 @@ internal sealed class Fig5a() : FengFigure(
     private static (Figure[] Figures, SchemeResults[] Results) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
-        var runs = Comparison.Accuracy(
+        var runs = ComparisonTranslator.CreateAccuracyStudy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
-            new Axis(Comparison.MalfunctioningNodes, ["0", "1"])).PlanRuns();
+            new Axis(ComparisonTerms.MalfunctioningNodes, ["0", "1"])).PlanRuns();
         var table = StudyRunner.Measure(scenario, runs, settings.Threads);
         Figure[] figures =
-            [.. ComparisonFigures.BuildAccuracy(Summary.Compute(table))
+            [.. ComparisonFigures.Accuracy.Draw(Summary.Compute(table))
                 .Zip(MalfunctionCases, (figure, caseName) => figure with
                 {
                     Id = $"feng2022-{figure.Id}",

@@ -104,8 +104,9 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 "compare.warm-up=0", // The paper times a task from its first episode.
                 .. changes,
             ]);
-        var table = StudyRunner.Measure(scenario, Comparison.Delay(scenario).PlanRuns(), settings.Threads);
-        Figure[] figures = [.. ComparisonFigures.BuildDelays(Summary.Compute(table))];
+        var runs = ComparisonTranslator.CreateDelayStudy(scenario).PlanRuns();
+        var table = StudyRunner.Measure(scenario, runs, settings.Threads);
+        Figure[] figures = [.. ComparisonFigures.DrawDelayModels(Summary.Compute(table))];
         return (
             [.. figures.Zip(ComparisonFigures.DelayModels, (figure, reading) =>
                 new SchemeResults(reading.Name + suffix, table, figure.Rows!))],

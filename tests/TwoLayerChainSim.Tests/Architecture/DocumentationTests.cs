@@ -98,7 +98,9 @@ public class DocumentationTests
         var command = Regex.Match(Read("README.md"), "^dotnet test[^#\n]*", RegexOptions.Multiline).Value.Trim();
 
         Assert.NotEmpty(command);
-        Assert.Contains($"\n{command}\n{command} --no-build -s tests/soak.runsettings\n", Read(".ci/run"));
+        Assert.Equal(
+            [$"time_step {command}", $"time_step {command} -p:NativeCode=true -s tests/soak.runsettings"],
+            Read(".ci/run").Split('\n').Where(line => line.Contains("dotnet test")));
     }
 
     [Fact]

@@ -95,8 +95,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(command, yaml, "network.devices-per-mec=1");
 
-        Assert.Matches(@"(Episode: feng2022,|fastest with) 4 MEC nodes × 1 device\b", answer);
-        Assert.DoesNotContain("timing at", answer, StringComparison.Ordinal);
+        Assert.Matches(@"(per episode with|fastest with) 4 MEC nodes × 1 device\b", answer);
     }
 
     [Fact]
@@ -117,14 +116,16 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     {
         string[] timing = ["compare.delay-replications=2", "compare.delay-schemes=[vanilla-plain, flchain]"];
 
-        var same = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[5]"]);
-        var other = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[2]"]);
+        var same = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[2]"]);
+        var other = Ask(Compare, Trained,
+        [
+            .. timing, "compare.delay-devices=[2]", "network.mec-nodes=3", "network.devices-per-mec=10",
+            "compare.city-sites=[4]", "compare.city-devices=2",
+        ]);
 
         Assert.Matches("Design Episode .*Accuracy ─", same);
-        Assert.Matches(
-            "Trained on 4 MEC nodes × 5 devices, .* × 2 devices Design Episode Added by chain Traffic Ledger growth ─",
-            other);
-        Assert.Contains("timing at 2 devices per node (set compare.delay-devices)", other, StringComparison.Ordinal);
+        Assert.Matches("Trained on 3 MEC nodes × 10 devices, .* 4 sites × 2 devices", other);
+        Assert.DoesNotMatch("Design Episode .*Accuracy ─", other);
     }
 
     [Theory]
@@ -145,7 +146,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         "; 30 % malicious devices", Ask(command, Trained, "collection.sample=0.2"), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(Compare, @"takes [\d.]+ s with \w.* and [\d.]+ s with .*; one replication cannot confirm the fastest")]
+    [InlineData(Compare, @"takes [\d.]+ s per episode and \S+ [\d.]+ s; one replication cannot confirm the fastest")]
     [InlineData(Sweep, @"from [\d.]+ s with .* to [\d.]+ s with .*; one replication cannot confirm the difference")]
     [InlineData(Sweep + " --verbose", @"delay is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
     public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
@@ -157,7 +158,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     }
 
     [Theory]
-    [InlineData(Compare, "No blockchain is the fastest here by more than 1 %")]
+    [InlineData(Compare, "none is faster by more than 1 %")]
     [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "a difference of less than 1 %")]
     public void No_difference_is_claimed_if_the_interval_lies_within_the_margin(string command, string expected)
     {

@@ -149,13 +149,13 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_design_is_left_out_only_of_a_costly_size_that_the_user_did_not_list(
         string yaml, params string[] expected)
     {
-        var scenario = Comparison.AddOwnSize(
+        var scenario = ComparisonTerms.DeriveKeys(
             ScenarioReader.ReadText($"learning: {{mode: timing-only}}\n{yaml}", "large.yaml").Scenario!);
 
-        var omitted = Comparison.ListTooCostly(scenario).Select(run => run.Key).ToArray();
+        var omitted = Comparison.Create(scenario).Studies.SelectMany(one => one.TooCostly, (_, run) => run.Key);
 
         Assert.Equal(expected, omitted.Select(run => run.Scheme).Distinct().Order());
-        Assert.Empty(Comparison.PlanRuns(scenario).Select(run => run.Key).Intersect(omitted));
+        Assert.Empty(Comparison.Create(scenario).Runs.Select(run => run.Key).Intersect(omitted));
     }
 
     private static double Parse(string text) => double.Parse(text, CultureInfo.InvariantCulture);

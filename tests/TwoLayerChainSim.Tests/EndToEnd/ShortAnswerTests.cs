@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("^An episode takes .* with FLchain", "compare")]
-    [InlineData("^No blockchain is the fastest here by more than 1 %", "compare", "--variant", "a:", "--variant", "b:")]
+    [InlineData("^FLchain takes .* per episode", "compare")]
+    [InlineData("^a takes .*; none is faster by more than 1 %", "compare", "--variant", "a:", "--variant", "b:")]
     [InlineData("^In Two-layer, the incentive with the least energy", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
     [InlineData("^Delay ranges from", "sweep", "--axis", "network.devices-per-mec=2,3")]

@@ -167,7 +167,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_added_size_of_a_comparison_is_no_difference_from_an_earlier_release()
     {
         var scenario = ScenarioReader.ReadText("network: {devices-per-mec: 7}", "s.yaml").Scenario!;
-        var today = Comparison.AddOwnSize(scenario).ToYaml();
+        var today = ComparisonTerms.DeriveKeys(scenario).ToYaml();
         var earlier = scenario.ToYaml().Replace($"revision {ModelRevision.Current}", "revision 2");
 
         Assert.Contains("[2, 5, 7, 10,", today, StringComparison.Ordinal);

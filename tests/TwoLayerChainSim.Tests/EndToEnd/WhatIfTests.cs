@@ -11,11 +11,12 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_answer_separates_changes_that_keep_the_winner_from_those_that_do_not()
     {
         var page = Report(
-            "what-if", "--set", "compare.delay-schemes=[two-layer, flchain]", "--set", "consensus.store=10 s", "--set",
+            "what-if", "--set", "compare.delay-schemes=[two-layer, flchain]", "--set", "consensus.store=10 s",
+            "--replications", "4", "--set",
             "compare.what-if={slow links: {backbone.rate: 10 kbit/s}, fast links: {backbone.rate: 10 Gbit/s}, "
                 + "no check: {compare.defence: none, learning.mode: real}}");
 
-        Assert.Matches("FLchain beats Two-layer [^.]* in all 4 replications, and also with fast links", page);
+        Assert.Matches("FLchain beats Two-layer in all 4 replications, and also with fast links", page);
         Assert.Contains("With slow links the order changes: Two-layer", page, StringComparison.Ordinal);
         Assert.Contains("Two-layer is the fastest with slow links.", page, StringComparison.Ordinal);
         var table = File.ReadAllLines(Path.Combine(study.PathOf("what-if"), "what-if.csv"));
@@ -39,8 +40,8 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var scenario = ScenarioReader.ReadText(
             "compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
-        var runs = Comparison.PlanRuns(scenario);
-        var again = Comparison.PlanRuns(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!);
+        var runs = Comparison.Create(scenario).Runs;
+        var again = Comparison.Create(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!).Runs;
 
         Assert.All(runs, run => Assert.Equal(
             run.Key.GetSweptValue("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),

@@ -97,6 +97,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
                 ? Path.Combine(SourceTree.Root, word)
                 : word == "--all" ? "eyal2014/fig2" // The tests of the papers run the others.
                 : arguments[0] == "plan" && word is "3000" or "40" ? "10"
+                : arguments[0] == "compare" && word == "160" ? "16"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];
         string[] small = arguments[0] switch

@@ -78,7 +78,7 @@ internal static class KeyEffect
     {
         if (context.Scheme == KeyContext.Plan)
         {
-            return string.Join('\n', Comparison.PlanRuns(SchemeRuns.Scenario(context.Settings)).Select(
+            return string.Join('\n', Comparison.Create(SchemeRuns.Scenario(context.Settings)).Runs.Select(
                 run => $"{run} {run.Scenario["learning.partition"].Value.Text}"));
         }
 

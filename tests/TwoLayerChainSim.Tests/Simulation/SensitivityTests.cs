@@ -53,7 +53,7 @@ public class SensitivityTests
 
     public static TheoryData<string> Keys => [.. Tried.Select(key => key.Path)];
 
-    private static IEnumerable<ScenarioKey> Tried =>
+    internal static IEnumerable<ScenarioKey> Tried =>
         ScenarioKeys.All.Where(key => !WithoutEffect.ContainsKey(key.Path) && !OfFiles.Contains(key.Path));
 
     [Theory]

@@ -102,11 +102,6 @@ internal sealed record ReplicationResult
     /// </summary>
     public IEnumerable<MetricRow> Rows() => CreateRows(Measurements);
 
-    /// <summary>
-    /// Returns the rows of <see cref="LastMeasurements"/>, including <see cref="Metrics.Completed"/>.
-    /// </summary>
-    public IEnumerable<MetricRow> LastRows() => CreateRows(LastMeasurements);
-
     private IEnumerable<MetricRow> CreateRows(IEnumerable<Measurement> measurements) =>
         measurements
             .Append(new Measurement(Metrics.Completed, IsFinished ? 1 : 0))

@@ -149,8 +149,8 @@ internal static class ResultBasis
                 {
                     true when marksDefaults => $"{value} by default",
 
-                    // Earlier releases did not add the scenario's own size, although the user wrote the same keys.
-                    true when key == "compare.delay-devices" => GetDefault(key),
+                    // Earlier releases did not derive these values, although the user wrote the same keys.
+                    true when key is "compare.delay-devices" or "attacks.malfunctioning-mec-nodes" => GetDefault(key),
                     _ => value,
                 };
             }

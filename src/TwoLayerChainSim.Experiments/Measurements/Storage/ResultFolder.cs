@@ -160,9 +160,6 @@ internal sealed class ResultFolder : IDisposable
             return rows;
         });
 
-    /// <summary>Returns the rows that reports need. See <see cref="LastRows{TRow}"/>.</summary>
-    public MetricTable LastRows() => new(Plan.SweptKeys, Results().SelectMany(result => result.LastRows()));
-
     /// <summary>
     /// Writes a text file in UTF-8 without byte order mark: temporary file, flush to the disk, rename.
     /// </summary>

@@ -18,7 +18,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private IEnumerable<Row> Rows =>
         reviews.SelectMany(review => review.Results, (review, result) => new Row(review, result));
 
-    public ReportContent Build(ResolvedScenario scenario)
+    public ReportContent Build()
     {
         Row[] reversals = [.. Rows.Where(row => row.Result.Outcome == AlternativeOutcome.Reverses)];
         string[] verdicts = [.. reviews.Select(DescribeVerdict)];
@@ -37,9 +37,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var answer = new StudyAnswer(string.Join(' ', verdicts), table.Rows.IsEmpty ? null : table)
         {
             Findings = findings,
-            Additions = reviews[0].Question.IsAboutCity
-                ? []
-                : SetupText.DescribeTimedSize(scenario, reviews[0].Question.Baseline),
         };
         return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer)
         {

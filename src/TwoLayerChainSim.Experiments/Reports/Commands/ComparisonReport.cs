@@ -2,66 +2,92 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using static TwoLayerChainSim.Experiments.Reports.ReportContent;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of the commands <c>compare</c> and <c>run</c>, built from the result tables alone.</summary>
-/// <param name="settings">The <c>compare</c> section of the scenario.</param>
-/// <param name="edge">The name of a second environment in which delays are compared; null if there is none.</param>
-/// <param name="runs">The planned runs of the command <c>compare</c>; null for other commands.</param>
-/// <param name="devices">The devices per MEC node at which delays are ranked; null for the most.</param>
-internal sealed class ComparisonReport(
-    CompareSettings settings, string? edge, IReadOnlyList<PlannedRun>? runs = null, int? devices = null)
+/// <summary>The reports of the commands <c>compare</c> and <c>run</c>, built from the result tables alone.</summary>
+internal static class ComparisonReport
 {
-    private readonly Legend _legend = new(settings.Variants);
-    private readonly ComparisonCharts _charts = new(settings, edge, runs ?? [], devices);
-
-    /// <summary>Builds the report for schemes without variants, what-if runs or a second environment.</summary>
-    public static ReportContent BuildPlain(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
-        new ComparisonReport(new CompareSettings(), edge: null).Build(table, summary);
-
-    /// <summary>Builds the figures, the answer and the tables.</summary>
-    /// <param name="allRuns">The rows of all runs, what-if runs included.</param>
-    public ReportContent Build(MetricTable allRuns, IReadOnlyList<SummaryRow> summary)
+    /// <summary>Builds the curves, rankings and scores of a single study, without a verdict.</summary>
+    public static ReportContent BuildCurves(
+        MetricTable table, IReadOnlyList<SummaryRow> summary, params CurveLabels[] curves)
     {
-        var table = new MetricTable(allRuns.SweptKeys, allRuns.Rows.Where(row => !RunPurpose.Of(row.Run).IsAside));
-        SummaryRow[] mainSummary = [.. summary.Where(row => !RunPurpose.Of(row).IsAside)];
-        var optional = new OptionalSections();
-        var charts = _charts.Draw(table, mainSummary, fullSummary: summary, optional);
-        var rankings = optional.TryBuild<FigureRanking[]>(
-            "the ranking of the schemes",
-            () => [.. charts.Curves.Select(figure => new FigureRanking(table, figure, charts.Curves))],
-            fallback: []);
-        var incentives = optional.TryBuild(
-            "the answer about incentives", () => ParetoAnswer.Describe(table, charts.Pareto, _legend), fallback: []);
-        var scores = optional.TryBuild(
-            "the time to an accuracy", () => charts.Curves.Count == 0 ? [] : SchemeScores.Compute(table, _legend), []);
-        var whatIf = optional.TryBuild(
-            "what the ranking depends on",
-            () => new WhatIfAnswer(allRuns, settings.WhatIf, _legend).BuildContent(charts.Curves),
-            ReportContent.Empty);
-        var cost =
-            optional.TryBuild("the cost of malfunctions", () => MalfunctionCost.Describe(table, _legend), string.Empty);
-        var answer = StudyAnswer.None with
+        var legend = Legend.OfSchemes;
+        var rankings = curves.SelectMany(labels => CurveRanking.RankTasks(labels, table, summary, legend));
+        return Join(
+            TryBuild("the curves of the schemes", () =>
+                new ReportContent([.. curves.SelectMany(labels => labels.Draw(summary))], StudyAnswer.None)),
+            TryBuild("the ranking of the schemes", () => Describe([.. rankings])),
+            TryBuild("the time to an accuracy", () => BuildScores(table, legend)),
+            TryBuild("the comparison of incentives", () => BuildIncentives(table, summary, legend)));
+    }
+
+    /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
+    public static ReportContent Build(ComparisonResult results, IEnumerable<string> tolerance)
+    {
+        var (legend, optional) = (results.Legend, new OptionalSections());
+        ReportContent BuildEach(string subject, Func<StudyResult, ReportContent> build, params StudyKind[] kinds) =>
+            Join([.. results.List(kinds).Select(result => TryBuild(subject, () => build(result)))]);
+
+        var rankings = TryBuild("the ranking of the schemes", () => Describe(
+            results.RankTasks(StudyKind.Accuracy, StudyKind.StatedDelay, StudyKind.Delay, StudyKind.City)));
+        var scores = BuildEach("the time to an accuracy", one => BuildScores(one.Table, legend), StudyKind.Accuracy);
+        var incentives = BuildEach(
+            "the comparison of incentives", result => BuildIncentives(result.Table, result.Summary, legend),
+            StudyKind.Accuracy, StudyKind.Incentives);
+        var (figures, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
+        var content = Join(
+            rankings,
+            scores with { Figures = figures, LeftOut = [.. scores.LeftOut, .. optional.LeftOut] },
+            TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent),
+            incentives,
+            BuildEach(
+                "the cost of malfunctions",
+                result => FromDetails("malfunction-cost", MalfunctionCost.Describe(result.Table, legend)),
+                StudyKind.Malfunctions),
+            BuildEach("a further study", result => BuildListed(result, legend), StudyKind.Listed));
+        var comparesIncentives = results.Find(StudyKind.Incentives) is not null;
+        return content.Conclude(() => comparesIncentives && incentives.Figures is [var first, ..]
+            ? PaymentAnswer.Build(first, legend) ?? ParetoAnswer.Conclude(first)
+            : new ComparisonAnswer(results).Build(tolerance, main?.Id));
+    }
+
+    private static ReportContent Describe(CurveRanking[] rankings) => new(Figures: [], StudyAnswer.None with
+    {
+        Findings = [.. StudyFinding.From("ranking", Importance.Detail, rankings.Select(one => one.DescribeOrder()))],
+        Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
+    });
+
+    private static ReportContent BuildScores(MetricTable table, Legend legend)
+    {
+        var scores = SchemeScores.Compute(table, legend);
+        return FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
         {
-            Findings =
-            [
-                .. StudyFinding.From("ranking", Importance.Detail, rankings.Select(ranking => ranking.DescribeOrder())),
-                .. StudyFinding.From("time-to-accuracy", Importance.Detail, SchemeScores.Describe(scores)),
-                .. whatIf.Answer.Findings,
-                .. StudyFinding.From("incentives", Importance.Detail, incentives),
-                .. StudyFinding.From("malfunction-cost", Importance.Detail, cost),
-            ],
-            Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
-        };
-        var (exact, rounded) = SchemeScores.BuildTables(scores);
-        return new ReportContent(_charts.Arrange(charts, SchemeScores.Figures(scores, _legend)), answer)
-        {
-            Tables = new OutcomeTables([.. exact, .. whatIf.Tables.Exact], [.. rounded, .. whatIf.Tables.Rounded]),
-            LeftOut = optional.LeftOut,
+            Figures = [.. SchemeScores.Figures(scores, legend)],
+            Tables = SchemeScores.BuildTables(scores),
         };
     }
 
-    /// <summary>Draws the figures of episode delay against devices per MEC node.</summary>
-    public IReadOnlyList<Figure> DrawDelays(IReadOnlyList<SummaryRow> summary) => _charts.DrawDelays(summary);
+    private static ReportContent BuildIncentives(MetricTable table, IReadOnlyList<SummaryRow> summary, Legend legend)
+    {
+        var figures = ParetoFigures.From(summary, legend);
+        var sentences = ParetoAnswer.Describe(table, figures, legend);
+        return FromDetails("incentives", sentences) with { Figures = figures };
+    }
+
+    /// <summary>Reports an entry of <c>compare.studies</c> as a sweep, under its own name.</summary>
+    private static ReportContent BuildListed(StudyResult result, Legend legend)
+    {
+        var study = result.Study;
+        string[] axes = [.. study.Grid.Axes.Skip(1).Append(study.Designs).Select(axis => axis.Key)];
+        var labels = new SweepLabels(result.Runs, legend);
+        var (figures, answer) =
+            new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels).Build([study.Metric]);
+        var verdict = figures.Count > 0 ? answer.Verdict : $"No run measured {study.Metric.Name}.";
+        StudyFinding[] findings = [new("study", Importance.FurtherStudy, verdict), .. answer.Findings];
+        return new ReportContent(
+            [.. figures.Take(1).Select(figure => figure with { Id = study.Grid.Purpose!.Label, Title = study.Name })],
+            StudyAnswer.None.With(findings.Select(finding => finding with { Text = $"{study.Name}: {finding.Text}" })));
+    }
 }

@@ -17,13 +17,13 @@ internal static class MalfunctionCost
     public static string Describe(MetricTable table, Legend? legend = null)
     {
         legend ??= Legend.OfSchemes;
-        var schemes = table.GetRows(Metrics.Delay).Where(row => RunPurpose.Of(row.Run) == RunPurpose.Malfunctions)
+        var schemes = table.GetRows(Metrics.Delay)
             .GroupBy(row => row.Run.Scheme).OrderBy(scheme => legend.Rank(scheme.Key)).ToArray();
         string[] costs =
         [
             .. from scheme in schemes
                let delays = MetricRanking.Collect(
-                   scheme, Metrics.Delay, run => run.GetSweptValue(Comparison.MalfunctioningNodes))
+                   scheme, Metrics.Delay, run => run.GetSweptValue(ComparisonTerms.MalfunctioningNodes))
                let ranking = new Ranking(delays, RankingScale.Delay, comparisons: schemes.Length)
                where delays.Length == 2 && ranking.Winner == "0"
                let cost = ranking.CompareValues(ranking.Designs[1].Id, "0").Difference.Mean!.Value

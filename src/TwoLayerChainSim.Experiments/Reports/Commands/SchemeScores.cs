@@ -1,3 +1,4 @@
+using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
@@ -50,7 +51,7 @@ internal static class SchemeScores
                 var finalRows = accuracies[series.Key].Where(row => row.Measurement.Episode == lastEpisode);
                 var accuracy = Estimate.OfMean([.. GetValues(finalRows)]).ClipToRange(Metrics.Accuracy);
 
-                var medianDelay = GetMedian(GetValues(delays[series.Key]));
+                double? medianDelay = GetValues(delays[series.Key]).ToArray() is [_, ..] all ? all.Median() : null;
                 var targetAccuracy = GetValues(series.Where(row => row.Measurement.Metric == target.Value)).First();
                 var times = TargetTimes.FromRows(target, series);
                 var (scheme, panel) = series.Key;
@@ -199,12 +200,6 @@ internal static class SchemeScores
         times.Runs, Mean: times.Median, StandardDeviation: null,
         Low: times.Runs > 1 ? times.Reached[0] : null,
         High: times.Runs > 1 ? times.Reached.Concat(times.CensoredDurations).Max() : null);
-
-    private static double? GetMedian(IEnumerable<double> values)
-    {
-        double[] sorted = [.. values.Order()];
-        return sorted.Length == 0 ? null : (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
-    }
 
     /// <summary>Groups rows into series. A series is one scheme in one panel.</summary>
     private static ILookup<(string Scheme, string Panel), MetricRow> GroupBySeries(IEnumerable<MetricRow> rows) =>

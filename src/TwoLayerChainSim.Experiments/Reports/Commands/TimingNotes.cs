@@ -7,7 +7,8 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The statements of a comparison about what its timing runs covered, and what they left unused.</summary>
-internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, Legend legend)
+/// <param name="verdict">The deployment for which the verdict is.</param>
+internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
 {
     /// <summary>The share of messages below which D2D counts as almost unused.</summary>
     private const double MinD2dShare = 0.05;
@@ -16,57 +17,83 @@ internal sealed class TimingNotes(MetricTable table, ResolvedScenario scenario, 
 
     private static readonly Metric D2dShare = MetricCatalog.Find("d2d_share");
 
-    /// <param name="verdictRuns">The runs at the size for which the verdict is.</param>
-    public IEnumerable<StudyFinding> List(IReadOnlyCollection<PlannedRun> verdictRuns)
+    public IEnumerable<StudyFinding> List()
     {
-        // A missing design could have been the fastest, unless it is far behind in a smaller city.
-        var farBehind = (
-            from row in table.GetRows(Metrics.Delay)
-            where RunPurpose.Of(row.Run) == RunPurpose.City
-            group row by row.Run.GetSweptValue(CityStudy.DevicesColumn) into size
-            let ranking = new Ranking(MetricRanking.Collect(size, Metrics.Delay), RankingScale.Delay)
-            from design in ranking.Designs
-            where design.Mean > FarBehindFactor * ranking.Designs[0].Mean
-            select design.Id).ToHashSet();
-        var omitted = Comparison.ListTooCostly(scenario).DistinctBy(run => (run.Purpose, run.Key.Scheme))
-            .ToLookup(run => run.Purpose == RunPurpose.City && farBehind.Contains(run.Key.Scheme));
-        string[] setup = [DescribeEpisodes(verdictRuns), .. DescribeTooCostly(omitted[true])];
+        // A missing design could have been the fastest, unless it is far behind at a smaller size.
+        var omitted = (
+            from result in results.Studies
+            from run in result.Study.TooCostly.DistinctBy(run => run.Key.Scheme)
+            let design = run.Key.Scheme
+            let world = run.Scenario.Settings.World
+            let limit = result.Study.Kind == StudyKind.City
+                ? $"from {world.MecNodes} sites on"
+                : $"with {world.DevicesPerMec} devices per node (compare.delay-devices forces it)"
+            let matters = result.Study.Kind == results.Plan.VerdictKind
+                && !verdict.Has(design) && !result.Points.Any(point => IsFarBehind(design, point))
+            group matters by (Limit: limit, Label: results.Legend.Label(design)))
+            .ToLookup(design => design.Contains(true), design => design.Key);
+        string[] setup = [DescribeEpisodes(), DescribeUntrained(), DescribeShards(), .. Describe(omitted[false])];
         return
         [
-            .. StudyFinding.From("too-costly", Importance.Caveat, DescribeTooCostly(omitted[false])),
-            .. StudyFinding.From("d2d-unused", Importance.Caveat, DescribeUnusedD2d(verdictRuns)),
-            .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup).Trim()),
+            .. StudyFinding.From("too-costly", Importance.Caveat, Describe(omitted[true])),
+            .. StudyFinding.From("equal-data", Importance.Caveat, DescribeEqualData()),
+            .. StudyFinding.From("d2d-unused", Importance.Detail, DescribeUnusedD2d()),
+            .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
     }
 
-    private static string DescribeEpisodes(IReadOnlyCollection<PlannedRun> runs)
-    {
-        // The comparison switches malfunctions off, but a variant may set them again.
-        var hasMalfunctions = runs.Select(run => new ObservedPoint(Label: "", run, Counts: []))
-            .Any(point => point.HasMalfunction && !point.Scheme.IgnoresAttacks);
-        var run = runs.First();
-        var episodes = Phrases.Count([run.Scenario.Settings.Episodes - run.WarmUpEpisodes], "episode");
-        return run.WarmUpEpisodes == 0
-            ? string.Empty
-            : $"Timed: {episodes} after a warm-up of {run.WarmUpEpisodes}"
-                + (hasMalfunctions ? "." : ", without malfunctions.");
-    }
+    private static bool IsFarBehind(string design, PointResult point) =>
+        point.FindMean(design, Metrics.Delay) > FarBehindFactor * point.Rank(Metrics.Delay).Designs[0].Mean;
 
-    private IEnumerable<string> DescribeTooCostly(IEnumerable<PlannedRun> runs) =>
-        from run in runs
-        let world = run.Scenario.Settings.World
-        let limit = run.Purpose == RunPurpose.City
-            ? $"from {world.MecNodes} sites on"
-            : $"with {world.DevicesPerMec} devices per node (compare.delay-devices forces it)"
-        group legend.Label(run.Key.Scheme) by limit into designs
+    private static IEnumerable<string> Describe(IEnumerable<(string Limit, string Label)> omitted) =>
+        from design in omitted
+        group design.Label by design.Limit into designs
         select $"Too costly to simulate {designs.Key}: {Phrases.Join(designs)}.";
 
-    private string DescribeUnusedD2d(IEnumerable<PlannedRun> verdictRuns)
+    private static bool HasMalfunction(PointResult? point) => point is not null && point.Designs
+        .Select(run => new ObservedPoint(Label: "", run, Counts: []))
+        .Any(design => design.HasMalfunction && !design.Scheme.IgnoresAttacks);
+
+    private string DescribeEpisodes()
     {
-        var points = verdictRuns.Where(run => run.Scenario.Settings.World.D2d.Enabled)
-            .Select(run => run.Key.Point).ToHashSet();
-        var rows = table.GetRows(D2dShare).Where(row => points.Contains(row.Run.Point));
-        if (MetricRanking.Collect(rows, D2dShare).MaxBy(design => design.Mean) is not { Mean: < MinD2dShare } most)
+        var run = verdict.Designs[0];
+        var episodes = Phrases.Count([run.Scenario.Settings.Episodes - run.WarmUpEpisodes], "episode");
+        var warmUp = run.WarmUpEpisodes > 0 ? $" after a warm-up of {run.WarmUpEpisodes}" : "";
+
+        // A city has no malfunctions, unless a variant sets them.
+        var lacksMalfunction = !HasMalfunction(verdict);
+        return warmUp.Length > 0 || (lacksMalfunction && HasMalfunction(results.Trained))
+            ? $"Timed: {episodes}{warmUp}{(lacksMalfunction ? ", without malfunctions" : "")}."
+            : string.Empty;
+    }
+
+    private string DescribeUntrained() => verdict.Designs[0].Trains && NameDesigns(run => !run.Trains) is [_, ..] names
+        ? $"Timed without training: {names}."
+        : string.Empty;
+
+    /// <summary>Names the designs whose chain the shards divide, if there are others.</summary>
+    private string DescribeShards()
+    {
+        static bool HasShards(PlannedRun run) => SchemeCatalog.Find(run.Scenario.Settings.Scheme).Reads("gmuc.chains");
+        var sharded = NameDesigns(HasShards);
+        return verdict.Settings.World is { Load.Tasks: > 0, Shards: > 1 } && !verdict.Designs.All(HasShards)
+            ? $"The shards apply {(sharded.Length > 0 ? $"only to {sharded}" : "to none of these designs")}."
+            : string.Empty;
+    }
+
+    private string NameDesigns(Func<PlannedRun, bool> isNamed) =>
+        Phrases.JoinFirst(verdict.Designs.Where(isNamed).Select(run => results.Legend.Label(run.Key.Scheme)));
+
+    private string DescribeEqualData() => results.HasUnequalData && results.Find(StudyKind.Delay) is not null
+        ? $"The {(verdict.Designs[0].Trains ? "curves of delay" : "delays")} assume "
+            + $"{verdict.Settings.World.Learning.SamplesPerDevice} samples per device (learning.samples-per-device), "
+            + "but your data have other sizes."
+        : string.Empty;
+
+    private string DescribeUnusedD2d()
+    {
+        var shares = verdict.Measure(D2dShare).Where(design => verdict.GetSettings(design.Id).World.D2d.Enabled);
+        if (shares.MaxBy(design => design.Mean) is not { Mean: < MinD2dShare } most)
         {
             return string.Empty;
         }

@@ -9,23 +9,29 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The part of a comparison's report that says whether the ranking depends on the seed or on a what-if.
 /// </summary>
-internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> changes, Legend legend)
+internal sealed class WhatIfAnswer(ComparisonResult results)
 {
     private const string Baseline = "baseline";
 
     /// <summary>Builds the findings and tables; both are empty if no what-if ran.</summary>
-    /// <param name="figures">The comparison's figures, which give the ranking without a change.</param>
-    public ReportContent BuildContent(IReadOnlyList<Figure> figures)
+    public ReportContent BuildContent()
     {
-        WhatIfResult[] whatIfs = [.. changes.Select(Evaluate).Where(whatIf => whatIf.Ranking.Designs.Length > 1)];
+        WhatIfResult[] whatIfs =
+        [
+            .. from result in results.List(StudyKind.WhatIf)
+               from point in result.Points
+               where point.Designs.Length > 1
+               select new WhatIfResult(result.Study.Name, result.Study.Metric, point.Rank(result.Study.Metric)),
+        ];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
-        Figure[] delayFigures = [.. figures.Where(figure => figure.Rows!.Metric == Metrics.Delay)];
-        var hasDelays = onDelay.Length > 0 && delayFigures.Length > 0;
+        var unchanged = onDelay.Length > 0 && results.Find(results.Plan.VerdictKind) is { Points: [_, ..] } timed
+            ? new DelayVerdict(results, timed.Study.Kind, timed.Points)
+            : null;
         var accuracies = whatIfs.Except(onDelay)
             .Select(whatIf => $"Accuracy with {whatIf.Name}: {FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");
-        WhatIfResult[] rows = [.. hasDelays ? ListBaselines(onDelay, delayFigures[^1]) : [], .. whatIfs];
+        WhatIfResult[] rows = [.. unchanged is null ? [] : ListBaselines(onDelay, unchanged), .. whatIfs];
         var answer = StudyAnswer.None
-            .With(hasDelays ? DescribeDelays(onDelay, delayFigures) : [])
+            .With(unchanged is null ? [] : DescribeDelays(onDelay, unchanged))
             .With(StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies));
         return new ReportContent(Figures: [], answer)
         {
@@ -34,14 +40,14 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     }
 
     /// <summary>Returns one row of the baseline for each number of replications that a what-if ran.</summary>
-    private IEnumerable<WhatIfResult> ListBaselines(WhatIfResult[] onDelay, Figure figure)
+    private IEnumerable<WhatIfResult> ListBaselines(WhatIfResult[] onDelay, DelayVerdict unchanged)
     {
         WhatIfResult[] onePerCount = [.. onDelay.DistinctBy(whatIf => whatIf.Ranking.Replications)];
-        var needsCount = onePerCount.Length > 1 || changes.Any(change => change.Name == Baseline);
+        var needsCount = onePerCount.Length > 1 || results.Settings.WhatIf.Any(change => change.Name == Baseline);
         foreach (var whatIf in onePerCount)
         {
             var replications = whatIf.Ranking.Designs[0].Values;
-            var designs = RankBaseline(figure, whatIf).Designs
+            var designs = RankBaseline(unchanged, whatIf).Designs
                 .Where(design => design.Values.Keys.Any(replications.ContainsKey))
                 .Select(design => design.Only(replications.ContainsKey));
             var name = needsCount ? $"{Baseline} ({replications.Count} replications)" : Baseline;
@@ -49,10 +55,9 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         }
     }
 
-    /// <param name="delayFigures">The figures of delay by devices; the last one is the main comparison.</param>
-    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, Figure[] delayFigures)
+    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)
     {
-        var baseline = RankBaseline(delayFigures[^1], whatIfs[0]);
+        var baseline = RankBaseline(unchanged, whatIfs[0]);
         if (baseline.Designs.Length < 2)
         {
             yield break;
@@ -66,30 +71,24 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
             var sentences =
                 from whatIf in changed
                 group whatIf.Name by whatIf.Ranking.Winner into names
-                let subject = names.Key is null ? "No design is clearly" : $"{legend.Label(names.Key)} is"
+                let subject = names.Key is null ? "No design is clearly" : $"{Label(names.Key)} is"
                 select $"{subject} the fastest with {string.Join(", or with ", names)}.";
             yield return new StudyFinding(StudyAnswer.BoundaryId, Importance.Caveat, string.Join(' ', sentences));
         }
 
-        foreach (var figure in delayFigures)
+        var (best, next) = (baseline.Designs[0], baseline.Designs[1]);
+        if (winner is null && !baseline.AreSame(baseline.Tiers[0]) && best.Mean != next.Mean)
         {
-            if (RankBaseline(figure, whatIfs[0]) is { Designs: [var best, var next, ..], Winner: null } ranking
-                && !ranking.AreSame(ranking.Tiers[0]) && best.Mean != next.Mean)
-            {
-                var text = $"The winner {figure.DescribePlace(figure.RankedX)} may depend on the seed: "
-                    + $"{legend.Label(best.Id)} is ahead in {CountWins(ranking)}, which does not confirm it.";
-                var isAboutVerdict = figure == delayFigures[^1] || delayFigures[^1].Id != ComparisonFigures.CityId;
-                yield return new StudyFinding(
-                    "winner-depends-on-seed", isAboutVerdict ? Importance.Caveat : Importance.Detail, text);
-            }
+            var text = $"The winner{unchanged.Place} may depend on the seed: "
+                + $"{Label(best.Id)} is ahead in {CountWins(baseline)}, which does not confirm it.";
+            yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
         }
 
         if (winner is not null)
         {
-            var losers = string.Join(" and ", baseline.Designs[1..].Select(design => legend.Label(design.Id)));
+            var losers = string.Join(" and ", baseline.Designs[1..].Select(design => Label(design.Id)));
             var kept = string.Join("; ", whatIfs.Except(changed).Select(whatIf => whatIf.Name));
-            var place = delayFigures[^1].DescribePlace(delayFigures[^1].RankedX);
-            var text = $"{legend.Label(winner)} beats {losers} {place} in {CountWins(baseline)}"
+            var text = $"{Label(winner)} beats {losers}{unchanged.Place} in {CountWins(baseline)}"
                 + (kept.Length > 0 ? $", and also with {kept}." : ".");
             yield return new StudyFinding("winner-holds", Importance.Detail, text);
         }
@@ -112,23 +111,13 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
     }
 
     /// <summary>Ranks the designs of a what-if by their delays without the change.</summary>
-    private Ranking RankBaseline(Figure figure, WhatIfResult whatIf) => new(
-        figure.Rows!.Collect(table, figure.RankedX)
-            .IntersectBy(whatIf.Ranking.Designs.Select(design => design.Id), design => design.Id),
-        RankingScale.Delay);
+    private static Ranking RankBaseline(DelayVerdict unchanged, WhatIfResult whatIf) =>
+        unchanged.Point.Rank(Metrics.Delay, whatIf.Ranking.Designs.Select(design => design.Id));
 
-    /// <summary>Ranks the designs in a what-if: by accuracy if its runs trained, otherwise by delay.</summary>
-    private WhatIfResult Evaluate(Variant change)
-    {
-        var purpose = RunPurpose.OfWhatIf(change.Id);
-        var rows = table.Rows.Where(row => RunPurpose.Of(row.Run) == purpose).ToArray();
-        var metric = Swept.GetValue(rows, Metrics.Accuracy) is null ? Metrics.Delay : Metrics.Accuracy;
-        var ranking = new Ranking(MetricRanking.Collect(rows, metric), MetricRanking.GetScale(metric));
-        return new WhatIfResult(change.Name, metric, ranking);
-    }
+    private string Label(string id) => results.Legend.Label(id);
 
     private string FormatMeans(IEnumerable<DesignResult> designs, string unit) => string.Join(
-        ", ", designs.Select(design => $"{legend.Label(design.Id)} {EstimateText.WithUnit(design.Mean, unit)}"));
+        ", ", designs.Select(design => $"{Label(design.Id)} {EstimateText.WithUnit(design.Mean, unit)}"));
 
     private static ResultTable BuildCsvTable(WhatIfResult[] whatIfs) => ResultTable.Of(
         "what-if",
@@ -156,9 +145,9 @@ internal sealed class WhatIfAnswer(MetricTable table, ImmutableArray<Variant> ch
         var onDelay = whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay).ToArray();
         var columns = onDelay.SelectMany(whatIf => whatIf.Ranking.Designs, (_, rival) => rival.Id)
             .Distinct()
-            .OrderBy(legend.Rank)
+            .OrderBy(results.Legend.Rank)
             .Select(id => new Column<WhatIfResult>(
-                legend.Label(id), whatIf => whatIf.Ranking.Designs.FirstOrDefault(rival => rival.Id == id)?.Mean));
+                Label(id), whatIf => whatIf.Ranking.Designs.FirstOrDefault(rival => rival.Id == id)?.Mean));
         return ResultTable.Of(
             "what-if", "What if: mean delay of an episode (s)",
             [new("With", whatIf => whatIf.Name), .. columns], onDelay);

@@ -20,17 +20,34 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
     /// <summary>One sentence for each part of the report that could not be computed.</summary>
     public IReadOnlyList<string> LeftOut { get; init; } = [];
 
-    /// <summary>Puts a verdict before the findings so far. If it is null or fails, the rest is kept.</summary>
-    public ReportContent Conclude(Func<StudyAnswer?> buildVerdict)
+    public static ReportContent FromDetails(string id, params IEnumerable<string> sentences) =>
+        new(Figures: [], StudyAnswer.None.With(StudyFinding.From(id, Importance.Detail, sentences)));
+
+    /// <summary>Joins the parts of a report in order. The verdict is that of the first part.</summary>
+    public static ReportContent Join(params ReportContent[] parts) =>
+        parts.DefaultIfEmpty(Empty).Aggregate((first, next) => first with
+        {
+            Figures = [.. first.Figures, .. next.Figures],
+            Answer = first.Answer.With(next.Answer.Findings) with
+            {
+                Statistics = [.. first.Answer.Statistics, .. next.Answer.Statistics],
+            },
+            Tables = new(
+                [.. first.Tables.Exact, .. next.Tables.Exact], [.. first.Tables.Rounded, .. next.Tables.Rounded]),
+            LeftOut = [.. first.LeftOut, .. next.LeftOut],
+        });
+
+    /// <summary>Builds a part of a report. If that fails, the part only says why it is missing.</summary>
+    /// <param name="subject">The part's name in a sentence, such as <c>the map</c>.</param>
+    public static ReportContent TryBuild(string subject, Func<ReportContent> build)
     {
         var optional = new OptionalSections();
-        var verdict = optional.TryBuild("the verdict", buildVerdict, fallback: null) ?? StudyAnswer.None;
-        return this with
-        {
-            Answer = verdict.With(Answer.Findings) with { Statistics = Answer.Statistics },
-            LeftOut = [.. LeftOut, .. optional.LeftOut],
-        };
+        return optional.TryBuild<ReportContent?>(subject, build, null) ?? Empty with { LeftOut = optional.LeftOut };
     }
+
+    /// <summary>Puts a verdict before the findings so far. If it is null or fails, the rest is kept.</summary>
+    public ReportContent Conclude(Func<StudyAnswer?> buildVerdict) =>
+        Join(TryBuild("the verdict", () => new(Figures: [], buildVerdict() ?? StudyAnswer.None)), this);
 
     /// <summary>Returns a copy that also has the table of the compared variants' names.</summary>
     public ReportContent WithLegend(Legend legend) =>

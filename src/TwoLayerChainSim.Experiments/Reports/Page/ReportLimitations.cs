@@ -25,13 +25,12 @@ internal static class ReportLimitations
     /// Returns a caveat if only some of the compared schemes use clean reference data (validation samples), in their
     /// quality check or their aggregation rule. Such data give a scheme an advantage that is not due to its design.
     /// </summary>
-    public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs)
+    public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs, Legend legend)
     {
         // Idealised schemes that ignore attacks need no defence and are left out.
         var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.Purpose.IsAside)
-            .Select(run => run.Scenario.Settings)
-            .Where(settings => !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks)
-            .Select(DescribeDefence)
+            .Where(run => !SchemeCatalog.Find(run.Scenario.Settings.Scheme).IgnoresAttacks)
+            .Select(run => DescribeDefence(legend.Label(run.Key.Scheme), run.Scenario.Settings))
             .Distinct()
             .ToLookup(defence => defence.UsesCleanData, defence => defence.Text);
         if (defencesByUseOfCleanData.Count < 2)
@@ -72,11 +71,10 @@ internal static class ReportLimitations
     /// <summary>
     /// Returns a text such as "FLchain (check: none)", which also names an aggregation rule that uses clean data.
     /// </summary>
-    private static (string Text, bool UsesCleanData) DescribeDefence(ScenarioSettings settings)
+    private static (string Text, bool UsesCleanData) DescribeDefence(string label, ScenarioSettings settings)
     {
         var check = SchemeCatalog.Find(settings.Scheme).Check(settings.World, settings.Schemes);
         var rule = AggregationCatalog.Entries.First(entry => entry.Name == settings.World.Aggregation.Rule);
-        var label = SchemeStyle.Get(settings.Scheme).Label;
         var ruleText = rule.NeedsReference ? $", rule: {rule.Name}" : string.Empty;
         var text = $"{label} (check: {KeyChoice.Word(check.ToString())}{ruleText})";
         return (text, UsesCleanData: settings.UsesValidationSets);

@@ -160,6 +160,7 @@ internal static class ReportPage
 
     private static void AddFindings(Html html, StudyAnswer answer)
     {
+        AddList(html, "Further studies", answer.FurtherStudies);
         var otherCaveats =
             answer.Caveats.Skip(StudyAnswer.MaxCaveats).Where(caveat => caveat.Importance != Importance.Warning);
         string[] sentences = [.. otherCaveats.Select(caveat => caveat.Text), .. answer.Details];

@@ -20,19 +20,19 @@ internal static class FailedRuns
             : null;
 
     /// <summary>Returns one sentence per exceeded capacity, which lists the points that were skipped.</summary>
-    public static IEnumerable<string> DescribeOverloads(IEnumerable<ReplicationResult> results) =>
+    public static IEnumerable<string> DescribeOverloads(IEnumerable<ReplicationResult> results, Legend legend) =>
         from result in results
         where result.Outcome.Status == RunStatus.Overloaded
-        group string.Join(", ", [result.Run.Scheme, .. result.Run.Swept.Select(swept => $"{swept}")])
+        group string.Join(", ", [legend.Name(result.Run.Scheme), .. result.Run.Swept.Select(swept => $"{swept}")])
             by result.Outcome.Cause into points
         select $"Overloaded and not run: {string.Join("; ", points.Distinct())}. There {points.Key}.";
 
     /// <summary>Names the schemes whose models diverged; empty if no model did.</summary>
-    public static string DescribeDivergence(IEnumerable<ReplicationResult> results)
+    public static string DescribeDivergence(IEnumerable<ReplicationResult> results, Legend legend)
     {
         var schemes = string.Join(", ", results.Where(result => result.Outcome.DivergedInEpisode is not null)
             .CountBy(result => result.Run.Scheme)
-            .Select(scheme => $"{Phrases.Count([scheme.Value], "run")} of {scheme.Key}"));
+            .Select(scheme => $"{Phrases.Count([scheme.Value], "run")} of {legend.Name(scheme.Key)}"));
         return schemes.Length == 0
             ? string.Empty
             : $"The model diverged under attack in {schemes}. These runs count as results; "
@@ -54,11 +54,17 @@ internal static class FailedRuns
         results.GroupBy(result => result.Run.Scheme).SelectMany(scheme =>
             StudyFinding.From(FindingId, Importance.Warning, DescribeErrors(legend.Label(scheme.Key), [.. scheme])));
 
+    /// <summary>Lists the messages of the failed runs, which may quote a user's program.</summary>
+    public static IEnumerable<string> ListErrors(IEnumerable<ReplicationResult> results) =>
+        results.Select(run => run.Outcome).Where(outcome => outcome.Status == RunStatus.Failed).Select(GetError);
+
+    /// <summary>A cause has the form "scenario, scheme, swept values, replication, seed: error".</summary>
+    private static string GetError(RunOutcome outcome) => outcome.Cause.Split(": ", count: 2)[^1];
+
     private static IEnumerable<string> DescribeErrors(string label, ReplicationResult[] runs)
     {
-        // A cause has the form "scenario, scheme, swept values, replication, seed: error".
         var errors = runs.Select(run => run.Outcome).Where(outcome => outcome.Status == RunStatus.Failed)
-            .GroupBy(outcome => outcome.Cause.Split(": ", count: 2)[^1])
+            .GroupBy(GetError)
             .ToArray();
         foreach (var reasons in errors.Take(MaxErrors))
         {

@@ -96,8 +96,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
     /// <remarks>
-    /// These are the points that train a model, or else those of the city, or else all. What-ifs and consensus trials
-    /// are left out.
+    /// These are the points that train a model, or else all. What-ifs and consensus trials are left out.
     /// </remarks>
     /// <param name="planned">At least one run of each point.</param>
     public static ImmutableArray<ObservedPoint> Collect(
@@ -106,13 +105,12 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         PlannedRun[] points =
             [.. planned.Where(run => run.Trials is null && !run.Purpose.IsAside).DistinctBy(run => run.Key.Point)];
         var anyTrains = points.Any(point => point.Trains);
-        var isAboutCity = !anyTrains && points.Any(point => point.Purpose == RunPurpose.City);
         var finished = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
         return
         [
             .. from point in points
                let runs = finished[point.Key.Point]
-               where point.Trains == anyTrains && (!isAboutCity || point.Purpose == RunPurpose.City) && runs.Any()
+               where point.Trains == anyTrains && runs.Any()
                let counts = runs.Select(result => result.Activity).OfType<RunActivity>()
                select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts])
                {

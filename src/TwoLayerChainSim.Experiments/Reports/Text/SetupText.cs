@@ -32,8 +32,7 @@ internal static class SetupText
     }
 
     /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>
-    /// <param name="others">Further phrases, which only the command knows.</param>
-    public static string DescribeAdditions(ImmutableArray<ObservedPoint> points, IEnumerable<string> others)
+    public static string DescribeAdditions(ImmutableArray<ObservedPoint> points)
     {
         ObservedPoint[] ListSetBy(string setting, string key) =>
             [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
@@ -43,7 +42,7 @@ internal static class SetupText
         {
             var check = first.Run.Scenario["aggregation.check"].Value.Text;
             var designs = JoinFirst(filtered.Select(point => point.Label));
-            clauses.Add($"the update filter '{check}' to {designs} (off with compare.defence=own)");
+            clauses.Add($"the update check '{check}' to {designs} (off with compare.defence=own)");
         }
 
         if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.Trains))
@@ -56,15 +55,8 @@ internal static class SetupText
             clauses.Add($"the environment {moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
-        clauses.AddRange(others);
-        return clauses.Count == 0 || points.IsEmpty ? string.Empty : $"Added: {string.Join("; ", clauses)}.";
+        return clauses.Count == 0 ? string.Empty : $"Added: {string.Join("; ", clauses)}.";
     }
-
-    /// <summary>Names the size at which a comparison is timed, if it is not the scenario's own.</summary>
-    public static string[] DescribeTimedSize(ResolvedScenario scenario, ResolvedScenario timed) =>
-        timed.Settings.World.DevicesPerMec is var devices && devices != scenario.Settings.World.DevicesPerMec
-            ? [$"timing at {Count([devices], "device")} per node (set compare.delay-devices)"]
-            : [];
 
     /// <summary>Returns the nodes, devices and tasks that take part, such as "3 MEC nodes × 10 devices".</summary>
     public static string DescribeSize(params ResolvedScenario[] scenarios)
@@ -73,7 +65,10 @@ internal static class SetupText
         var nodes = Count(worlds.Select(world => world.MecNodes), "MEC node");
         var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
         var tasks = Count(worlds.Select(world => world.Tasks), "task");
-        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : string.Empty;
+        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}"
+            : worlds.Any(world => world is { Shards: > 1, Gmuc.Chains: ChainMembers.Area })
+                ? $" in {Count(worlds.Select(world => world.Shards), "shard")}"
+            : string.Empty;
         if (worlds.Any(world => world.DeviceList is not null))
         {
             var total = Count(worlds.Select(world => world.DeviceCount), "device");
@@ -86,7 +81,7 @@ internal static class SetupText
             return $"{nodes} and {total} ({range} per node{scope}){inTasks}";
         }
 
-        if (worlds.Any(world => world.Load.Tasks > 0))
+        if (worlds.Any(world => world.Load.Tasks > 1 || (world.Load.Tasks == 1 && world.CellsPerTask < world.MecNodes)))
         {
             return $"{nodes} and {tasks} of {Count(worlds.Select(world => world.CellsPerTask), "cell")} × {devices}";
         }
@@ -98,14 +93,20 @@ internal static class SetupText
     }
 
     /// <summary>Names the model's size and the rate between sites, on which wired systems mainly depend.</summary>
-    /// <returns>Null for radio, and if the points differ in either.</returns>
+    /// <returns>Null if the points differ in either. For radio, only a plain scenario gets the size.</returns>
     private static string? DescribeLoad(ImmutableArray<ObservedPoint> points)
     {
-        static string? Describe(WorldOptions world) => world is { IsWired: true, BackboneFile: null }
-            ? FormattableString.Invariant($"{ScenarioWork.Parameters(world.Learning):N0} parameters; ")
-                + $"{Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s")} between MEC nodes"
-            : null;
-        return points.Select(point => Describe(point.Settings.World)).Distinct().ToArray() is [var only] ? only : null;
+        static string? Describe(ObservedPoint point)
+        {
+            var world = point.Settings.World;
+            var size = FormattableString.Invariant($"{ScenarioWork.Parameters(world.Learning):N0} parameters");
+            return world is { IsWired: true, BackboneFile: null }
+                ? $"{size}; {Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s")} between MEC nodes"
+                : point.Settings.Compare.IsPlain ? $"times for {size}"
+                : null;
+        }
+
+        return points.Select(Describe).Distinct().ToArray() is [var only] ? only : null;
     }
 
     /// <summary>Returns false for a scheme that is never attacked, or that has a check of its own.</summary>

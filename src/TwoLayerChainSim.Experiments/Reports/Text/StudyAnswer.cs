@@ -24,9 +24,15 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
-    /// <summary>The ids of the most serious caveats, in order.</summary>
+    /// <summary>The ids of caveats, the gravest first. Others follow them.</summary>
     private static readonly string[] UrgentIds =
-        ["interrupted", FailedRuns.FindingId, "overload", "program", "diverged", BackdoorId, BoundaryId];
+    [
+        "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
+        "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
+        BackdoorId, "tolerance", // Safety.
+        "unequal-checks", "unequal-trust", "less-work", "too-costly", // Unequal terms.
+        "equal-data", BoundaryId, // Assumptions.
+    ];
 
     public static StudyAnswer None { get; } = new(string.Empty);
 
@@ -38,9 +44,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
-
-    /// <summary>Phrases for the conditions that the command chose, each with the setting that changes it.</summary>
-    public IReadOnlyList<string> Additions { get; init; } = [];
 
     /// <summary>Intervals and pairwise comparisons. Only the page shows them, collapsed.</summary>
     public IReadOnlyList<string> Statistics { get; init; } = [];
@@ -66,12 +69,15 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
 
+    public IReadOnlyList<string> FurtherStudies => [.. ListTexts(Importance.FurtherStudy)];
+
     public IReadOnlyList<string> Details =>
         [.. ListTexts(Importance.Detail).Where(text => text != Verdict && !Explanation.Contains(text))];
 
     /// <summary>All statements in the order of the long form.</summary>
     public IEnumerable<string> Sentences =>
-        ((string[])[Verdict, .. Explanation, .. Caveats.Select(caveat => caveat.Text), .. Setup, .. Details])
+        ((string[])[Verdict, .. Explanation, .. Caveats.Select(caveat => caveat.Text), .. Setup, .. FurtherStudies])
+            .Concat(Details)
             .Where(text => text.Length > 0);
 
     /// <summary>Creates an answer from plain sentences. Those that do not fit its opening are details.</summary>
@@ -103,7 +109,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
                 .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
                 .. Findings,
                 .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
-                .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points, Additions)),
+                .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
                 .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
                 .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
             ],

@@ -39,13 +39,16 @@ internal sealed partial record Vocabulary(string Device, string Node)
     private Regex? Terms { get; init; }
 
     /// <summary>Chooses the nouns that the field uses for the simulated system.</summary>
-    public static Vocabulary Choose(IReadOnlyCollection<ScenarioSettings> points)
+    /// <param name="quotations">Texts of the user that must stay as they are, besides the scenario's names.</param>
+    public static Vocabulary Choose(
+        IReadOnlyCollection<ScenarioSettings> points, IEnumerable<string>? quotations = null)
     {
         var isWired = points.Count > 0 && points.All(point => point.World.IsWired);
         var hasContract = points.Any(point => point.Scheme == SmartContractScheme.Entry.Name)
             && points.All(point => point.Environment != EnvironmentCatalog.CrossSiloName);
         var nouns = hasContract ? Contract : isWired ? CrossSilo : Mobile;
-        return isWired ? nouns with { Terms = CreatePattern(points.SelectMany(ListOwnTexts)) } : nouns;
+        var kept = points.SelectMany(ListOwnTexts).Concat(quotations ?? []);
+        return isWired ? nouns with { Terms = CreatePattern(kept) } : nouns;
     }
 
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>
@@ -88,7 +91,8 @@ internal sealed partial record Vocabulary(string Device, string Node)
     private Curve Reword(Curve curve) => curve with { Style = curve.Style with { Label = Reword(curve.Style.Label) } };
 
     private static IEnumerable<string> ListOwnTexts(ScenarioSettings point) =>
-        point.Compare.Variants.Concat(point.Compare.WhatIf).Select(variant => variant.Name)
+        point.Compare.Variants.Concat(point.Compare.WhatIf).Concat(point.Compare.Studies)
+            .Select(variant => variant.Name)
             .Concat([point.Description, $"Scenario {point.Name}"]);
 
     private static Regex CreatePattern(IEnumerable<string> ownTexts)

@@ -23,6 +23,9 @@ internal sealed class DependentDefaults
     private const string HotSpotDistanceMax = "network.hot-spot-distance-max";
     private const string StackelbergPace = "stackelberg.pace";
     private const string ContractFrequencyUnit = "contract.frequency-unit";
+    private const string TrainSamples = "learning.train-samples";
+
+    private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
 
     /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
@@ -36,7 +39,7 @@ internal sealed class DependentDefaults
     /// </summary>
     public static ImmutableHashSet<string> Keys { get; } =
     [
-        HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, "learning.train-samples",
+        HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
         StackelbergPace, ContractFrequencyUnit,
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
@@ -109,7 +112,14 @@ internal sealed class DependentDefaults
         var needed = ScenarioWork.SamplesNeeded(world);
         if (generatesSamples && needed <= ScenarioWork.MaxGeneratedSamples)
         {
-            Set("learning.train-samples", Math.Max(Number("learning.train-samples"), needed));
+            Set(TrainSamples, Math.Max(Number(TrainSamples), needed));
+
+            // A file's number was meant for the file's size, so it also grows if an option or an axis sets another.
+            var isResized = SizeKeys.Any(key => _scenario[key].Origin is { Line: 0 } own && own != ValueOrigin.Default);
+            if (isResized && _scenario[TrainSamples].Origin.Line > 0 && needed > Number(TrainSamples))
+            {
+                _changed[TrainSamples] = needed;
+            }
         }
     }
 

@@ -11,12 +11,6 @@ internal sealed record WrittenValue(ScenarioNode Node, ValueOrigin Origin, strin
 /// </summary>
 internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 {
-    /// <summary>
-    /// The maximum number of keys expected in a handwritten file. A file with more is taken to be a result's
-    /// config.yaml, which lists every key.
-    /// </summary>
-    public const int MaxHandwrittenKeys = 100;
-
     private readonly WrittenValue?[] _written = new WrittenValue?[table.Keys.Length];
 
     /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
@@ -93,16 +87,10 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
                 Bind(key.Value, key, value, seen, folder);
             }
         }
-
-        // Only a stored config.yaml is translated. It is recognised by its large number of keys.
-        if (seen.Count > MaxHandwrittenKeys)
-        {
-            TranslateOldValues();
-        }
     }
 
     /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
-    private void TranslateOldValues()
+    public void TranslateOldValues()
     {
         foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
         {

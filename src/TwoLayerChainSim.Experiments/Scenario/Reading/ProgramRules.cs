@@ -29,18 +29,8 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         var problem = learning.ProgramFacts is null
             ? $"has no effect unless {Program} only aggregates"
             : $"has no effect here: {Program} controls its own training";
-
-        // A result's config.yaml lists every key, so a key in it is no sign that the user set it. Such a file is
-        // recognised by having more keys than anyone writes by hand.
-        var listsEveryKey = scenario.Values.Count(value => IsInFile(value.Origin)) > KeyBinder.MaxHandwrittenKeys;
-        return
-            from key in WithoutEffect
-            let origin = scenario[key].Origin
-            where origin != ValueOrigin.Default && !(listsEveryKey && IsInFile(origin))
-            select new ScenarioDiagnostic(Severity.Warning, origin, key, problem);
-
-        // A value that does not come from a file has the line number 0.
-        static bool IsInFile(ValueOrigin origin) => origin.Line > 0;
+        return WithoutEffect.Where(key => scenario.IsChosen(scenario[key]))
+            .Select(key => new ScenarioDiagnostic(Severity.Warning, scenario[key].Origin, key, problem));
     }
 
     public override void Check()

@@ -9,28 +9,21 @@ internal sealed class ScenarioDefaults
 {
     private const string EnvironmentKey = "environment";
 
-    /// <summary>The maximum number of keys expected in a handwritten file.</summary>
-    /// <remarks>
-    /// A result folder stores its complete scenario as config.yaml. A file with more keys than this and without the key
-    /// <c>environment</c> is taken to be such a file from the first release. The keys that it lacks were added later.
-    /// They get the values that reproduce that release's results.
-    /// </remarks>
-    private const int MaxHandwrittenKeys = 200;
-
     private readonly KeyTable _table;
     private readonly IReadOnlyList<WrittenValue?> _written;
     private readonly EnvironmentEntry _environment;
     private readonly bool _isOfFirstRelease;
 
     /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
-    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written)
+    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written, StoredConfig? stored)
     {
         _table = table;
         _written = written;
 
         var environmentName = GetWrittenText(EnvironmentKey);
-        var writtenKeys = written.Count(value => value is not null);
-        _isOfFirstRelease = environmentName is null && writtenKeys > MaxHandwrittenKeys;
+
+        // The keys that such a file lacks get the values that reproduce its results.
+        _isOfFirstRelease = environmentName is null && stored is { IsOfFirstRelease: true };
 
         _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == environmentName)
             ?? EnvironmentCatalog.Feng2022;

@@ -20,10 +20,11 @@ internal static class ScenarioResolver
     /// The value that the user wrote for each key, in the order of <see cref="ScenarioKeys.All"/>; null for a key that
     /// is not set.
     /// </param>
-    public static ScenarioReadResult Resolve(IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics)
+    public static ScenarioReadResult Resolve(
+        IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics, StoredConfig? stored)
     {
         var failed = new HashSet<string>();
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, stored);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
 
         scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;

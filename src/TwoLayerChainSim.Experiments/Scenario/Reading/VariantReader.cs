@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>The reader of variants, from a scenario or from <c>--variant</c>.</summary>
-/// <param name="key">The key whose value is read: <c>compare.variants</c> or <c>compare.what-if</c>.</param>
+/// <param name="key">The key whose value is read, such as <c>compare.variants</c>.</param>
 internal sealed partial class VariantReader(DiagnosticList diagnostics, ValueParser parser, ScenarioKey key)
 {
     public const string Option = "--variant";
@@ -102,7 +102,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
             if (changes is SectionNode section)
             {
-                binder.BindDocument(section, folder ?? ".");
+                var isStudy = key.Path == CompareSettings.StudiesKey;
+                binder.BindDocument(isStudy ? RenameStudyFields(section) : section, folder ?? ".");
             }
             else if (changes is not TextNode { IsEmpty: true })
             {
@@ -115,6 +116,21 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
         return Value;
     }
+
+    /// <summary>Gives the fields of a study the names of the keys that hold the same kind of value.</summary>
+    private static SectionNode RenameStudyFields(SectionNode study) => study with
+    {
+        Entries =
+        [
+            .. study.Entries.Select(entry => (entry.Key.Value, entry.Value) switch
+            {
+                ("designs", var list) => (entry.Key with { Value = CompareSettings.DesignsKey }, list),
+                ("axis", var one) => (entry.Key with { Value = "sweep.axes" }, new ListNode([one], one.Origin)),
+                ("metric", var one) => (entry.Key with { Value = "sweep.metrics" }, new ListNode([one], one.Origin)),
+                _ => entry,
+            }),
+        ],
+    };
 
     private static Variant? Find(ImmutableArray<Variant> variants, string nameOrId) =>
         variants.FirstOrDefault(variant => variant.Name == nameOrId || variant.Id == nameOrId);
@@ -184,6 +200,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         "seed" or "name" or "description" or InputFiles.Key => true,
         "episodes" or "replications" or "learning.mode" or "compare.defence" => key.Path == Variant.Key,
         "scheme" => key.Path != Variant.Key,
+        CompareSettings.DesignsKey or "sweep.axes" or "sweep.metrics" => key.Path != CompareSettings.StudiesKey,
         "compare.capped-committee" => false, // A parameter of one scheme, although its section is compare.
         _ => changed.Kind == KeyKind.Folder
             || changed.Section is "compare" or "sweep" or "map" or "plan" or "stress" or "expect",

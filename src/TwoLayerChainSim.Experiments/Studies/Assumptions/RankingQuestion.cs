@@ -42,7 +42,9 @@ internal sealed partial class RankingQuestion(
 
     public bool IsDelay => Subject == Affects.Delay;
 
-    public bool IsAboutCity => IsDelay && CityStudy.IsPlanned(Baseline);
+    public bool IsAboutCity { get; private init; }
+
+    private int WarmUpEpisodes { get; init; }
 
     /// <summary>The replications of each step that locates a crossover.</summary>
     public int BisectionReplications =>
@@ -56,7 +58,7 @@ internal sealed partial class RankingQuestion(
 
     /// <summary>Returns the question on delay and, if the scenario trains, the question on accuracy.</summary>
     /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
-    public static ImmutableArray<RankingQuestion> Create(ResolvedScenario scenario)
+    public static ImmutableArray<RankingQuestion> Create(ResolvedScenario scenario, bool mayAddRuns = true)
     {
         var settings = scenario.Settings;
         if (settings.Compare.Incentives.Length > 1)
@@ -65,19 +67,25 @@ internal sealed partial class RankingQuestion(
                 + "incentives; give one, or make each a variant: --variant \"NAME: incentive=contract\"");
         }
 
-        var compared = Comparison.ApplyPartition(Comparison.MoveToEdge(scenario));
-        var (timed, timedDesigns) = Comparison.FindVerdictPoint(compared, trains: false);
-        var delayReplications = Math.Max(
-            CityStudy.IsPlanned(scenario) ? MinCityReplications : MinDelayReplications,
-            settings.Compare.DelayReplications);
-        List<RankingQuestion> questions = [new RankingQuestion(Affects.Delay, timed, timedDesigns, delayReplications)];
+        var translator = new ComparisonTranslator(scenario, mayAddRuns);
+        var timed = translator.FindVerdictPoint(trains: false, isBrief: true);
+        var delayReplications =
+            Math.Max(translator.IsAboutCity ? MinCityReplications : MinDelayReplications, timed.Replications);
+        List<RankingQuestion> questions =
+        [
+            new(Affects.Delay, timed.Base, timed.Axes[0], delayReplications)
+            {
+                IsAboutCity = translator.IsAboutCity,
+                WarmUpEpisodes = timed.WarmUpEpisodes,
+            },
+        ];
         if (scenario.Trains)
         {
-            var (trained, designs) = Comparison.FindVerdictPoint(compared, trains: true);
+            var trained = translator.FindVerdictPoint(trains: true);
             var episodes = Math.Min(MaxTrainedEpisodes, settings.Episodes).ToString(CultureInfo.InvariantCulture);
-            var shortened = trained.Changed(new ScenarioOverride("episodes", episodes));
+            var shortened = trained.Base.Changed(new ScenarioOverride("episodes", episodes));
             var replications = Math.Max(MinAccuracyReplications, settings.Replications);
-            questions.Add(new RankingQuestion(Affects.Accuracy, shortened, designs, replications));
+            questions.Add(new RankingQuestion(Affects.Accuracy, shortened, trained.Axes[0], replications));
         }
 
         questions.RemoveAll(question => question.Designs.Values.Length < 2);
@@ -174,13 +182,10 @@ internal sealed partial class RankingQuestion(
         (string Setting, string Value) label, IEnumerable<ScenarioOverride> changes, IEnumerable<string> designs,
         int replications)
     {
-        var scenario = Comparison.ApplyDefence(Baseline.Changed(changes));
+        var scenario = ComparisonTerms.ApplyDefence(Baseline.Changed(changes));
         string[] texts = [Metric.Name, label.Setting, label.Value];
         SweptValue[] labels = [.. Columns.Zip(texts, (column, text) => new SweptValue(column, text))];
-        var study = new Study(scenario, [Designs.Only(designs)], replications)
-        {
-            WarmUpEpisodes = IsDelay ? scenario.Settings.Compare.WarmUp : 0,
-        };
+        var study = new Study(scenario, [Designs.Only(designs)], replications) { WarmUpEpisodes = WarmUpEpisodes };
         return study.PlanRuns().Select(run => run with
         {
             Key = new RunKey(run.Key.Scenario, run.Key.Scheme, labels, run.Key.Replication, run.Key.Seed),

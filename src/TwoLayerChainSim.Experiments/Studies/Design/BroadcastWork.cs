@@ -22,18 +22,11 @@ internal static class BroadcastWork
     /// <summary>Returns the events in one episode; 0 for a scheme that does not broadcast early.</summary>
     public static double EstimateEvents(SchemeEntry scheme, EpisodePlan plan)
     {
-        var world = plan.World;
-        var isFlChain = scheme.Name == FlChainScheme.Entry.Name || scheme.Name == FlChainScheme.EdgeAveraging.Name;
-        var isBlockFl = scheme.Name == BlockFlPow.Entry.Name || scheme.Name == BlockFlBft.Entry.Name;
-        if (!world.Chain.EarlyBroadcast || !(isFlChain || isBlockFl))
+        if (!plan.World.Chain.EarlyBroadcast || scheme.EarlyBroadcast?.Invoke(plan) is not var (receivers, sendsOnce))
         {
             return 0;
         }
 
-        // A cell sends one message: its mean, or its part of an asynchronous block once that block is closed.
-        var sendsOnce = scheme.Name == FlChainScheme.EdgeAveraging.Name
-            || (isFlChain && (world.Aggregation.AtEdge || plan.Schemes.FlChain.Mode == FlChainMode.Asynchronous));
-        var receivers = (isFlChain ? world.MecNodes : world.CellsPerTask) - 1;
         return EventsPerMessage * plan.Cells * receivers * (sendsOnce ? 1 : EstimateBatches(plan, receivers));
     }
 

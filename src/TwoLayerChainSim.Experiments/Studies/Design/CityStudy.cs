@@ -41,7 +41,7 @@ internal static class CityStudy
     /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>
     public static Study Create(ResolvedScenario scenario)
     {
-        if (LayoutKeys.FirstOrDefault(key => HasOtherLayout(scenario, key)) is { } key)
+        if (LayoutKeys.FirstOrDefault(key => !scenario.HasDefault(key)) is { } key)
         {
             throw new InputException([new ScenarioDiagnostic(
                 Severity.Error, scenario[SitesKey].Origin, SitesKey, $"a city cannot grow by sites with {key}",
@@ -59,8 +59,8 @@ internal static class CityStudy
             new("network.devices-per-mec", $"{compare.CityDevices}", "compare.city-devices"),
             new("gmuc.shard-mec-nodes", "all", SitesKey));
         var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));
-        var withoutMalfunctions = new ScenarioOverride(Comparison.MalfunctioningNodes, "0");
-        return Comparison.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
+        var withoutMalfunctions = new ScenarioOverride(ComparisonTerms.MalfunctioningNodes, "0");
+        return ComparisonTranslator.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
         {
             Purpose = RunPurpose.City,
         };
@@ -73,9 +73,6 @@ internal static class CityStudy
         PlannedRun[] equal = [.. designs.Where(run => run.Scenario.Settings.Trust is not { IncludesSingleNode: true })];
         return [.. (equal.Length > 1 ? equal : designs).Select(run => run.Key.Scheme)];
     }
-
-    private static bool HasOtherLayout(ResolvedScenario scenario, string key) =>
-        scenario[key].Value.Yaml != ResolvedScenario.Default[key].Value.Yaml;
 
     /// <summary>Adds FLchain with edge averaging, which shows what it costs not to trust the MEC nodes.</summary>
     private static Axis AddEdgeAveraging(Axis designs) =>

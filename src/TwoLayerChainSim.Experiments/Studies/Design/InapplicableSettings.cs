@@ -18,6 +18,10 @@ internal static class InapplicableSettings
         string[] schemes =
             [.. runs.Where(run => run.Trials is null).Select(run => run.Scenario.Settings.Scheme).Distinct()];
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
+        var ignored = new IgnoredKeys(read.Scenario!, points)
+        {
+            TrialPoints = runs.Where(run => run.Trials is not null).Select(run => run.Scenario).ToHashSet(),
+        };
 
         var injectsFaults = runs.Any(run => run.Trials is not null)
             || points.Any(point =>
@@ -31,7 +35,8 @@ internal static class InapplicableSettings
             .. ModelRevision.WarnOfCorrections(read.Scenario!, points),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. UpdateCountWarnings.Collect(runs.Where(run => run.Trains).Select(run => run.Scenario).Distinct()),
-            .. WarnOfIneffectiveKeys(read.Scenario!, points),
+            .. ignored.ListUnread(),
+            .. ignored.ListInactive(),
             .. WarnOfReplacedPartition(read.Scenario!, points),
         ];
     }
@@ -40,60 +45,20 @@ internal static class InapplicableSettings
     public static bool HaveCommittees(IEnumerable<PlannedRun> runs) => runs.Any(run =>
         run.Trials is not null || !SchemeCatalog.Find(run.Scenario.Settings.Scheme).Committees.IsEmpty);
 
-    /// <summary>
-    /// Warns of each written key whose condition for taking effect (<c>When</c>) holds at no point of the study.
-    /// </summary>
-    private static ScenarioDiagnostic[] WarnOfIneffectiveKeys(
-        ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
-    {
-        if (IsGenerated(scenario))
-        {
-            return [];
-        }
-
-        var conditionalValues = new Dictionary<string, ResolvedValue>();
-        var written = points.SelectMany(point => point.Values).Where(IsWritten);
-        foreach (var value in written.Where(value => value.Key.When.Text.Length > 0))
-        {
-            conditionalValues.TryAdd(value.Key.Path, value);
-        }
-
-        return conditionalValues.Values.Where(value => !points.Any(value.Key.When.HoldsIn)).Select(Warn).ToArray();
-
-        ScenarioDiagnostic Warn(ResolvedValue value)
-        {
-            // Name the clauses that hold at no point. If each holds somewhere, but never all at once, name the first.
-            var clauses = value.Key.When.Clauses;
-            var unmet = clauses.Where(clause => !points.Any(clause.HoldsIn)).DefaultIfEmpty(clauses[0]);
-            return new ScenarioDiagnostic(
-                Severity.Warning, value.Origin, value.Key.Path,
-                $"has no effect here, only where {KeyCondition.Describe([.. unmet])}");
-        }
-    }
-
     /// <summary>Warns if the user asks for IID data, but the command <c>compare</c> uses another split.</summary>
     private static IEnumerable<ScenarioDiagnostic> WarnOfReplacedPartition(
         ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
     {
         const string Key = "learning.partition";
         var settings = scenario.Settings;
-        var asksForIid = IsWritten(scenario[Key]) && settings.World.Learning.Partition == PartitionKind.Iid;
+        var asksForIid = scenario.IsChosen(scenario[Key]) && settings.World.Learning.Partition == PartitionKind.Iid;
         var isReplaced = settings.Compare.Partition != PartitionKind.Iid
             && points.Any(point => point.Settings.World.Learning.Partition == settings.Compare.Partition);
-        if (asksForIid && isReplaced && !IsGenerated(scenario))
+        if (asksForIid && isReplaced)
         {
             yield return new ScenarioDiagnostic(
                 Severity.Warning, scenario[Key].Origin, Key,
                 "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it");
         }
     }
-
-    /// <summary>
-    /// Returns whether a scenario sets more than half of all keys, as the configuration in a result folder does.
-    /// Warnings about its written keys would be noise.
-    /// </summary>
-    private static bool IsGenerated(ResolvedScenario scenario) =>
-        scenario.Values.Count(IsWritten) > scenario.Values.Length / 2;
-
-    private static bool IsWritten(ResolvedValue value) => value.Origin != ValueOrigin.Default;
 }

@@ -9,10 +9,14 @@ internal sealed record RunPurpose(string Label)
     public const string Column = "study";
 
     private const string AsidePrefix = "if-";
+    private const string ListedPrefix = "study-";
 
     public static RunPurpose Accuracy { get; } = new("accuracy");
 
     public static RunPurpose Delay { get; } = new("delay");
+
+    /// <summary>The scenario's own deployment without training, where the delay study does not cover it.</summary>
+    public static RunPurpose Deployment { get; } = new("deployment");
 
     /// <summary>Delay by the size of a <see cref="CityStudy"/>.</summary>
     public static RunPurpose City { get; } = new("city");
@@ -27,11 +31,13 @@ internal sealed record RunPurpose(string Label)
     public static RunPurpose PaperAccuracy { get; } = new($"{AsidePrefix}feng2022.fig5a");
 
     /// <summary>True for runs under other conditions than the user's, on which the verdict does not rest.</summary>
-    public bool IsAside => Label.StartsWith(AsidePrefix, StringComparison.Ordinal) || this == Tolerance;
+    public bool IsAside => Label.StartsWith(AsidePrefix, StringComparison.Ordinal)
+        || Label.StartsWith(ListedPrefix, StringComparison.Ordinal)
+        || this == Tolerance;
 
     public static RunPurpose OfWhatIf(string id) => new(AsidePrefix + id);
 
-    public static RunPurpose Of(RunKey run) => new(run.GetSweptValue(Column));
+    public static RunPurpose OfListed(string id) => new(ListedPrefix + id);
 
-    public static RunPurpose Of(SummaryRow row) => new(row.GetSweptValue(Column));
+    public static RunPurpose Of(RunKey run) => new(run.GetSweptValue(Column));
 }

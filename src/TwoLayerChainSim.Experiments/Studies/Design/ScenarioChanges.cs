@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </summary>
 internal static class ScenarioChanges
 {
+    /// <summary>The scenario keys that hold axes. An axis is written as <c>varied-key=a,b,c</c>.</summary>
+    public static readonly string[] AxisKeys = ["sweep.axes", "plan.vary", "map.x", "map.y"];
+
     /// <summary>Returns the scenario with the given keys overridden.</summary>
     public static ResolvedScenario Changed(
         this ResolvedScenario scenario, params IEnumerable<ScenarioOverride> changes) =>
@@ -15,6 +18,23 @@ internal static class ScenarioChanges
     /// <summary>Returns the scenario with the settings of a variant applied.</summary>
     public static ResolvedScenario WithVariant(this ResolvedScenario scenario, Variant variant) =>
         RequireValid(scenario.WithChanges(variant.Changes, overrides: []));
+
+    /// <summary>
+    /// Returns true if the key's value in a run's scenario comes from a variant, a what-if or an axis.
+    /// </summary>
+    public static bool IsVaried(this ResolvedScenario scenario, string key)
+    {
+        // The origin says where a value was written. A value from an axis has the source "--axis" (the command line),
+        // or a source that ends in the key that holds the axis, such as ": sweep.axes".
+        var origin = scenario[key].Origin;
+        return ListVariantChanges(scenario).Any(change => change.Key.Path == key && change.Origin == origin)
+            || origin.Source == "--axis"
+            || AxisKeys.Any(axisKey => origin.Source.EndsWith($": {axisKey}", StringComparison.Ordinal));
+    }
+
+    /// <summary>Lists the values that any variant or what-if of the scenario sets.</summary>
+    public static IEnumerable<ResolvedValue> ListVariantChanges(this ResolvedScenario scenario) =>
+        scenario.Values.SelectMany(value => value.Value.Variants).SelectMany(variant => variant.Changes);
 
     private static ResolvedScenario RequireValid(ScenarioReadResult read) =>
         read.Scenario ?? throw new InputException(read.Diagnostics);

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -57,6 +58,21 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
 
     /// <summary>Creates a study of the scenario's own scheme, without axes.</summary>
     internal static Study FromScenario(ResolvedScenario scenario) => new(scenario, [], scenario.Settings.Replications);
+
+    /// <summary>Switches training off if only delays are wanted, and those of no point can depend on it.</summary>
+    public Study SkipNeedlessTraining(IEnumerable<Metric> wanted)
+    {
+        static bool IsDelay(Metric one) => one == Metrics.Delay || one is Metric<EpisodeReport> { Stage: not "" };
+        if (!Base.Trains || !wanted.All(IsDelay))
+        {
+            return this;
+        }
+
+        var timed = this with { Base = Base.Changed(new ScenarioOverride("learning.mode", "timing-only")) };
+        return (timed with { Replications = 1 }).PlanRuns().Any(run => run.Scenario.Settings.DelayDependsOnTraining)
+            ? this
+            : timed;
+    }
 
     /// <summary>Plans every run. The first axis changes slowest.</summary>
     /// <exception cref="InputException">The study is too large, or a point is invalid or listed twice.</exception>

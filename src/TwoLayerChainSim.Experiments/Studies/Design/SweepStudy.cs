@@ -29,9 +29,12 @@ internal sealed class SweepStudy
 
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         Axes = AddVariants(scenario, axes);
-        Runs = new Study(scenario, Axes, scenario.Settings.Replications).PlanRuns();
         Scenario = StoreOptions(scenario, given, [.. metrics.Distinct()]);
         DrawnMetrics = ResolveMetrics(Scenario);
+
+        // Scripts may read the accuracies of any other scenario, whatever metric it draws.
+        var study = new Study(scenario, Axes, scenario.Settings.Replications);
+        Runs = (scenario.Settings.Compare.IsPlain ? study.SkipNeedlessTraining(DrawnMetrics) : study).PlanRuns();
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
 
@@ -72,7 +75,7 @@ internal sealed class SweepStudy
         return names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names, "--metric"));
     }
 
-    private static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)
+    public static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)
     {
         var names = scenario.Settings.Sweep.Metrics;
         string[] known = [.. MetricCatalog.RunMetrics.Select(metric => metric.Name)];

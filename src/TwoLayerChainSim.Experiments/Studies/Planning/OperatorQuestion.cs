@@ -93,7 +93,8 @@ internal static class OperatorQuestion
         Validate(scenario, sites);
 
         var tasks = Math.Max(1, world.Load.Tasks);
-        var cellsPerTask = tasks > 1 && IsWritten(scenario, "load.task-cells") ? world.Load.TaskCells : sites;
+        var hasOwnCells = IsWritten(scenario, "load.task-cells") && scenario["load.task-cells"].Value.Number > 0;
+        var cellsPerTask = tasks > 1 && hasOwnCells ? world.Load.TaskCells : sites;
         var devicesPerCell = ((plan.Devices - 1) / (tasks * cellsPerTask)) + 1;
 
         // A shard needs 3f + 1 sites to survive the outage of f of them.

@@ -70,7 +70,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         // resumed study gets such items only if it already has some.
         var resumed = _resumedConfiguration.Value;
         var recordsItems = resumed is null || resumed.Contains(ItemSuffix, StringComparison.Ordinal);
-        if (recordsItems && ProgramAlternatives.SetsKey(scenario, ProgramKey))
+        if (recordsItems && scenario.IsVaried(ProgramKey))
         {
             var item = $"{program.Hash} {GetItemName(program.Command)}";
             overrides.Add(InputFileRecord.CreateOverride(scenario.Settings.InputFiles.Union([item])));
@@ -140,7 +140,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     /// program, but does not also set <see cref="HashKey"/>.
     /// </summary>
     private static bool IsRecordedInItem(ResolvedScenario scenario) =>
-        ProgramAlternatives.SetsKey(scenario, ProgramKey) && !ProgramAlternatives.SetsKey(scenario, HashKey);
+        scenario.IsVaried(ProgramKey) && !scenario.IsVaried(HashKey);
 
     private static string GetItemName(ProgramCommand command)
     {

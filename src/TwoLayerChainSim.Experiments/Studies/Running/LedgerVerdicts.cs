@@ -14,6 +14,9 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
 
     private readonly int _capturedDecisions = results.Sum(result => result.Captured);
 
+    /// <summary>Returns the name of a scheme or variant, given its id.</summary>
+    public Func<string, string> NameDesign { get; init; } = id => id;
+
     /// <summary>
     /// The audit result (<see cref="ChainVerdict"/>) of each ledger, in no particular order. These are the rows of
     /// verdicts.csv.
@@ -110,13 +113,13 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>
     /// Describes outvoted ledgers. Such ledgers are common under attack, so the text names only their schemes.
     /// </summary>
-    private static string DescribeOutvoted(LedgerRow[] problems)
+    private string DescribeOutvoted(LedgerRow[] problems)
     {
-        var schemes = problems.Select(problem => problem.Run.Scheme).Distinct().Order(StringComparer.Ordinal);
+        var schemes = problems.Select(one => NameDesign(one.Run.Scheme)).Distinct().Order(StringComparer.Ordinal);
         return $"malicious devices blocked the last decision in {string.Join(", ", schemes)} (see verdicts.csv)";
     }
 
-    private static string ListProblems(LedgerRow[] problems)
+    private string ListProblems(LedgerRow[] problems)
     {
         // In a study that varies keys, each run is named with its values of those keys (Swept). Such names are long, so
         // only one run is listed.
@@ -133,11 +136,11 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         return string.Join("; ", listed) + rest;
     }
 
-    private static string DescribeProblem(LedgerRow problem)
+    private string DescribeProblem(LedgerRow problem)
     {
         var run = problem.Run;
         var sweptValues = string.Concat(run.Swept.Select(swept => $"{swept}, "));
-        return $"{problem.Verdict.Chain} of {run.Scheme}, {sweptValues}replication {run.Replication}: "
+        return $"{problem.Verdict.Chain} of {NameDesign(run.Scheme)}, {sweptValues}replication {run.Replication}: "
             + problem.Verdict.Problem;
     }
 }

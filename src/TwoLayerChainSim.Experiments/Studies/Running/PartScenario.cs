@@ -50,7 +50,8 @@ internal static class PartScenario
             if (read.Scenario is { } stored)
             {
                 // Nothing is simulated, so the corrections since the stored revision are of no concern.
-                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values);
+                var current = stored.Stored is { } config ? config with { Revision = ModelRevision.Current } : null;
+                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values, stored: current);
             }
 
             errors = errors.IsEmpty ? read.Diagnostics : errors;

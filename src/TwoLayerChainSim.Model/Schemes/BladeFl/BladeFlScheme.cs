@@ -19,6 +19,7 @@ public sealed class BladeFlScheme : IScheme
         context => context.Tasks.Select(task => new BladeFlScheme(context.World, task, context.Options.BladeFl)))
     {
         Style = new(Label: "BLADE-FL", PlotStyle.Vermillion, Dash: "8 2 1.5 2", Marker.Diamond, IsOpen: true),
+        Keys = [.. SharedKeys.Aggregation, .. SharedKeys.Blocks, .. SharedKeys.Whitewashing, "blade-fl"],
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         CountUpdates = (world, schemes) => UpdateCounts.CollectByTask(world, schemes.BladeFl.Clients),
         Metrics = BladeFlReport.Rows,

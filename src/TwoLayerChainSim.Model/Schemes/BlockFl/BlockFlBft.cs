@@ -23,7 +23,13 @@ public sealed class BlockFlBft : IScheme
         }))
     {
         Style = new("BlockFL (BFT)", PlotStyle.Green, Dash: "6 2 1.5 2 1.5 2", Marker.TriangleDown, IsOpen: true),
+        Keys =
+        [
+            .. SharedKeys.Aggregation, .. SharedKeys.Committee, "blockfl.consensus", "blockfl.download",
+            "consensus.early-broadcast", "consensus.relay", "consensus.relay-processing", "attacks.malicious-votes",
+        ],
         TrainsAll = true,
+        EarlyBroadcast = plan => (plan.World.CellsPerTask - 1, IsOneMessage: false),
 
         // A device that has not seen the updates cannot verify the model.
         Trust = (_, schemes) => schemes.BlockFl.Download == BlockFlDownload.Model

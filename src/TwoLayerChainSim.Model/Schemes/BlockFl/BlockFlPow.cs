@@ -21,7 +21,12 @@ public sealed class BlockFlPow : IScheme
         context => context.Tasks.Select(task => new BlockFlPow(context.World, task, context.Options.BlockFl)))
     {
         Style = new("BlockFL (PoW)", PlotStyle.Green, Dash: "6 2 1.5 2", Marker.Triangle, IsOpen: false),
+        Keys =
+        [
+            .. SharedKeys.Aggregation, .. SharedKeys.Blocks, .. SharedKeys.Broadcast, "blockfl", "blockfl.download",
+        ],
         TrainsAll = true,
+        EarlyBroadcast = plan => (plan.World.CellsPerTask - 1, IsOneMessage: false),
         Trust = (_, _) => Trust.MiningMajority,
         Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
     };

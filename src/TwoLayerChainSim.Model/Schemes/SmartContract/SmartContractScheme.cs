@@ -17,6 +17,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         Create)
     {
         Style = new("Smart contract", PlotStyle.Green, Dash: "", Marker.Diamond, IsOpen: false),
+        Keys = [.. SharedKeys.Aggregation, "smart-contract", "consensus.block-header", "attacks.malicious-votes"],
         Cost = ContractPlan.EstimateEvents,
         CountUpdates = ContractPlan.CountUpdates,
         FindConflict = ContractPlan.FindConflict,

@@ -16,6 +16,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
     {
         Style = new("Vanilla (ideal)", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
+        Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
         IgnoresAttacks = true,
         CountUpdates = (world, _) => CountUpdates(world),
         Trust = (world, _) => GetTrust(world),
@@ -27,6 +28,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Create)
     {
         Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
+        Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
         CountUpdates = (world, _) => CountUpdates(world),
         Trust = (world, _) => GetTrust(world),
     };

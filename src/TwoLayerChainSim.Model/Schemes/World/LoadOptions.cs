@@ -17,8 +17,8 @@ public sealed record LoadOptions
         "[P] as many as a network carries is what a planner asks", 0, 1000)]
     public int Tasks { get; init; }
 
-    [Setting("Cells per task; in each the task has network.devices-per-mec devices of its own", "[P]", 1, 1000,
-        When = "load.tasks!=0")]
+    [Setting("Cells per task, or 0 for all; in each the task has network.devices-per-mec devices of its own", "[P]",
+        0, 1000, When = "load.tasks!=0")]
     public int TaskCells { get; init; } = 3;
 
     [Setting("Where a task's cells lie", "[P]", When = "load.tasks!=0")]

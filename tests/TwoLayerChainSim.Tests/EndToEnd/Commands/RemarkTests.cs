@@ -38,6 +38,23 @@ public sealed class RemarkTests : IDisposable
         Assert.False(Warns("two-layer", "asynchronous"));
     }
 
+    [Theory]
+    [InlineData("run --scheme flchain --set gmuc.consensus=raft", "on flchain; set flchain.consensus instead")]
+    [InlineData("run --set aggregation.check=roni", "on two-layer; set two-layer.quality-check instead")]
+    [InlineData("run --scheme blade-fl --set d2d.enabled=false", "on blade-fl; it acts in two-layer")]
+    [InlineData("run --scheme flchain --set aggregation.norm-bound=2", "here, only where")]
+    [InlineData("sweep --axis flchain.consensus=pbft,raft", "on two-layer; set gmuc.consensus instead")]
+    [InlineData("compare --variant A:flchain.consensus=raft --variant B:scheme=flchain", "on two-layer")]
+    [InlineData("compare --set gmuc.consensus=raft", null)]
+    [InlineData("compare --designs flchain --set two-layer.quality-check=cosine", null)]
+    [InlineData("compare feng2022 --designs two-layer", null)] // The command itself sets keys of FLchain.
+    public void A_key_that_no_design_reads_is_named_with_the_one_that_acts(string command, string? warning)
+    {
+        var remarks = Remarks([.. command.Split(' '), "--set", "learning.mode=timing-only"]);
+
+        Assert.True(remarks.Contains($"has no effect {warning}") == warning is not null, remarks);
+    }
+
     [Fact]
     public void Only_schemes_that_run_are_warned_about()
     {

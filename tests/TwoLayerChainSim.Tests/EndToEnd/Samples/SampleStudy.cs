@@ -16,6 +16,10 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
     public static IReadOnlyList<SampleStudy> All { get; } =
     [
         new("compare", ["compare"], Trained),
+        new("compare-question", ["compare"], [
+            "--sites", "9", "--devices", "18", "--attackers", "2", "--shards", "2", "--episodes", "2", "--set",
+            "learning.samples-per-device=30", "--set", "learning.validation-samples=30", "--set",
+            "learning.train-samples=900", "--set", "learning.test-samples=100"]),
         new("compare-edge", ["compare"], [
             "feng2022", "--quick", "--set", "compare.paper-episodes=2", "--set", "compare.delay-episodes=1",
             "--set", "compare.city-sites=[4, 6]", "--set", "compare.city-devices=3",

@@ -57,9 +57,13 @@ public sealed class BuildTests : ResultScratch
             folder.Append(result);
         }
 
-        var content = Publication.Write(
-            folder, SampleExperiment.Facts, (_, _) => throw new InvalidOperationException("The algorithm has failed."),
-            (_, _) => throw new ArithmeticException("no reason"));
+        var content = SampleExperiment.Publish(
+            folder, SampleExperiment.Facts, (_, _) => ReportContent.Join(
+                ReportContent.TryBuild(
+                    "the figures and the answer",
+                    () => throw new InvalidOperationException("The algorithm has failed.")),
+                ReportContent.TryBuild(
+                    "why the slowest scheme is slow", () => throw new ArithmeticException("no reason"))));
 
         string[] missing =
         [

@@ -26,7 +26,7 @@ internal static class CrashSample
 
     private static ReportContent BuildOneFigure(MetricTable table, IReadOnlyList<SummaryRow> summary)
     {
-        var content = ComparisonReport.BuildPlain(table, summary);
+        var content = SampleExperiment.BuildContent(table, summary);
         return content with { Figures = [.. content.Figures.Take(1)] };
     }
 }

@@ -16,7 +16,7 @@ public sealed class LongTableTests : ResultScratch
         {
             folder.MaximumMeasurementsInMemory = 0;
             SampleExperiment.Results().ToList().ForEach(folder.Append);
-            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
+            SampleExperiment.Publish(folder, SampleExperiment.Facts, SampleExperiment.BuildContent);
         }
 
         Assert.All(

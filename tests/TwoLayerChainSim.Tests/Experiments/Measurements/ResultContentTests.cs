@@ -116,7 +116,7 @@ public sealed class ResultContentTests : ResultScratch
             Assert.Equal(
                 SampleExperiment.Results()[0].Rows(),
                 ReplicationJournal.ReadRuns(new MemoryStream(journal)).SelectMany(run => run.Result.Rows()));
-            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
+            SampleExperiment.Publish(folder, SampleExperiment.Facts, SampleExperiment.BuildContent);
         }
 
         Assert.False(File.Exists(Path.Combine(Scratch, ReplicationJournal.FileName)));
@@ -129,7 +129,7 @@ public sealed class ResultContentTests : ResultScratch
         {
             SampleExperiment.Results().ToList().ForEach(folder.Append);
             Assert.Throws<InsufficientMemoryException>(
-                () => Publication.Write(
+                () => SampleExperiment.Publish(
                     folder, SampleExperiment.Facts, (_, _) => throw new InsufficientMemoryException()));
         }
 
@@ -171,7 +171,7 @@ public sealed class ResultContentTests : ResultScratch
         using (var folder = Create(Exact(Scratch)))
         {
             Parallel.ForEach(SampleExperiment.Results(), folder.Append);
-            Publication.Write(folder, SampleExperiment.Facts, ComparisonReport.BuildPlain);
+            SampleExperiment.Publish(folder, SampleExperiment.Facts, SampleExperiment.BuildContent);
         }
 
         GoldenFile.AssertEqual("results/metrics.csv", File.ReadAllText(Path.Combine(Scratch, "metrics.csv")));

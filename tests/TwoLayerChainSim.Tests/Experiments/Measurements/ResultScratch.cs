@@ -33,7 +33,7 @@ public abstract class ResultScratch : IDisposable
             folder.Append(result);
         }
 
-        Publication.Write(folder, facts ?? SampleExperiment.Facts, ComparisonReport.BuildPlain);
+        SampleExperiment.Publish(folder, facts ?? SampleExperiment.Facts, SampleExperiment.BuildContent);
         return folder.Path;
     }
 }

@@ -1,6 +1,8 @@
 using System.Globalization;
+using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
@@ -85,7 +87,19 @@ internal static class SampleExperiment
         }
 
         var facts = Facts with { IsInterrupted = plan.Runs.Any(run => !folder.Holds(run)) };
-        Publication.Write(folder, facts, buildContent ?? ComparisonReport.BuildPlain);
+        Publish(folder, facts, buildContent ?? BuildContent);
+    }
+
+    public static ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+        ComparisonReport.BuildCurves(table, summary, ComparisonFigures.Accuracy, ComparisonFigures.Delay);
+
+    public static Figure[] DrawCurves(IReadOnlyList<SummaryRow> summary) =>
+        [.. ComparisonFigures.Accuracy.Draw(summary), .. ComparisonFigures.Delay.Draw(summary)];
+
+    public static ReportContent Publish(ResultFolder folder, ExperimentFacts facts, ContentBuilder buildContent)
+    {
+        var publication = new Publication(folder, facts);
+        return publication.Finish(publication.WriteFigures(buildContent(publication.Table, publication.SummaryRows)));
     }
 
     /// <summary>A clock that stands at 13:15 on 20 November 2026.</summary>

@@ -20,7 +20,7 @@ public class MalfunctionCostTests
             let swept = new SweptValue[]
             {
                 new(RunPurpose.Column, RunPurpose.Malfunctions.Label),
-                new(Comparison.MalfunctioningNodes, $"{nodes}"),
+                new(ComparisonTerms.MalfunctioningNodes, $"{nodes}"),
             }
             let own = scheme == "two-layer" ? nodes * cost : 0
             select new MetricRow(
@@ -28,6 +28,6 @@ public class MalfunctionCostTests
                 new(Metrics.Delay, 10 + replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
 
         Assert.Equal(
-            sentence, MalfunctionCost.Describe(new([RunPurpose.Column, Comparison.MalfunctioningNodes], rows)));
+            sentence, MalfunctionCost.Describe(new([RunPurpose.Column, ComparisonTerms.MalfunctioningNodes], rows)));
     }
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
@@ -20,7 +21,7 @@ public class ReportLimitationsTests
 
         Assert.Contains(
             "of FLchain (check: none, rule: fltrust), but not those of FLchain (check: none).",
-            Assert.Single(ReportLimitations.DescribeUnequalChecks(runs)),
+            Assert.Single(ReportLimitations.DescribeUnequalChecks(runs, Legend.OfSchemes)),
             StringComparison.Ordinal);
     }
 
@@ -33,5 +34,6 @@ public class ReportLimitationsTests
         Assert.Empty(Of(settings));
 
     private static IEnumerable<string> Of(params string[] settings) =>
-        ReportLimitations.DescribeUnequalChecks(Comparison.PlanRuns(SchemeRuns.Scenario(settings)));
+        ReportLimitations.DescribeUnequalChecks(
+            Comparison.Create(SchemeRuns.Scenario(settings)).Runs, Legend.OfSchemes);
 }

@@ -84,7 +84,7 @@ public class ReportPageTests
     {
         var page = Parse(Page(SampleExperiment.Facts));
 
-        var figure = ComparisonFigures.From(Summary.Compute(SampleExperiment.Table))[0];
+        var figure = SampleExperiment.DrawCurves(Summary.Compute(SampleExperiment.Table))[0];
         var links = page.Descendants("a")
             .ToDictionary(a => (string)a.Attribute("download")!, a => Content((string)a.Attribute("href")!));
         Assert.Equal(
@@ -108,7 +108,7 @@ public class ReportPageTests
     [Fact]
     public void The_answer_matches_the_golden_text()
     {
-        var content = ComparisonReport.BuildPlain(SampleExperiment.Table, Summary.Compute(SampleExperiment.Table));
+        var content = SampleExperiment.BuildContent(SampleExperiment.Table, Summary.Compute(SampleExperiment.Table));
 
         GoldenFile.AssertEqual(
             "report/answer.txt",
@@ -168,7 +168,7 @@ public class ReportPageTests
         table ??= SampleExperiment.Table;
         var summary = Summary.Compute(table);
         return ReportPage.Write(
-            plan ?? SampleExperiment.Plan, facts, table, summary, ComparisonReport.BuildPlain(table, summary));
+            plan ?? SampleExperiment.Plan, facts, table, summary, SampleExperiment.BuildContent(table, summary));
     }
 
     /// <summary>The page is XML but for its first line, so tags that do not match are found.</summary>

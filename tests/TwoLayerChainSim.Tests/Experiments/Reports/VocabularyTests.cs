@@ -35,6 +35,15 @@ public class VocabularyTests
     }
 
     [Fact]
+    public void A_quotation_stays_as_it_is()
+    {
+        const string Error = "the cell's weights are on another device";
+        var words = Vocabulary.Choose([SchemeRuns.Scenario("environment=cross-silo").Settings], [Error]);
+
+        Assert.Equal($"A participant failed: {Error}", words.Reword($"A device failed: {Error}"));
+    }
+
+    [Fact]
     public void A_study_with_any_radio_keeps_its_words()
     {
         var mixed = Vocabulary.Choose(

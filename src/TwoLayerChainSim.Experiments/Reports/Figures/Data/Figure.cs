@@ -35,7 +35,15 @@ public enum FigureForm
 /// <param name="More">The comparative for a larger value, e.g. <c>slower</c>.</param>
 /// <param name="Less">The comparative for a smaller value, e.g. <c>faster</c>.</param>
 /// <param name="Best">The superlative for the best value, e.g. <c>fastest</c>.</param>
-public sealed record FigureWords(string At, string More, string Less, string Best, bool IsLessBetter);
+public sealed record FigureWords(string At, string More, string Less, string Best, bool IsLessBetter)
+{
+    /// <summary>Returns a position on the x axis in words, such as <c>after episode 30</c>.</summary>
+    internal string DescribePlace(double x)
+    {
+        var template = x == 1 ? At.Replace("{0} devices", "{0} device", StringComparison.Ordinal) : At;
+        return string.Format(CultureInfo.InvariantCulture, template, FigureText.FormatTick(x));
+    }
+}
 
 /// <summary>A labelled vertical line at a position on the x axis.</summary>
 /// <param name="Name">The label, a word or two.</param>
@@ -132,14 +140,6 @@ public sealed record Figure
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
 
-    /// <summary>
-    /// Returns true if no other of the given figures has the same metric and the same <see cref="Words"/>. It returns
-    /// false if a comparison is split over several figures, such as one per task.
-    /// </summary>
-    /// <remarks>The given figures must include this one.</remarks>
-    internal bool IsAlone(IEnumerable<Figure> figures) =>
-        figures.Count(other => other.Rows?.Metric == Rows!.Metric && other.Words == Words) == 1;
-
     /// <summary>The description, with a note if any point is the mean of exactly two runs.</summary>
     /// <remarks>
     /// The confidence interval of two runs is very wide, so the figure draws both runs as dots instead.
@@ -157,18 +157,6 @@ public sealed record Figure
 
     /// <summary>Returns the opacity of a curve's bars in the <see cref="BarColors"/>; later curves are paler.</summary>
     internal double GetBarOpacity(int curveIndex) => 1 - ((double)curveIndex / Curves.Count);
-
-    /// <summary>The x value at which the answer ranks the curves, if it is not the last.</summary>
-    internal double? Focus { get; init; }
-
-    internal double RankedX => Focus is { } x && Positions.Contains(x) ? x : Positions[^1];
-
-    /// <summary>Returns a position on the x axis in words, such as <c>after episode 30</c>.</summary>
-    internal string DescribePlace(double x)
-    {
-        var template = x == 1 ? Words!.At.Replace("{0} devices", "{0} device", StringComparison.Ordinal) : Words!.At;
-        return string.Format(CultureInfo.InvariantCulture, template, FigureText.FormatTick(x));
-    }
 
     /// <summary>Width in points.</summary>
     internal double WidthPoints => PointsOf(WidthMillimetres);

@@ -55,6 +55,9 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     public string Label(string id) => Style(id).Label;
 
+    /// <summary>Returns a variant or a scheme as the user writes it.</summary>
+    public string Name(string id) => IndexOf(id) < 0 ? id : Label(id);
+
     /// <summary>Returns the position of a variant or a scheme in legends and tables.</summary>
     public int Rank(string id) => variants.IsEmpty ? SchemeStyle.Rank(id) : IndexOf(id);
 

@@ -1,12 +1,10 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>
-/// The main figure of a comparison, with four panels: accuracy and delay under the conditions of Feng et al. 2022 in
-/// the upper row, and in a measured environment in the lower row.
-/// </summary>
+/// <summary>The main figure of a comparison, whose panels show accuracy and delay.</summary>
 internal static class OverviewFigure
 {
     /// <summary>The file name of the figure.</summary>
@@ -15,6 +13,15 @@ internal static class OverviewFigure
     /// <summary>The multiple of the shortest delay up to which the panel of the city shows delays.</summary>
     private const double ShownDelayFactor = 3;
 
+    /// <summary>Builds the one figure of a plain comparison from the curves of its studies.</summary>
+    /// <param name="panels">Accuracy by episode and delay by devices per MEC node, as far as they ran.</param>
+    public static Figure BuildPlain(Figure[] panels) => panels is [var only]
+        ? only with { Id = Id }
+        : Combine(
+            [.. panels.Select((panel, index) => panel with { Title = $"({(char)('a' + index)}) {panel.Title}" })],
+            "Test accuracy after each episode, and the time of an episode with fewer and more devices.");
+
+    /// <summary>Builds four panels: the conditions of Feng et al. 2022 above a measured environment.</summary>
     /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>
     /// <param name="paperDelay">The episode delay under the paper's conditions.</param>
     /// <param name="accuracyByTime">The accuracy over simulated time in the measured environment.</param>
@@ -39,9 +46,9 @@ internal static class OverviewFigure
         var (delayTitle, delayNote) = isAddedTime
             ? ("time that the chain adds", "; (d) is the delay beyond that of plain federated learning.")
             : ("episode delay", ".");
-        if (delay.Id == ComparisonFigures.CityId)
+        if (delay.X.Column == CityStudy.DevicesColumn)
         {
-            var limit = ShownDelayFactor * delay.Curves.Min(curve => curve.At(delay.RankedX)?.Y)!.Value;
+            var limit = ShownDelayFactor * delay.Curves.Min(curve => curve.At(delay.Positions[^1])?.Y)!.Value;
             var isCut = delay.Curves.Any(curve => curve.Points.Any(point => point.Y > limit));
             delay = ShowUpTo(limit, delay);
             delayTitle = "a city that grows by sites";
@@ -55,18 +62,21 @@ internal static class OverviewFigure
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },
             delay with { Title = $"(d) {environment}: {delayTitle}" },
         ];
+        return Combine(subplots, $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}{delayNote}");
+    }
 
+    private static Figure Combine(Figure[] subplots, string description)
+    {
         // All panels share one legend. To fill it, the combined figure gets one curve per scheme, without points.
         var legendCurves = subplots.SelectMany(subplot => subplot.Curves).DistinctBy(curve => curve.Scheme);
         return new Figure
         {
             Id = Id,
             Title = "Accuracy and delay",
-            Description = $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}{delayNote}"
-                + " Bands are 95 % confidence intervals.",
+            Description = $"{description} Bands are 95 % confidence intervals.",
             WidthMillimetres = Figure.TwoColumns,
-            X = delay.X,
-            Y = delay.Y,
+            X = subplots[^1].X,
+            Y = subplots[^1].Y,
             Curves = [.. legendCurves.Select(curve => curve with { Points = [] })],
             Subplots = [.. subplots],
             HasSummaryTable = false,

@@ -71,7 +71,7 @@ internal static class StageFigures
     private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
     {
         Id = $"{delay.Id}-stages",
-        Title = $"Stages of the delay {delay.DescribePlace(delay.Positions[^1])}",
+        Title = $"Stages of the delay {delay.Words!.DescribePlace(delay.Positions[^1])}",
         Description = "Mean time of each stage of an episode, one bar per scheme. "
             + "Each stage is counted from the end of the previous one.",
         WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.

@@ -19,10 +19,7 @@ internal static class TimeFigures
     public static Figure? BuildAccuracyByTime(Figure byEpisode, MetricTable table, int panels)
     {
         var rows = byEpisode.Rows!;
-
-        // A comparison has separate runs for accuracy and for delay. These delays come from the accuracy runs.
         var delays = table.GetRows(Metrics.Delay)
-            .Where(row => RunPurpose.Of(row.Run) == RunPurpose.Accuracy)
             .Where(row => row.Measurement is { Episode: not null, Value: not null })
             .Where(row => FigureRows.GetPanel(xKey: null, row.Run.Swept, row.Measurement.Task) == rows.Panel)
             .ToLookup(row => row.Run.Scheme, row => row.Measurement);

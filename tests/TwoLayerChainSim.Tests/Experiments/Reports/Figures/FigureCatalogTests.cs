@@ -16,7 +16,7 @@ public class FigureCatalogTests
     [Fact]
     public void Fig_5a_shows_the_accuracy_of_each_scheme_by_episode()
     {
-        var figure = Assert.Single(ComparisonFigures.BuildAccuracy(Sample));
+        var figure = Assert.Single(ComparisonFigures.Accuracy.Draw(Sample));
 
         Assert.Equal("fig5a", figure.Id);
         Assert.Equal(["two-layer", "flchain"], figure.Curves.Select(curve => curve.Scheme));
@@ -27,7 +27,7 @@ public class FigureCatalogTests
     [Fact]
     public void Fig_5b_shows_the_delay_of_each_scheme_by_devices()
     {
-        var figure = Assert.Single(ComparisonFigures.BuildDelays(Sample));
+        var figure = Assert.Single(ComparisonFigures.Delay.Draw(Sample));
 
         Assert.Equal("fig5b", figure.Id);
         Assert.Equal([2, 10, 50], figure.Curves[1].Points.Select(point => point.X));
@@ -42,7 +42,7 @@ public class FigureCatalogTests
     {
         var figure =
             Assert.Single(
-                ComparisonFigures.BuildDelays([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
+                ComparisonFigures.Delay.Draw([Row("two-layer", 1, ("", 2)), Row("flchain", largest, ("", 2))]));
 
         Assert.Equal(isLogarithmic, figure.Y.IsLogarithmic);
     }
@@ -50,7 +50,7 @@ public class FigureCatalogTests
     [Fact]
     public void Each_point_of_another_swept_key_has_a_figure_of_its_own()
     {
-        var figures = ComparisonFigures.BuildDelays(
+        var figures = ComparisonFigures.Delay.Draw(
             [Row("two-layer", 1, ("3", 2)), Row("two-layer", 2, ("30", 2)), Row("flchain", 3, ("30", 2))]);
 
         Assert.Equal(["fig5b-network.mec-nodes-3", "fig5b-network.mec-nodes-30"], figures.Select(figure => figure.Id));
@@ -68,23 +68,23 @@ public class FigureCatalogTests
                     word => row with { Swept = [.. row.Swept, new("delays", word)], Task = "0" }),
             ];
 
-        var figures = ComparisonFigures.BuildDelays(rows);
+        var figures = ComparisonFigures.DrawDelayModels(rows).ToArray();
 
         Assert.Equal(["fig5b", "fig5b-edge"], figures.Select(figure => figure.Id));
         Assert.Equal("Delay by number of devices, with all delays", figures[1].Title);
-        Assert.True(figures[0].IsAlone(figures));
+        Assert.NotEqual(figures[0].Words, figures[1].Words);
     }
 
     [Fact]
     public void A_figure_without_data_is_omitted()
     {
-        Assert.Empty(ComparisonFigures.From([Row("two-layer", 1, ("", null))]));
+        Assert.Empty(SampleExperiment.DrawCurves([Row("two-layer", 1, ("", null))]));
     }
 
     [Fact]
     public void The_wide_table_and_the_LaTeX_source_are_written_as_in_the_golden_file()
     {
-        var figure = Assert.Single(ComparisonFigures.BuildDelays(
+        var figure = Assert.Single(ComparisonFigures.Delay.Draw(
         [
             Row("two-layer", 1.5, ("", 2)), Row("two-layer", 2.5, ("", 10)), Row("flchain", 40, ("", 10)),
             Row("flchain", 50, ("", 50)),
@@ -97,7 +97,7 @@ public class FigureCatalogTests
     [Fact]
     public void The_LaTeX_source_reads_only_the_table_beside_it_and_only_its_columns()
     {
-        foreach (var figure in ComparisonFigures.From(Sample))
+        foreach (var figure in SampleExperiment.DrawCurves(Sample))
         {
             var columns = Csv.Read(new MemoryStream(Encoding.UTF8.GetBytes(figure.ToTable().ToCsv()))).First();
             var reads = Regex.Matches(figure.ToTex(), @"table\[x=(\w+),y=(\w+)\]\{([^}]+)\}");
@@ -122,7 +122,7 @@ public class FigureCatalogTests
                     scheme, [], "", Metrics.Accuracy, episode, new Estimate(5, 0.5, 0.1, 0.4, 0.6), 5))),
         ];
 
-        var tex = Assert.Single(ComparisonFigures.BuildAccuracy(rows)).ToTex();
+        var tex = Assert.Single(ComparisonFigures.Accuracy.Draw(rows)).ToTex();
 
         var match = Regex.Match(tex, "each nth point=([0-9]+)");
         Assert.Equal(every, match.Success ? int.Parse(match.Groups[1].Value) : 1);
@@ -132,9 +132,9 @@ public class FigureCatalogTests
     [Fact]
     public void Every_figure_of_the_sample_meets_journal_requirements()
     {
-        var figures = ComparisonFigures.From(Sample);
+        var figures = SampleExperiment.DrawCurves(Sample);
 
-        Assert.Equal(2, figures.Count);
+        Assert.Equal(2, figures.Length);
         Assert.All(figures, figure => Assert.Equal(string.Empty, SvgRules.Violations(figure.ToSvg())));
     }
 

@@ -16,8 +16,8 @@ public class ComparisonTermsTests
     public void All_schemes_judge_updates_as_the_scenario_says(
         string defence, string check, QualityCheck twoLayer, QualityCheck others)
     {
-        var runs = Comparison.PlanRuns(SchemeRuns.Scenario(
-            SchemeRuns.Training, $"compare.defence={defence}", $"aggregation.check={check}"));
+        var runs = Comparison.Create(SchemeRuns.Scenario(
+            SchemeRuns.Training, $"compare.defence={defence}", $"aggregation.check={check}")).Runs;
         Assert.All(runs, run =>
         {
             var settings = run.Scenario.Settings;

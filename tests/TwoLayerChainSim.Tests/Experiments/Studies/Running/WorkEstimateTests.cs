@@ -133,7 +133,7 @@ public class WorkEstimateTests
         var runs = verb switch
         {
             "run" => Study.FromScenario(scenario).PlanRuns(),
-            "compare" => Comparison.PlanRuns(scenario),
+            "compare" => Comparison.Create(scenario).Runs,
             _ => new StressPlan(scenario).Runs,
         };
 

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Tests.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports;
 
-public class FigureRankingTests
+public class CurveRankingTests
 {
     private static readonly FigureRows DelayByDevices = new(Metrics.Delay, SampleExperiment.Key, string.Empty);
 
@@ -48,7 +48,7 @@ public class FigureRankingTests
         var table = new MetricTable([], rows.SelectMany(ofRun => ofRun));
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
-        var answers = ComparisonReport.BuildPlain(table, Summary.Compute(table)).Answer.Statistics
+        var answers = SampleExperiment.BuildContent(table, Summary.Compute(table)).Answer.Statistics
             .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);

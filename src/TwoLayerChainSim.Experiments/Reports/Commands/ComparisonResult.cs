@@ -1,0 +1,43 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The results of all studies of a <see cref="Comparison"/>.</summary>
+/// <param name="Blockchains">The ids of the designs whose runs kept a ledger.</param>
+internal sealed record ComparisonResult(
+    Comparison Plan, ImmutableArray<StudyResult> Studies, IReadOnlySet<string> Blockchains, Legend Legend)
+{
+    public CompareSettings Settings => Plan.Scenario.Settings.Compare;
+
+    /// <summary>The training runs in the scenario's own deployment; null if none finished.</summary>
+    public PointResult? Trained => Find(StudyKind.Accuracy)?.Points.FirstOrDefault();
+
+    public bool HasUnequalData => Studies[0].Runs.Any(run => run.Scenario.Settings.HasUnequalData);
+
+    public StudyResult? Find(StudyKind kind) => List(kind).FirstOrDefault();
+
+    public IEnumerable<StudyResult> List(params StudyKind[] kinds) =>
+        kinds.SelectMany(kind => Studies.Where(result => result.Study.Kind == kind));
+
+    /// <summary>Returns the designs that compete: the blockchains, unless there are fewer than two.</summary>
+    public string[] SelectRivals(PointResult point)
+    {
+        string[] all = [.. point.Designs.Select(run => run.Key.Scheme)];
+        return all.Count(Blockchains.Contains) > 1 ? [.. all.Where(Blockchains.Contains)] : all;
+    }
+
+    /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>
+    public CurveRanking[] RankTasks(params StudyKind[] kinds) =>
+    [
+        .. from result in List(kinds)
+           let labels = ComparisonFigures.FindLabels(result.Study)!
+           let hasFocus = labels.XKey == ComparisonFigures.DevicesPerMec && Plan.VerdictKind == StudyKind.Deployment
+           let focus = hasFocus ? Plan.Scenario.Settings.World.DevicesPerMec : (double?)null
+           from ranking in CurveRanking.RankTasks(labels, result.Table, result.Summary, Legend, focus)
+           select ranking,
+    ];
+}

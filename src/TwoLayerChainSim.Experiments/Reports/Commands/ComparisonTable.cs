@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The table under the verdict of a comparison: all designs in one deployment, the rivals first.</summary>
+internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict verdict)
+{
+    private static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
+    private static readonly Metric Downlink = MetricCatalog.Find("bytes_downlink");
+    private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
+
+    private readonly PointResult _point = verdict.Point;
+
+    private bool HasAccuracy => _point.Designs[0].Trains;
+
+    public ResultTable Build()
+    {
+        var settings = _point.Settings;
+        var title = verdict.IsCity
+            ? $"{settings.Environment}, {Phrases.Count([settings.World.MecNodes], "site")} × "
+                + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
+            : $"Means per episode with {_point.Size}" + (HasAccuracy ? "; final accuracy" : "");
+        var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
+            verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id));
+        (string Name, Func<string, string?> Format)[] columns =
+        [
+            ("Design", results.Legend.Label),
+            ("Episode", id => Format(_point.FindMean(id, Metrics.Delay), "s")),
+            .. verdict.IsCity ? ListCityColumns() : results.Settings.IsPlain ? ListPlainColumns() : ListChainColumns(),
+        ];
+        var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
+            .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
+        return ResultTable.Of<string>("answer", title, [.. filled], rows);
+    }
+
+    private static string? Format(double? value, string unit, int digits = 3)
+    {
+        var readable = ReadableUnit.Choose(unit, value ?? 0);
+        return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
+    }
+
+    private (string, Func<string, string?>)[] ListCityColumns() =>
+    [
+        ("Backbone", id => Format(_point.MeasureLastEpisode(id, Backbone), "B", digits: 2)),
+        ("Downlink", id => Format(_point.MeasureLastEpisode(id, Downlink), "B", digits: 2)),
+
+        // Designs train different numbers of updates.
+        ("Energy", id => _point.MeasureLastEpisode(id, Selected) is > 0 and var updates
+            ? Format(_point.MeasureLastEpisode(id, Metrics.Energy) / updates, "J", digits: 2)
+            : null),
+        ("Must trust", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
+    ];
+
+    private (string, Func<string, string?>)[] ListPlainColumns() =>
+    [
+        ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1")),
+        ("Backbone", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
+        (_point.Settings.World.IsWired ? "Local cables" : "Radio",
+            id => Format(_point.FindMean(id, Metrics.BytesTotal) - _point.FindMean(id, Backbone), "B", digits: 2)),
+    ];
+
+    private IEnumerable<(string, Func<string, string?>)> ListChainColumns()
+    {
+        // The fastest design without a chain shows how long federated learning alone takes.
+        var plain = _point.Rank(Metrics.Delay).Designs.FirstOrDefault(one => !results.Blockchains.Contains(one.Id));
+        yield return ("Added by chain", id => results.Blockchains.Contains(id)
+            ? Format(_point.FindMean(id, Metrics.Delay) - plain?.Mean, "s", digits: 2)
+            : null);
+        if (!HasAccuracy)
+        {
+            yield return ("Traffic", id => FormatBytes(id, Metrics.BytesTotal));
+            yield return ("Ledger growth", id => FormatBytes(id, Metrics.LedgerBytes));
+            yield break;
+        }
+
+        // The scores of the lowest target come first.
+        if (SchemeScores.Compute(results.Find(StudyKind.Accuracy)!.Table, results.Legend) is [var first, ..] scores)
+        {
+            yield return ($"Time to {CsvNumbers.Text(first.Target)}",
+                id => scores.FirstOrDefault(score => score.Scheme == id) is { } own ? $"{own.Time} s" : null);
+        }
+
+        yield return ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1"));
+    }
+
+    private string? FormatBytes(string id, Metric metric) =>
+        _point.FindMean(id, metric) is > 0 and var bytes ? Format(bytes, "B") : null;
+}

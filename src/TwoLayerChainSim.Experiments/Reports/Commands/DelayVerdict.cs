@@ -1,0 +1,175 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The verdict on delay: which design is the fastest and, for several sizes, from which size on.</summary>
+internal sealed class DelayVerdict
+{
+    private static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
+    private static readonly Metric Exchange = MetricCatalog.Find("delay_cross_chain");
+
+    private readonly ComparisonResult _results;
+    private readonly StudyKind _kind;
+
+    /// <summary>The ranking of the rivals at each size, in ascending order.</summary>
+    private readonly (int Size, Ranking Ranking)[] _sizes;
+
+    /// <param name="points">At least one point of a study of that kind, the smallest first.</param>
+    public DelayVerdict(ComparisonResult results, StudyKind kind, params PointResult[] points)
+    {
+        (_results, _kind, Point) = (results, kind, points[^1]);
+        var rivals = IsCity ? CityStudy.SelectEqualTrust(Point.Designs) : results.SelectRivals(Point);
+        _sizes =
+        [
+            .. from point in points
+               where rivals.All(point.Has) // An interrupted study may lack some.
+               let world = point.Settings.World
+               select (IsCity ? world.MecNodes : world.DevicesPerMec, point.Rank(Metrics.Delay, rivals)),
+        ];
+    }
+
+    /// <summary>The largest deployment.</summary>
+    public PointResult Point { get; }
+
+    /// <summary>The ranking of the rivals at <see cref="Point"/>.</summary>
+    public Ranking Ranking => _sizes[^1].Ranking;
+
+    /// <summary>True if the deployment grows by sites. Its rivals are the designs of equal trust.</summary>
+    public bool IsCity => _kind == StudyKind.City;
+
+    /// <summary>A phrase such as " with 100 sites"; empty for the scenario's own deployment.</summary>
+    public string Place => _kind == StudyKind.Deployment ? string.Empty : $" with {DescribeSizes([_sizes[^1].Size])}";
+
+    public string Describe()
+    {
+        var best = Ranking.Designs[0];
+        if (Ranking.Designs is not [_, var next, ..])
+        {
+            return $"An episode of {Label(best.Id)} takes {Format(best)}{Place}.";
+        }
+
+        if (!IsCity && DescribeOnlyChain() is { } sentence)
+        {
+            return sentence;
+        }
+
+        var hasReferences = Ranking.Designs.Length < Point.Designs.Length;
+        var among = hasReferences && IsCity ? "Among designs that trust no single node, " : "";
+        var fastest = hasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
+        if (Ranking.Winner is null)
+        {
+            // The sentence names at most three designs; the table has all.
+            var others = Ranking.Tiers[0].Skip(1).Prepend(next).Distinct().Take(2)
+                .Select(design => $"{Label(design.Id)} {Format(design)}");
+            var times = Phrases.Join([$"{Label(best.Id)} takes {Format(best)} per episode{Place}", .. others]);
+            var outcome = Ranking.AreSame(Ranking.Tiers[0])
+                ? $"none is faster by more than {Ranking.DefaultMargin} %"
+                : Phrases.DescribeDoubt(Ranking.Replications, fastest);
+            return $"{among}{times}; {outcome}.";
+        }
+
+        // The range is confirmed at each of its sizes. A crossover between two close curves would depend on the seed.
+        var first = Array.FindLastIndex(_sizes, size => size.Ranking.Winner != best.Id) + 1;
+        var range = first == _sizes.Length - 1 ? Place
+            : first == 0 ? $" from {DescribeSizes(_sizes.Select(size => size.Size))}"
+            : $" from {DescribeSizes([_sizes[first].Size])} on";
+        var cause = IsCity ? $", because {DescribeCause(best.Id, next.Id)}" : "";
+        return $"{among}{Label(best.Id)} is {fastest}{range}{cause}: {Format(best)} per episode"
+            + $"{(range == Place ? "" : Place)}, against {Format(next)} for {Label(next.Id)}."
+            + DescribeSmallerSizes(_sizes[..first], best.Id);
+    }
+
+    /// <summary>Returns a caveat if the fastest design aggregates no updates, or far fewer than the next.</summary>
+    public string DescribeLessWork()
+    {
+        double[] updates =
+            [.. Ranking.Designs.Select(design => Point.MeasureLastEpisode(design.Id, Metrics.Aggregated))];
+        var best = Label(Ranking.Designs[0].Id);
+        return updates switch
+        {
+            [0, ..] => $"{best} aggregates no updates.",
+            [var own, var next, ..] when own < AssumptionAnswer.MinUpdateShare * next =>
+                FormattableString.Invariant($"{best} aggregates only {own:0} updates instead of {next:0}."),
+            _ => string.Empty,
+        };
+    }
+
+    /// <summary>Returns a caveat if the fastest design must trust a single node and a rival need not.</summary>
+    public string DescribeUnequalTrust()
+    {
+        var best = Ranking.Designs[0].Id;
+        var safer = Ranking.Designs
+            .FirstOrDefault(design => Point.GetSettings(design.Id).Trust is { IncludesSingleNode: false });
+        return Point.GetSettings(best).Trust is { IncludesSingleNode: true } trust && safer is not null
+            ? $"{Label(best)} must trust {trust.Parties}; {Label(safer.Id)} trusts no single node."
+            : string.Empty;
+    }
+
+    private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
+
+    private string DescribeSizes(IEnumerable<int> sizes) =>
+        IsCity ? Phrases.Count(sizes, "site") : $"{Phrases.Count(sizes, "device")} per node";
+
+    /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
+    private string? DescribeOnlyChain()
+    {
+        var plain = Ranking.Designs[0];
+        if (Ranking.Designs.Where(design => _results.Blockchains.Contains(design.Id)).ToArray() is not [var chain]
+            || chain == plain || !Ranking.IsBetter(plain.Id, chain.Id))
+        {
+            return null;
+        }
+
+        var bytes = Point.FindMean(chain.Id, Metrics.BytesTotal) - Point.FindMean(plain.Id, Metrics.BytesTotal) ?? 0;
+        return bytes <= 0 ? null
+            : $"{Label(chain.Id)} adds {EstimateText.WithUnit(chain.Mean - plain.Mean, "s", digits: 2)} and "
+                + $"{ReadableUnit.Choose("B", bytes).Format(bytes)} of traffic to each episode{Place}: it takes "
+                + $"{Format(chain)}, against {Format(plain)} with {Label(plain.Id)}.";
+    }
+
+    /// <summary>Returns the sentence on the sizes at which the winner of the largest one does not win.</summary>
+    private string DescribeSmallerSizes((int Size, Ranking Ranking)[] sizes, string winner)
+    {
+        var lost = sizes.Where(size => size.Ranking.Leader is { } leader && leader != winner).ToArray();
+        if (lost.Length == 0)
+        {
+            return sizes.Length == 0
+                ? string.Empty
+                : $" At smaller sizes, {Phrases.DescribeDoubt(Ranking.Replications, "a winner")}.";
+        }
+
+        var widest = lost.MinBy(size => size.Ranking.ComputeLead(winner)).Ranking;
+        var rival = widest.Leader!;
+        lost = [.. lost.Where(size => size.Ranking.Leader == rival)];
+        var lead = EstimateText.Significant(widest.ComputeLead(rival, winner), digits: 1);
+        var doubt = lost.Any(size => size.Ranking.IsBetter(rival, winner))
+            ? string.Empty
+            : $"; {Phrases.DescribeDoubt(widest.Replications, "that")}";
+        return $" With {DescribeSizes(lost.Select(size => size.Size))}, {Label(rival)} is "
+            + $"{(lost.Length > 1 ? "up to " : "")}{lead} % faster{doubt}.";
+    }
+
+    /// <summary>Returns the clause after "because": the stage in which the winner gains the most time.</summary>
+    private string DescribeCause(string winner, string rival)
+    {
+        double MeasureSaving(Metric stage) => Point.FindMean(rival, stage) - Point.FindMean(winner, stage) ?? 0;
+        var stage = Metrics.Shown.Where(metric => metric.Stage.Length > 0).MaxBy(MeasureSaving)!;
+        var savesTraffic = 2 * Point.MeasureLastEpisode(winner, Backbone) < Point.MeasureLastEpisode(rival, Backbone);
+        return stage == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
+            ? "each cell sends one certified mean"
+            : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Stage}'";
+    }
+
+    private bool SendsCertifiedMeans(string id)
+    {
+        var settings = Point.GetSettings(id);
+        return (settings.Scheme == TwoLayerScheme.Entry.Name || settings.Scheme == TwoLayerScheme.Capped.Name)
+            && settings.Schemes.TwoLayer.CertificateCheck
+            && settings.Schemes.TwoLayer.SendsMeans(settings.World);
+    }
+
+    private string Label(string id) => _results.Legend.Label(id);
+}

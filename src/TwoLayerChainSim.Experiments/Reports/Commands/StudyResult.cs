@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The result of one <see cref="NamedStudy"/>, which the text and the figures of a comparison read.</summary>
+internal sealed class StudyResult
+{
+    /// <param name="prepared">The runs of all studies, with the facts that their programs reported.</param>
+    public StudyResult(
+        NamedStudy study, IEnumerable<PlannedRun> prepared, MetricTable table, IReadOnlyList<SummaryRow> summary,
+        Legend legend)
+    {
+        string Locate(Func<string, string> getValue) => string.Join(',', table.SweptKeys.Select(getValue));
+        var keys = study.Runs.Select(run => run.Key).ToHashSet();
+        var places = keys.Select(run => (run.Scheme, Locate(run.GetSweptValue))).ToHashSet();
+        Study = study;
+        Runs = [.. prepared.Where(run => keys.Contains(run.Key))];
+        Table = new MetricTable(table.SweptKeys, table.Rows.Where(row => keys.Contains(row.Run)));
+        Summary = [.. summary.Where(row => places.Contains((row.Scheme, Locate(row.GetSweptValue))))];
+
+        var rows = Table.Rows.ToLookup(row => row.Run);
+        Points =
+        [
+            .. Runs.OrderBy(run => legend.Rank(run.Key.Scheme))
+                .GroupBy(run => Locate(run.Key.GetSweptValue))
+                .Select(point => new PointResult(point, [.. point.SelectMany(run => rows[run.Key])]))
+                .Where(point => point.Designs.Length > 0)
+                .OrderBy(point => point.Settings.World.DeviceCount),
+        ];
+    }
+
+    public NamedStudy Study { get; }
+
+    public PlannedRun[] Runs { get; }
+
+    /// <summary>The study's rows of metrics.csv.</summary>
+    public MetricTable Table { get; }
+
+    /// <summary>The study's rows of summary.csv.</summary>
+    public SummaryRow[] Summary { get; }
+
+    /// <summary>The values of the axis at which a run finished, the smallest deployment first.</summary>
+    public PointResult[] Points { get; }
+}
+
+/// <summary>The results of several designs in one deployment.</summary>
+internal sealed class PointResult
+{
+    private readonly MetricRow[] _rows;
+
+    public PointResult(IEnumerable<PlannedRun> runs, MetricRow[] rows)
+    {
+        _rows = rows;
+        Designs = [.. runs.IntersectBy(Measure(Metrics.Delay).Select(design => design.Id), run => run.Key.Scheme)];
+    }
+
+    /// <summary>One run of each design that has a result.</summary>
+    public PlannedRun[] Designs { get; }
+
+    /// <summary>The settings of the first design.</summary>
+    public ScenarioSettings Settings => Designs[0].Scenario.Settings;
+
+    public string Size => SetupText.DescribeSize([.. Designs.Select(run => run.Scenario)]);
+
+    public bool Has(string design) => Designs.Any(run => run.Key.Scheme == design);
+
+    public ScenarioSettings GetSettings(string design) =>
+        Designs.First(run => run.Key.Scheme == design).Scenario.Settings;
+
+    public DesignResult[] Measure(Metric metric) => MetricRanking.Collect(_rows, metric);
+
+    /// <summary>Returns a design's mean over the replications; null if it did not measure the metric.</summary>
+    public double? FindMean(string design, Metric metric) => Array.Find(Measure(metric), one => one.Id == design)?.Mean;
+
+    /// <summary>Returns a design's mean over the replications in the last episode.</summary>
+    public double MeasureLastEpisode(string design, Metric metric) => MetricRanking.Collect(
+        _rows.Where(row => row.Run.Scheme == design && row.Measurement.Episode is not null), metric)[0].Mean;
+
+    /// <param name="designs">The ids of the designs to rank; null for all.</param>
+    public Ranking Rank(Metric metric, IEnumerable<string>? designs = null) => new(
+        Measure(metric).Where(design => designs?.Contains(design.Id) ?? true), MetricRanking.GetScale(metric));
+
+    /// <summary>Adds the designs that only another result for the same deployment has.</summary>
+    public PointResult Complete(PointResult other) =>
+        new([.. Designs, .. other.Designs], [.. _rows, .. other._rows.Where(row => !Has(row.Run.Scheme))]);
+}

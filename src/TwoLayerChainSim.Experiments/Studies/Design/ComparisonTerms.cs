@@ -1,0 +1,108 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The changes that the command <c>compare</c> makes to a scenario before it plans its studies.</summary>
+internal static class ComparisonTerms
+{
+    public const string SizesKey = "compare.delay-devices";
+    public const string DevicesKey = "network.devices-per-mec";
+    public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
+    public const string EnvironmentKey = "environment";
+    public const string PaperEnvironment = "feng2022";
+
+    /// <summary>The multiples of its own size at which a plain comparison is timed.</summary>
+    private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
+
+    /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
+    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
+    {
+        scenario = CityStudy.YieldToOptions(scenario);
+        var settings = scenario.Settings;
+        var derived = new Dictionary<string, string>();
+        if (settings.Compare.IsPlain)
+        {
+            var designs = scenario[CompareSettings.DesignsKey].Value.Yaml;
+            derived["compare.accuracy-schemes"] = derived["compare.delay-schemes"] = designs;
+            derived["compare.delay-replications"] = $"{settings.Replications}";
+            derived["compare.delay-episodes"] = $"{Math.Min(settings.Episodes, CompareSettings.MaxDelayEpisodes)}";
+            derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
+        }
+        else if (scenario[DevicesKey].Origin != ValueOrigin.Default)
+        {
+            derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
+        }
+
+        // The default malfunction belongs to the paper's accuracy figure. Incentives have always been timed with it.
+        if (!scenario.Trains && settings.Compare.Incentives.Length < 2)
+        {
+            derived[MalfunctioningNodes] = "0";
+        }
+
+        return scenario.Changed(
+            from entry in derived
+            let origin = scenario[entry.Key].Origin
+            where origin == ValueOrigin.Default || origin.Source == "--quick"
+            select new ScenarioOverride(entry.Key, entry.Value, ValueOrigin.Derived.Source));
+    }
+
+    /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
+    public static ResolvedScenario ApplyPartition(ResolvedScenario scenario)
+    {
+        const string Key = "compare.partition";
+        var settings = scenario.Settings;
+        var isReplaced = settings.Compare.Partition != PartitionKind.Iid
+            && settings.World.Learning.Partition == PartitionKind.Iid;
+        return isReplaced && scenario.Trains
+            ? scenario.Changed(new ScenarioOverride("learning.partition", scenario[Key].Value.Yaml, Key))
+            : scenario;
+    }
+
+    /// <summary>
+    /// Replaces the paper's environment by the edge network environment that <c>compare.edge</c> names. A scenario with
+    /// an incentive keeps its environment, because its deadlines would not suit other speeds.
+    /// </summary>
+    public static ResolvedScenario MoveToEdge(ResolvedScenario scenario) =>
+        scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
+            && scenario[EnvironmentKey].Value.Text == PaperEnvironment
+            ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
+            : scenario;
+
+    /// <summary>
+    /// Applies the conditions of the paper's Fig. 5b: no attackers, and FLchain sends the decided model to every MEC
+    /// node.
+    /// </summary>
+    public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) =>
+        scenario.Changed(
+            new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
+            new("flchain.transfer", "separate"));
+
+    /// <summary>
+    /// Applies <c>compare.defence</c>: no quality check, two-layer's check in every design, or each design's own.
+    /// </summary>
+    public static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
+    {
+        const string Key = "compare.defence";
+        const string CommonCheck = "aggregation.check";
+        const string TwoLayerCheck = "two-layer.quality-check";
+        return scenario.Settings.Compare.Defence switch
+        {
+            CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
+
+            CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
+                scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
+            _ => scenario,
+        };
+    }
+
+    /// <summary>Lists the devices per MEC node that fit into a cell. A list of devices has only its own size.</summary>
+    private static IEnumerable<int> ListSizesAround(ResolvedScenario scenario) =>
+        from factor in scenario.Settings.World.DeviceFile is null ? SizeFactors : [1]
+        let size = Math.Max(1, Rounding.Nearest(factor * scenario.Settings.World.DevicesPerMec))
+        where scenario.With(new("learning.mode", "timing-only"), new(DevicesKey, $"{size}")).Scenario is not null
+        select size;
+
+    private static string FormatSizes(IEnumerable<int> sizes) => $"[{string.Join(", ", sizes.Distinct().Order())}]";
+}

@@ -1,0 +1,78 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The warnings about keys that the user set, but that act at no point of a study.</summary>
+/// <param name="scenario">The scenario as the user gave it.</param>
+/// <param name="points">The scenarios that are simulated.</param>
+internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
+{
+    /// <summary>Groups of keys that make the same choice in different schemes.</summary>
+    private static readonly string[][] Counterparts =
+    [
+        [
+            "gmuc.consensus", "flchain.consensus", "blockfl.consensus", "crowdsensing.consensus",
+            "two-layer.lmuc-consensus",
+        ],
+        ["aggregation.check", "two-layer.quality-check"],
+        ["aggregation.at-edge", "two-layer.cross-chain"],
+        ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period"],
+        ["two-layer.lmuc-committee", "compare.capped-committee"],
+        ["collection.sample", "two-layer.selected-devices", "blade-fl.clients"],
+        ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],
+    ];
+
+    /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
+    public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
+
+    /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
+    private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
+        from point in points
+        from value in point.Values
+        where scenario.IsChosen(value)
+            && (value.Origin == scenario[value.Key.Path].Origin || point.IsVaried(value.Key.Path))
+        select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
+
+    /// <summary>Warns of each key that none of its schemes reads, and names the key that would act.</summary>
+    public IEnumerable<ScenarioDiagnostic> ListUnread() =>
+        from use in Uses
+        let key = use.Key.Key
+        where !use.Any(point => Reads(point, key))
+        let schemes = use.Select(point => SchemeCatalog.Find(point.Settings.Scheme)).Distinct().ToArray()
+        let problem = $"has no effect on {string.Join(", ", schemes.Select(scheme => scheme.Name))}"
+        select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, key, $"{problem}; {Advise(key, schemes)}");
+
+    /// <summary>Warns of each key that a scheme reads, but whose condition (<c>When</c>) holds nowhere.</summary>
+    public IEnumerable<ScenarioDiagnostic> ListInactive() =>
+        from use in Uses
+        let condition = ScenarioKeys.Get(use.Key.Key).When
+        let readers = use.Where(point => Reads(point, use.Key.Key))
+        where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))
+
+        // If each clause holds somewhere, but never all at once, the first is named.
+        let unmet = condition.Clauses.Where(clause => !readers.Any(point => Holds(clause, point)))
+            .DefaultIfEmpty(condition.Clauses[0])
+        let problem = $"has no effect here, only where {KeyCondition.Describe([.. unmet])}"
+        select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, use.Key.Key, problem);
+
+    private static string Advise(string key, SchemeEntry[] schemes)
+    {
+        var similar = Counterparts.FirstOrDefault(keys => keys.Contains(key), []);
+        var acting = schemes.Select(scheme => similar.FirstOrDefault(scheme.Reads)).OfType<string>().Distinct();
+        var readers = SchemeCatalog.Entries.Where(scheme => !scheme.Keys.IsDefault && scheme.Reads(key));
+        return acting.Any()
+            ? $"set {string.Join(" and ", acting)} instead"
+            : $"it acts in {string.Join(", ", readers.Select(scheme => scheme.Name))}";
+    }
+
+    /// <summary>Tests a clause without its alternatives about other schemes, which may hold by default.</summary>
+    private bool Holds(KeyClause clause, ResolvedScenario point) =>
+        clause.Terms.Any(term => term.HoldsIn(point) && (clause.Terms.Length == 1 || Reads(point, term.Key)));
+
+    private bool Reads(ResolvedScenario point, string key) =>
+        SchemeCatalog.Find(point.Settings.Scheme).Reads(key)
+        || (TrialPoints.Contains(point) && TwoLayerScheme.Entry.Reads(key))
+        || (key == "two-layer.quality-check" && point["aggregation.check"].Origin.Source == "compare.defence");
+}

@@ -1,0 +1,61 @@
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The question that a study of a comparison answers. "The paper" is Feng et al. 2022.</summary>
+internal enum StudyKind
+{
+    /// <summary>The scenario's own deployment, with training.</summary>
+    Accuracy,
+
+    /// <summary>The scenario's own deployment, without training.</summary>
+    Deployment,
+
+    /// <summary>The scenario's own deployment under each of several incentives.</summary>
+    Incentives,
+
+    /// <summary>Delay by devices per MEC node.</summary>
+    Delay,
+
+    /// <summary>Delay by devices per MEC node, counting only the delays that the paper states.</summary>
+    StatedDelay,
+
+    /// <summary>Delay by the number of sites.</summary>
+    City,
+
+    /// <summary>Delay with and without malfunctioning MEC nodes.</summary>
+    Malfunctions,
+
+    /// <summary>Accuracy under the paper's conditions.</summary>
+    PaperAccuracy,
+
+    /// <summary>An entry of <c>compare.what-if</c>.</summary>
+    WhatIf,
+
+    /// <summary>An entry of <c>compare.studies</c>.</summary>
+    Listed,
+}
+
+/// <summary>One study of a <see cref="Comparison"/>.</summary>
+/// <param name="grid">The scenario with the study's overrides. Its axes are the designs, then any other.</param>
+/// <param name="isTooCostly">Tells which runs to leave out; null for none.</param>
+internal sealed class NamedStudy(StudyKind kind, Metric metric, Study grid, Func<PlannedRun, bool>? isTooCostly = null)
+{
+    public StudyKind Kind => kind;
+
+    /// <summary>The name that the scenario gives the study; empty for a built-in one.</summary>
+    public string Name { get; init; } = string.Empty;
+
+    public Metric Metric => metric;
+
+    public Study Grid => grid;
+
+    public Axis Designs => grid.Axes[0];
+
+    public IEnumerable<PlannedRun> Runs => ByCost[false];
+
+    /// <summary>The runs that are left out because of their cost.</summary>
+    public IEnumerable<PlannedRun> TooCostly => ByCost[true];
+
+    private ILookup<bool, PlannedRun> ByCost => field ??= grid.PlanRuns().ToLookup(isTooCostly ?? (_ => false));
+}
