@@ -10,7 +10,7 @@ from typing import Any, Callable
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _copies, _pipe
+from . import _pipe, _startup
 from ._task import task
 
 FLAG = 1
@@ -57,14 +57,13 @@ class Aggregator:
 def serve_rule(pipe: _pipe.Pipe, rule: Any) -> None:
     """Answers for a program that only aggregates, which it says by reporting a model of 0 parameters."""
     aggregator = Aggregator(rule)
-    copier = _copies.Copier(pipe)
     parameters = np.empty(0, np.float32)
     while True:
         kind, body = pipe.request()
         if kind == "H":
-            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, FLAG | _copies.FLAG, 0, 0))
-        elif kind == "C":
-            copier.answer(body)
+            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, FLAG | _startup.FLAG, 0, 0))
+        elif kind == "P":
+            _startup.answer(pipe)
         elif kind == "M":
             parameters = np.frombuffer(body, np.float32)
         elif kind == "A":

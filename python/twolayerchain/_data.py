@@ -3,13 +3,22 @@
 from __future__ import annotations
 
 import numbers
+import os
 import re
 import struct
+import zlib
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Callable
 
 import numpy as np
 from numpy.typing import NDArray
+
+from ._state import is_tensor, to_numpy
+
+# Samples of each split in a checksum. Another split changes nearly all samples, and reading them may be slow.
+_CHECKED_SAMPLES = 64
 
 _MAX_CLASSES = 256
 _LABEL_RULE = "labels must be whole numbers from 0 to 255, or at most 256 different words or integers"
@@ -80,6 +89,35 @@ class DataSet:
         if self.classes and not isinstance(self.classes[0], str):
             return np.take(np.array(self.classes, np.int64), labels)
         return labels.astype(np.int64)
+
+    def compute_checksum(self) -> int:
+        """Returns a CRC-32 of evenly spaced samples, which tells one split of the data from another."""
+        checksum = 0
+        for split in (self.train, self.test):
+            count = len(split.labels)
+            indices = np.linspace(0, count - 1, min(count, _CHECKED_SAMPLES)).astype(np.int64)
+            with suppress(Exception):  # Samples may be of any type. The simulator still compares their labels.
+                checksum = zlib.crc32(_to_bytes(split.select(indices)), checksum)
+        return checksum
+
+
+def _to_bytes(value: Any, depth: int = 6) -> bytes:
+    """Returns the numbers and texts in a value, without what differs between processes that hold the same data."""
+    if isinstance(value, (str, os.PathLike)):
+        # The samples may be files in a temporary folder.
+        return ascii(os.path.basename(value) if os.path.exists(value) else str(value)).encode()
+    if isinstance(value, (bytes, numbers.Number)):
+        return repr(value).encode()
+    if is_tensor(value):
+        return to_numpy(value).tobytes()
+    if hasattr(value, "__array__") or hasattr(value, "__array_interface__"):
+        array = np.asarray(value)
+        if array.dtype.kind in "biufc":
+            return array.tobytes()
+        value = array.ravel().tolist()
+    if not isinstance(value, (list, tuple)):
+        value = (value if isinstance(value, Mapping) else getattr(value, "__dict__", {})).values()
+    return b",".join(_to_bytes(item, depth - 1) for item in value) if depth > 0 else b""
 
 
 def read_images(body: bytearray) -> DataSet:

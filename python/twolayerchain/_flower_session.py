@@ -17,7 +17,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _aggregation, _copies, _pipe
+from . import _aggregation, _pipe, _startup
 from ._flower_values import AppError, Arrays, Layout, Metrics, Skeleton, find_accuracy, find_loss, join
 from ._serve import HAS_STATISTICS, READS_MALICIOUS_FLAG, encode_places, read_malicious_flag
 from ._task import Task, task
@@ -131,7 +131,7 @@ class Session:
         """Answers requests until the simulator closes the pipe."""
         handlers = {
             "H": self._introduce,
-            "C": _copies.Copier(self._pipe).answer,
+            "P": lambda _: _startup.answer(self._pipe),
             "Q": self._try_out,
             "D": self._load_data,
             "M": self._load_model,
@@ -145,7 +145,7 @@ class Session:
             handlers[kind](body)
 
     def _introduce(self, _: bytearray) -> None:
-        flags = _aggregation.FLAG | _KEEPS_STATE | READS_MALICIOUS_FLAG | HAS_STATISTICS | _copies.FLAG
+        flags = _aggregation.FLAG | _KEEPS_STATE | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG
         head = struct.pack("<iidiii", _pipe.VERSION, self._layout.size, self._operations, flags, 0, 0)
         self._pipe.answer("H", head, self._model, encode_places(self._layout.statistics))
 

@@ -36,19 +36,6 @@ def prepare(answers: int) -> None:
                 os.setsid()
         atexit.register(terminate_orphans)
         os.register_at_fork(after_in_child=_restore_terminate_signal)
-    _handle_signals()
-
-
-def adopt_copy() -> None:
-    """Makes a forked copy a program of its own, which the simulator can end together with its children."""
-    global _program
-    _program = os.getpid()
-    if sys.platform != "win32":
-        os.setsid()
-    _handle_signals()
-
-
-def _handle_signals() -> None:
     if threading.current_thread() is threading.main_thread():
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # On Ctrl-C the simulator ends the program.
         if signal.getsignal(signal.SIGTERM) is signal.SIG_DFL:
@@ -65,7 +52,7 @@ def enforce_exit(is_busy: bool) -> NoReturn:
     time.sleep(_EXIT_TIMEOUT)
 
     # Native code, a thread or a child process is blocking the normal exit.
-    flush_open_files()
+    _flush_open_files()
     if sys.platform != "win32":
         _signal_family(signal.SIGKILL)
     os._exit(0)
@@ -100,7 +87,7 @@ def _restore_terminate_signal() -> None:
         signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
-def flush_open_files() -> None:
+def _flush_open_files() -> None:
     """Writes the buffers of all files that Python has open."""
     for candidate in gc.get_objects():
         if type(candidate) in (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom):

@@ -17,7 +17,7 @@ import sys
 import threading
 from contextlib import suppress
 from importlib.machinery import PathFinder
-from typing import Any, Callable, Union
+from typing import Any, Union
 
 import numpy as np
 
@@ -30,9 +30,6 @@ VERSION = 1
 _HEADER = struct.Struct("<cI")
 _STDIN, _STDOUT, _STDERR = 0, 1, 2
 _PIPE_CAPACITY = 1 << 20
-
-# The kinds of request after which the simulator may still ask for a copy of the process.
-_INTRODUCTORY_KINDS = "HFC"
 
 # The simulator sets the seed. The second variable tells child processes that their parent holds the connection.
 _SEED_VARIABLE = "TWOLAYERCHAIN_SEED"
@@ -60,6 +57,23 @@ def seed_from_environment() -> None:
     """Seeds the generators with the seed of the process, if the simulator started it."""
     if _SEED_VARIABLE in os.environ:
         seed(int(os.environ[_SEED_VARIABLE]))
+
+
+def _seed_entropy() -> None:
+    """Makes `default_rng()` follow the seed until the first request, so that all processes get the same data."""
+    # A text as the seed gives other numbers than those of the module `random`.
+    vars(np.random.bit_generator)["randbits"] = random.Random(os.environ[_SEED_VARIABLE]).getrandbits
+    if sys.platform != "win32":
+        os.register_at_fork(after_in_child=_restore_entropy)  # Workers must not all draw the same numbers.
+
+
+def _restore_entropy() -> None:
+    vars(np.random.bit_generator)["randbits"] = random.SystemRandom().getrandbits
+
+
+def is_connected() -> bool:
+    """Returns whether this process holds the connection to the simulator."""
+    return _pipes is not None
 
 
 def is_worker() -> bool:
@@ -117,6 +131,7 @@ def _connect() -> tuple[int, int] | None:
     os.environ[_CONNECTED_VARIABLE] = "1"
     requests, answers = _take_over_standard_streams()
     _lifetime.prepare(answers)
+    _seed_entropy()
     return requests, answers
 
 
@@ -129,43 +144,26 @@ class Pipe:
     def __init__(self) -> None:
         if _pipes is None:
             raise SystemExit(_explain_missing_connection())
-        self.descriptors = requests, answers = _pipes
-        self.on_end: Callable[[], object] = lambda: None
-        """Called after the last request."""
+        requests, answers = _pipes
         # Unbuffered, because the listening thread would hold a buffer's lock when the interpreter exits.
         self._input = os.fdopen(requests, "rb", buffering=0, closefd=False)
         self._output = os.fdopen(answers, "wb", closefd=False)
         # None in the queue marks the end of the input.
         self._requests: queue.SimpleQueue[tuple[str, bytearray] | None] = queue.SimpleQueue()
         self._is_idle = threading.Event()
-        self._is_listening = False
+        self._listener = threading.Thread(target=self._listen, daemon=True)
 
     def request(self) -> tuple[str, bytearray]:
         """Waits for the next request and returns its kind and body. Raises SystemExit after the last one."""
         self._is_idle.set()
-        request = self._requests.get() if self._is_listening else self._read_request()
-        if request is None:
-            self.on_end()
-        else:
-            self._is_idle.clear()
-
-        # The thread starts late, because a process with threads cannot be copied.
-        if not self._is_listening and (request is None or request[0] not in _INTRODUCTORY_KINDS):
-            self._is_listening = True
-            threading.Thread(target=self._listen, daemon=True).start()
+        if self._listener.ident is None:
+            _restore_entropy()
+            self._listener.start()
+        request = self._requests.get()
         if request is None:
             raise SystemExit(0)
+        self._is_idle.clear()
         return request
-
-    def reconnect(self, requests: int, answers: int, errors: int) -> None:
-        """Replaces the connection of a forked copy, and its standard output and error. Closes the arguments."""
-        _enlarge(requests, answers)
-        for new, old in zip((requests, answers), self.descriptors):
-            os.dup2(new, old, inheritable=False)
-        os.dup2(errors, _STDOUT)
-        os.dup2(errors, _STDERR)
-        for descriptor in (requests, answers, errors):
-            os.close(descriptor)
 
     def answer(self, kind: str, *parts: Buffer) -> None:
         """Sends an answer whose body is the concatenation of the parts."""

@@ -13,7 +13,7 @@ from typing import Any, Callable
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _aggregation, _copies, _pipe
+from . import _aggregation, _pipe, _startup
 from ._data import DataSet, SampleFormat, Split, number_classes, number_owners, read_images
 from ._models import Model
 from ._operations import count_operations
@@ -129,7 +129,7 @@ class _Server:
     def run(self) -> None:
         handlers = {
             "H": self._answer_hello,
-            "C": _copies.Copier(self._pipe, self._model.net).answer,
+            "P": self._answer_startup,
             "D": self._receive_images,
             "M": self._receive_model,
             "T": self._answer_training,
@@ -144,7 +144,7 @@ class _Server:
 
     def _answer_hello(self, body: bytearray) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _copies.FLAG
+        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG
         flags |= _aggregation.FLAG if self._aggregator is not None else 0
         train_labels = test_labels = b""
         if self._has_own_data:
@@ -155,6 +155,10 @@ class _Server:
         header = struct.pack("<iidiii", _pipe.VERSION, self._model.size, self._operations, flags, *sizes)
         statistics = encode_places(self._model.statistics)
         self._pipe.answer("H", header, self._parameters, train_labels, test_labels, self._owners, statistics)
+
+    def _answer_startup(self, body: bytearray) -> None:
+        _pipe.seed(0, self._model.on_cpu)  # A data set may transform its samples at random when they are read.
+        _startup.answer(self._pipe, self._data.compute_checksum() if self._has_own_data else 0)
 
     def _receive_images(self, body: bytearray) -> None:
         self._data = read_images(body)

@@ -64,6 +64,8 @@ internal static class ModelRevision
         new(3, "thousands separators in traces", "movement.model=trace"),
         new(3, "the count of models that a colluding server has captured",
             "scheme=vanilla-plain and attacks.malicious-mec-nodes!=0 and attacks.mec-attack=collude"),
+        new(4, "the initial models of learning programs that split their data at random",
+            "learning.program!=none and learning.data=program"),
     ];
 
     /// <summary>

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A user's learning program and its running processes.</summary>
 /// <remarks>
-/// The program is started once. If it can fork, that process, the <em>original</em>, only makes copies of itself, and
-/// no copy serves two runs. Otherwise every process is started anew, and the runs share those that train.
+/// Every process runs the program's script, so all that train must build the same data from the seed of the study.
+/// If processes are forked, each run normally has its own. Otherwise the runs share those that train.
 /// </remarks>
 /// <param name="seed">Seed of the study, from which the program may draw its data.</param>
 /// <param name="timeout">Time allowed for each answer.</param>
@@ -16,21 +16,23 @@ internal sealed class LearningProgram(
     /// <summary>Maximum number of parameters in the cache of initial models: 256 MB of floats.</summary>
     private const long MaxCachedParameters = 1 << 26;
 
-    private readonly Lock _gate = new();
-    private readonly Lock _copyGate = new();
-    private readonly List<ProgramProcess> _all = [];
-    private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
-    private bool _isStopped;
-    private ProcessPool? _sharedPool;
+    private const string SeedAdvice =
+        "import twolayerchain before you draw random numbers, and give other generators a seed";
 
-    /// <summary>The process that makes copies; null if the program makes none.</summary>
-    private ProgramProcess? _original;
+    private readonly ProcessStarter _processes = new(command, timeout, cancellation);
+    private readonly ConcurrentDictionary<ulong, Lazy<float[]>> _initialModels = new();
+    private readonly List<string> _notes = [];
+    private readonly List<string> _warnings = [];
+
+    /// <summary>Keeps a start that overwrites files apart from other starts and from requests that read them.</summary>
+    private readonly ReaderWriterLockSlim _filesGate = new();
+    private ProcessPool? _sharedPool;
 
     /// <summary>A started process that has not trained yet.</summary>
     private ProgramProcess? _unused;
 
-    /// <summary>True once a copy has failed to run the program's script again.</summary>
-    private volatile bool _needsNewProcessForSeed;
+    /// <summary>A file or folder that every process writes when it starts; null if there is none.</summary>
+    private string? _overwrittenFile;
 
     /// <summary>True if new processes must include their frozen layers in the model that they transmit.</summary>
     /// <remarks>
@@ -39,17 +41,14 @@ internal sealed class LearningProgram(
     /// </remarks>
     private bool _transmitsFrozenLayers;
 
-    /// <summary>The initial model that the program draws from the seed of the study.</summary>
-    private float[] _firstModel = [];
+    /// <summary>The model and the data that the program builds from the seed of the study.</summary>
+    private ProgramStartup _reference = null!;
 
     /// <summary>
-    /// True once another seed has given the same parameters as <see cref="_firstModel"/>. The initial model is then
-    /// independent of the seed, as a model of zeros or a pretrained one is.
+    /// True if all replications start from the model of <see cref="_reference"/>, because another seed gives the same
+    /// model, such as zeros or a pretrained one, or gives other data.
     /// </summary>
-    private volatile bool _isModelFixed;
-
-    /// <summary>Checksum of the first process's frozen parameters; null if the program reports none.</summary>
-    private uint? _frozenChecksum;
+    private bool _isModelFixed;
 
     /// <summary>
     /// The number of devices that a shared process is told to expect, in <c>TWOLAYERCHAIN_DEVICES</c>. Such a process
@@ -57,42 +56,41 @@ internal sealed class LearningProgram(
     /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
-    /// <summary>The program's reason for making no copies; empty if it makes them or does not offer to.</summary>
-    public string CopyObstacle { get; private set; } = "";
+    /// <summary>True if killing a process would leave files behind, or leave them unreadable.</summary>
+    public bool NeedsExit => _reference.NeedsExit;
 
     /// <summary>Starts the program, asks it to describe itself, and checks it.</summary>
+    /// <param name="trains">False if the study only times the training, so that one process suffices.</param>
     /// <param name="check">Completes the program's facts.</param>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
-    public ProgramFacts Introduce(Func<ProgramHello, ProgramFacts> check)
+    public ProgramFacts Introduce(bool trains, Func<ProgramHello, ProgramFacts> check)
     {
-        var facts = check(StartOriginal());
-        if (!facts.TrainsFrozenLayers)
+        var facts = check(Prepare(trains));
+        if (facts.TrainsFrozenLayers)
         {
-            return facts;
+            // The check saw "frozen" layers change. Start again, this time with them as part of the transmitted model.
+            _transmitsFrozenLayers = true;
+            facts = check(Prepare(trains));
         }
 
-        // The check saw "frozen" layers change. Start again, this time with them as part of the transmitted model.
-        _transmitsFrozenLayers = true;
-        _original?.Dispose();
-        _original = null;
-        return check(StartOriginal());
+        return facts with { Notes = [.. facts.Notes, .. _notes], Warnings = [.. facts.Warnings, .. _warnings] };
     }
 
     /// <summary>Returns the initial model of a replication.</summary>
     /// <remarks>
-    /// Only the program knows which parameters are random and which are pretrained, so its script runs again with
-    /// <paramref name="modelSeed"/> to create the model. That process is then ended: a script draws its data from the
-    /// same seed, and training must use the data drawn from the study's seed.
+    /// Only the program knows which parameters are random and which are pretrained, so a process with
+    /// <paramref name="modelSeed"/> creates the model. The model counts only if that process has the study's data:
+    /// with another split, the script may have fitted it to the study's test samples.
     /// </remarks>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public float[] GetInitialModel(ulong modelSeed)
     {
         if (_isModelFixed)
         {
-            return _firstModel;
+            return _reference.Hello.InitialModel;
         }
 
-        var cachedParameters = (long)_initialModels.Count * _firstModel.Length;
+        var cachedParameters = (long)_initialModels.Count * _reference.Hello.InitialModel.Length;
         if (cachedParameters > MaxCachedParameters && !_initialModels.ContainsKey(modelSeed))
         {
             _initialModels.Clear();
@@ -101,7 +99,7 @@ internal sealed class LearningProgram(
         return _initialModels.GetOrAdd(modelSeed, key => new Lazy<float[]>(() => DrawInitialModel(key))).Value;
     }
 
-    /// <summary>Returns the processes for one run: a pool of its own if the program makes copies.</summary>
+    /// <summary>Returns the processes for one run: a pool of its own unless the runs share one.</summary>
     public ProcessPool OpenPool() => _sharedPool ?? new ProcessPool(this, isShared: false);
 
     /// <summary>Returns an unused process with the seed of the study. <see cref="Remove"/> ends it.</summary>
@@ -109,97 +107,76 @@ internal sealed class LearningProgram(
     public ProgramProcess StartWorker()
     {
         cancellation.ThrowIfCancellationRequested();
-        if ((Interlocked.Exchange(ref _unused, null) ?? TryCopy(environment: null)) is { } ready)
+        if (Interlocked.Exchange(ref _unused, null) is { } ready)
         {
             return ready;
         }
 
-        return RequireSameFrozenLayers(Start(CreateEnvironment(seed, TypicalDevices)));
-    }
-
-    /// <summary>Checks that the seed determines the frozen parameters, which copies merely inherit.</summary>
-    /// <exception cref="ProgramException">They differ when the script runs again.</exception>
-    public void CheckFrozenLayers()
-    {
-        const uint ChecksumOfNothing = 0;
-        if (_original is not null && _frozenChecksum is not (null or ChecksumOfNothing))
+        var (process, startup) = StartWithSeed(seed, TypicalDevices);
+        if (FindConflict(startup) is { } conflict)
         {
-            Remove(RequireSameFrozenLayers(StartWithSeed(seed, TypicalDevices).Process));
+            Remove(process);
+            throw conflict;
         }
+
+        return process;
     }
 
-    /// <summary>Runs the program's script with another seed. The caller ends it with <see cref="Remove"/>.</summary>
+    /// <summary>Starts a process with any seed. The caller ends it with <see cref="Remove"/>.</summary>
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
-    public (ProgramProcess Process, ProgramHello Hello) StartWithSeed(ulong modelSeed, int devices)
+    public (ProgramProcess Process, ProgramStartup Startup) StartWithSeed(ulong processSeed, int devices)
     {
-        var environment = CreateEnvironment(modelSeed, devices);
-        if (!_needsNewProcessForSeed && TryCopy(environment) is { } copy)
+        var variables = CreateVariables(processSeed, devices);
+        if (_overwrittenFile is null)
         {
-            try
-            {
-                return RequestHello(copy);
-            }
-            catch (ProgramException)
-            {
-                // Some calls of libraries work only once in a process. A real error recurs in the new process.
-                _needsNewProcessForSeed = true;
-            }
+            return _processes.Start(variables);
         }
 
-        return RequestHello(Start(environment));
-    }
-
-    /// <summary>Ends a process that failed or is no longer needed.</summary>
-    public void Remove(ProgramProcess process)
-    {
-        lock (_gate)
+        _filesGate.EnterWriteLock();
+        try
         {
-            _all.Remove(process);
+            return _processes.Start(variables);
         }
-
-        process.Dispose();
-    }
-
-    /// <summary>
-    /// Ends all working processes, including later ones. A thread that is waiting for an answer gets an exception.
-    /// </summary>
-    public void Stop()
-    {
-        lock (_gate)
+        finally
         {
-            _isStopped = true;
-            _all.ForEach(process => process.End());
+            _filesGate.ExitWriteLock();
         }
     }
+
+    /// <summary>Runs a request, and ends the process if it fails.</summary>
+    public T RemoveOnFailure<T>(ProgramProcess process, Func<ProgramProcess, T> request)
+    {
+        _filesGate.EnterReadLock();
+        try
+        {
+            return _processes.RemoveOnFailure(process, request);
+        }
+        finally
+        {
+            _filesGate.ExitReadLock();
+        }
+    }
+
+    /// <inheritdoc cref="ProcessStarter.Remove"/>
+    public void Remove(ProgramProcess process) => _processes.Remove(process);
+
+    /// <inheritdoc cref="ProcessStarter.Stop"/>
+    public void Stop() => _processes.Stop();
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        Parallel.ForEach(_all, process => process.Dispose());
-        _original?.Dispose(); // Last, because it also ends its copies.
+        _processes.Dispose();
+        _filesGate.Dispose();
     }
 
-    private Dictionary<string, string> CreateEnvironment(ulong processSeed, int devices)
+    private Dictionary<string, string> CreateVariables(ulong processSeed, int devices)
     {
-        var packageFolder = Path.Combine(AppContext.BaseDirectory, "python");
-        var userPath = Environment.GetEnvironmentVariable("PYTHONPATH");
         var variables = new Dictionary<string, string>
         {
             ["TWOLAYERCHAIN_SEED"] = processSeed.ToString(CultureInfo.InvariantCulture),
             ["TWOLAYERCHAIN_DEVICES"] = devices.ToString(CultureInfo.InvariantCulture),
-            ["PYTHONPATH"] =
-                string.IsNullOrEmpty(userPath) ? packageFolder : packageFolder + Path.PathSeparator + userPath,
-
-            // A fixed hash seed makes Python order its sets the same way in every process.
-            ["PYTHONHASHSEED"] = Environment.GetEnvironmentVariable("PYTHONHASHSEED") ?? "0",
         };
-
-        // Several processes work in parallel, so numerical libraries get one thread each.
-        foreach (var name in (string[])["OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"])
-        {
-            variables[name] = Environment.GetEnvironmentVariable(name) ?? "1";
-        }
-
         if (_transmitsFrozenLayers)
         {
             variables["TWOLAYERCHAIN_TRANSMIT_FROZEN"] = "1";
@@ -208,116 +185,118 @@ internal sealed class LearningProgram(
         return variables;
     }
 
-    private ProgramHello StartOriginal()
+    /// <summary>Starts the process for the check, and decides whether the runs share processes.</summary>
+    private ProgramHello Prepare(bool trains)
     {
-        var (first, hello) = RequestHello(Start(CreateEnvironment(seed, TypicalDevices)));
-        _firstModel = hello.InitialModel;
-        _frozenChecksum = hello.SupportsInspection ? ProgramHello.RequestFrozenChecksum(first) : null;
-        ProcessFamily? copy = null;
-        if (hello.MakesCopies && OperatingSystem.IsLinux())
+        _notes.Clear();
+        _warnings.Clear();
+        _reference = Restart(seed);
+        if (trains)
         {
-            (copy, CopyObstacle) = ProcessCopy.Request(first, command.Folder, environment: null, cancellation);
+            CompareStarts();
         }
 
-        _sharedPool = copy is null ? new ProcessPool(this, isShared: true) : null;
-        _unused = copy is null ? first : Register(new ProgramProcess(command, copy, timeout, cancellation));
-        if (copy is not null)
+        // A process for each run would truncate the others' log, or remove their cache at its exit. Sharing avoids
+        // that, unless further processes have to draw initial models.
+        var sharesFiles = _overwrittenFile is not null && _isModelFixed;
+        _sharedPool = _processes.Forks && !sharesFiles ? null : new ProcessPool(this, isShared: true);
+        var reason = _processes.Obstacle.Length > 0 ? $"is not forked, because {_processes.Obstacle}"
+            : sharesFiles && _processes.Forks ? $"writes {Path.GetFileName(_overwrittenFile)} whenever it starts"
+            : null;
+        if (trains && reason is not null && !_reference.Hello.Facts.KeepsState)
         {
-            // Stop must not signal the original: its exit handlers would overwrite the logs of its copies.
-            lock (_gate)
+            _notes.Add($"'{command}' {reason}; its runs share processes");
+        }
+
+        return _reference.Hello;
+    }
+
+    /// <summary>Finds out what depends on the seed, and what the seed does not determine.</summary>
+    /// <remarks>The seed of the study comes last, so that the files that the script writes belong to it.</remarks>
+    private void CompareStarts()
+    {
+        var first = _reference;
+        var other = first.Hello.Facts.OnlyAggregates ? first : Restart(seed ^ 1);
+        _reference = Restart(seed);
+        _overwrittenFile = first.Files.Intersect(_reference.Files).FirstOrDefault();
+        if (!_reference.Matches(first))
+        {
+            // Only the first process imported its libraries itself, and it may have filled a cache.
+            var second = _reference;
+            _reference = Restart(seed, mayFork: false);
+            if (_processes.Forks && _reference.Matches(first))
             {
-                _all.Remove(first);
-                _original = first;
+                _processes.StopForking("its model or data change if its libraries are imported beforehand");
+                CompareStarts();
+                return;
             }
+
+            ReportDifferences(second);
         }
 
-        return hello;
+        var (isSameModel, isSameData) = (other.HasSameModel(_reference), other.HasSameData(_reference));
+        _isModelFixed = isSameModel || !isSameData;
+        if (!isSameModel && !isSameData)
+        {
+            _notes.Add($"'{command}': its data depend on the seed, so all replications start from the one model that "
+                + "was built with these data; split with a fixed seed to give each replication its own model");
+        }
+    }
+
+    /// <summary>Replaces the unused process. The two never overlap, because they may write the same files.</summary>
+    private ProgramStartup Restart(ulong processSeed, bool mayFork = true)
+    {
+        if (Interlocked.Exchange(ref _unused, null) is { } former)
+        {
+            Remove(former);
+        }
+
+        (_unused, var startup) = _processes.Start(CreateVariables(processSeed, TypicalDevices), mayFork);
+        return startup;
+    }
+
+    /// <summary>Rejects or warns of a program that has built something else from the seed of the study.</summary>
+    private void ReportDifferences(ProgramStartup startup)
+    {
+        if (FindConflict(startup) is { } conflict)
+        {
+            throw conflict;
+        }
+
+        if (!startup.Matches(_reference))
+        {
+            var subject = startup.HasSameModel(_reference) ? "samples" : "initial model";
+            _warnings.Add(
+                $"'{command}': the seed does not determine its {subject}, so results cannot be repeated; {SeedAdvice}");
+        }
+    }
+
+    /// <summary>Returns an error if a process with the seed of the study would give wrong results.</summary>
+    private ProgramException? FindConflict(ProgramStartup startup)
+    {
+        // The simulator sends the labels of the reference. Other samples are tolerable if the model ignores them.
+        var hasModelOfOtherData = !startup.HasSameData(_reference) && !startup.HasSameModel(_reference);
+        if (hasModelOfOtherData || !startup.HasSameLabels(_reference))
+        {
+            return CreateFailure("its data differ from process to process with the same seed, so samples, labels and "
+                + $"model would come from different splits; {SeedAdvice}");
+        }
+
+        // Frozen parameters are never sent, so all processes must create the same ones.
+        return startup.FrozenChecksum == _reference.FrozenChecksum ? null : CreateFailure(
+            "its frozen layers differ from process to process; import twolayerchain before you build net, "
+                + "so that their random weights are seeded");
     }
 
     private float[] DrawInitialModel(ulong modelSeed)
     {
-        var (process, hello) = StartWithSeed(modelSeed, TypicalDevices);
-        try
-        {
-            var model = hello.InitialModel;
-            if (model.Length != _firstModel.Length)
-            {
-                throw process.CreateFailure(
-                    ProgramHello.Activity,
-                    $"its model has {_firstModel.Length} parameters with one seed and {model.Length} with another; "
-                        + "fix its size");
-            }
-
-            _isModelFixed = model.AsSpan().SequenceEqual(_firstModel);
-            return model;
-        }
-        finally
-        {
-            Remove(process);
-        }
+        var (process, startup) = StartWithSeed(modelSeed, TypicalDevices);
+        Remove(process);
+        var first = _reference.Hello.InitialModel;
+        var model = startup.HasSameData(_reference) ? startup.Hello.InitialModel : first;
+        return model.Length == first.Length ? model : throw CreateFailure(
+            $"its model has {first.Length} parameters with one seed and {model.Length} with another; fix its size");
     }
 
-    /// <summary>Returns a copy of the original; null if the caller must start a new process instead.</summary>
-    private ProgramProcess? TryCopy(IReadOnlyDictionary<string, string>? environment)
-    {
-        lock (_copyGate)
-        {
-            try
-            {
-                return _original is not null
-                    && ProcessCopy.Request(_original, command.Folder, environment, cancellation).Copy is { } copy
-                        ? Register(new ProgramProcess(command, copy, timeout, cancellation))
-                        : null;
-            }
-            catch (ProgramException)
-            {
-                _original!.Dispose();
-                _original = null;
-                return null;
-            }
-        }
-    }
-
-    /// <summary>Frozen parameters are never sent, so a process must create the same ones as the first did.</summary>
-    private ProgramProcess RequireSameFrozenLayers(ProgramProcess process) => RemoveOnFailure(process, _ =>
-        _frozenChecksum is not { } expected || ProgramHello.RequestFrozenChecksum(process) == expected
-            ? process
-            : throw process.CreateFailure(
-                ProgramHello.Activity,
-                "its frozen layers differ from process to process; import twolayerchain before you build net, "
-                    + "so that their random weights are seeded"));
-
-    private (ProgramProcess, ProgramHello) RequestHello(ProgramProcess process) =>
-        RemoveOnFailure(process, _ => (process, ProgramHello.Request(process, command)));
-
-    /// <summary>Runs a request, and ends the process if it fails.</summary>
-    public T RemoveOnFailure<T>(ProgramProcess process, Func<ProgramProcess, T> request)
-    {
-        try
-        {
-            return request(process);
-        }
-        catch
-        {
-            Remove(process);
-            throw;
-        }
-    }
-
-    private ProgramProcess Start(IReadOnlyDictionary<string, string> environment) =>
-        Register(new ProgramProcess(command, environment, timeout, cancellation));
-
-    private ProgramProcess Register(ProgramProcess process)
-    {
-        lock (_gate)
-        {
-            _all.Add(process);
-            if (_isStopped)
-            {
-                process.End();
-            }
-        }
-
-        return process;
-    }
+    private ProgramException CreateFailure(string problem) => new($"'{command}', {ProgramHello.Activity}: {problem}");
 }

@@ -271,7 +271,7 @@ internal sealed class LearningPrograms : IDisposable
         {
             using var stopOnCancellation = _cancellation.Register(program.Stop);
 
-            facts = program.Introduce(hello => ProgramIntroduction.Complete(scenario, program, hello));
+            facts = program.Introduce(scenario.Trains, hello => ProgramIntroduction.Complete(scenario, program, hello));
         }
         catch (Exception exception)
         {

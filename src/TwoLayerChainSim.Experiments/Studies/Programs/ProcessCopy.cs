@@ -5,7 +5,7 @@ using System.Text.Json;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The request <c>C</c>, on which a program on Linux forks a copy of itself.</summary>
+/// <summary>The request <c>C</c>, on which the template of a program forks a copy of itself.</summary>
 /// <remarks>
 /// The simulator creates the copy's pipes, and the program opens them through /proc. On a fourth pipe, the status, it
 /// reports the copy's process id and later its exit code.
@@ -14,14 +14,12 @@ internal static class ProcessCopy
 {
     private const string Activity = "copying its process";
 
-    /// <summary>Asks a process for a copy.</summary>
-    /// <param name="environment">
-    /// The variables with which the copy runs its script again; null to continue from the state of the original.
-    /// </param>
-    /// <returns>The copy, or else the reason why the program makes none.</returns>
-    /// <exception cref="ProgramException">The original does not answer.</exception>
+    /// <summary>Asks the template for a copy.</summary>
+    /// <param name="environment">The variables with which the copy runs the script.</param>
+    /// <param name="libraries">The imports that the template makes first; null for none.</param>
+    /// <returns>The copy, or else the reason why there is none.</returns>
     public static (ProcessFamily? Copy, string Obstacle) Request(
-        ProgramProcess original, string folder, IReadOnlyDictionary<string, string>? environment,
+        ProgramProcess template, IReadOnlyDictionary<string, string> environment, JsonElement? libraries,
         CancellationToken cancellation)
     {
         AnonymousPipeServerStream[] pipes =
@@ -30,14 +28,13 @@ internal static class ProcessCopy
         try
         {
             var paths = pipes.Select(pipe => $"/proc/{Environment.ProcessId}/fd/{pipe.GetClientHandleAsString()}");
-            var request = new
-            {
-                pipes = paths.Select(path => (string?[])[path, new FileInfo(path).LinkTarget]),
-                folder = Path.GetFullPath(folder.Length > 0 ? folder : "."),
-                environment,
-            };
-            original.Send('C', Activity, JsonSerializer.SerializeToUtf8Bytes(request));
-            var obstacle = Encoding.UTF8.GetString(original.ReceiveAnswer('C', Activity));
+            var request = new { pipes = paths, environment, libraries };
+
+            // Imports can take long. No copy is running yet, so ending the template loses nothing.
+            using var interruption = libraries is null ? default : cancellation.Register(template.End);
+            template.ExpectSlowAnswer();
+            template.Send('C', Activity, JsonSerializer.SerializeToUtf8Bytes(request));
+            var obstacle = Encoding.UTF8.GetString(template.ReceiveAnswer('C', Activity));
             if (obstacle.Length > 0)
             {
                 return (null, obstacle);
@@ -55,6 +52,10 @@ internal static class ProcessCopy
 
             copy = new(id, input: pipes[0], output: pipes[1], errors: pipes[2], ReadExitCodeAsync(status));
             return (copy, "");
+        }
+        catch (ProgramException)
+        {
+            return (null, "the process that imports its libraries has failed");
         }
         finally
         {

@@ -41,9 +41,13 @@ internal sealed record ProgramHello(
     private const int KeepsStateFlag = 256;
     private const int MakesCopiesFlag = 512;
     private const int HasStatisticsFlag = 1024;
+    private const int ReportsStartupFlag = 2048;
 
-    /// <summary>Whether the program answers the optional request <c>C</c>.</summary>
-    public bool MakesCopies { get; private init; }
+    /// <summary>Whether the process has no model and answers only the request <c>C</c>.</summary>
+    public bool IsTemplate { get; private init; }
+
+    /// <summary>Whether the program answers the optional request <c>P</c>.</summary>
+    public bool ReportsStartup { get; private init; }
 
     /// <summary>Sends the request and parses the answer.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
@@ -69,8 +73,9 @@ internal sealed record ProgramHello(
         var flags = ReadInt(FlagsOffset);
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
-        var onlyAggregates = parameterCount == 0 && (flags & ~MakesCopiesFlag) == AggregatesFlag;
-        var hasValidCounts = (parameterCount > 0 || onlyAggregates) && trainCount >= 0 && testCount >= 0;
+        var onlyAggregates = parameterCount == 0 && (flags & ~(MakesCopiesFlag | ReportsStartupFlag)) == AggregatesFlag;
+        var isTemplate = parameterCount == 0 && flags == MakesCopiesFlag;
+        var hasValidCounts = (parameterCount > 0 || onlyAggregates || isTemplate) && trainCount >= 0 && testCount >= 0;
         var extraBytes = answer.Length - expectedBytes;
         var hasValidLength =
             (flags & HasStatisticsFlag) != 0 ? extraBytes >= 0 && extraBytes % (2 * sizeof(int)) == 0 : extraBytes == 0;
@@ -106,7 +111,8 @@ internal sealed record ProgramHello(
         var supportsInspection = (flags & SupportsInspectionFlag) != 0;
         return new ProgramHello(facts, model, isDeclared, supportsInspection)
         {
-            MakesCopies = (flags & MakesCopiesFlag) != 0,
+            IsTemplate = isTemplate,
+            ReportsStartup = (flags & ReportsStartupFlag) != 0,
         };
     }
 

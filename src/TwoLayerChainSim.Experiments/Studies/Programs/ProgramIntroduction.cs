@@ -47,11 +47,6 @@ internal static class ProgramIntroduction
             notes.Add($"{name} {layout}");
         }
 
-        if (scenario.Trains && !facts.KeepsState && program.CopyObstacle.Length > 0)
-        {
-            notes.Add($"{name} is not forked, because {program.CopyObstacle}; its runs share processes");
-        }
-
         return facts with { Notes = [.. notes] };
     }
 

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using System.Text.Json;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
@@ -92,8 +93,14 @@ internal sealed class ProgramProcess : IDisposable
 
     public float[]? LastSentParameters { get; set; }
 
+    /// <summary>True if the simulator ended the program because it would not have answered.</summary>
+    public bool WasAborted => _abortReason is not null;
+
     /// <summary>The configured timeout, raised to <see cref="MinimumStartTimeout"/> until the first answer.</summary>
     private TimeSpan CurrentTimeout => !_hasAnswered && _timeout < MinimumStartTimeout ? MinimumStartTimeout : _timeout;
+
+    /// <summary>Gives the next answer as much time as the first, because it also loads libraries.</summary>
+    public void ExpectSlowAnswer() => _hasAnswered = false;
 
     /// <summary>Sends a request without waiting for an answer.</summary>
     /// <param name="activity">The activity for failure messages, such as <c>training of device 3</c>.</param>
@@ -171,6 +178,23 @@ internal sealed class ProgramProcess : IDisposable
             _pipes.ReadExactly(bytes);
             _pipes.ReadExactly(MemoryMarshal.AsBytes(vector.Span));
         });
+    }
+
+    /// <summary>Waits for an answer in JSON and converts it.</summary>
+    /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
+    public T ReceiveJson<T>(char kind, string activity, Func<JsonElement, T> convert)
+    {
+        var answer = ReceiveAnswer(kind, activity);
+        try
+        {
+            using var json = JsonDocument.Parse(answer);
+            return convert(json.RootElement);
+        }
+        catch (Exception exception) when (
+            exception is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            throw CreateFailure(activity, $"its answer is not the expected JSON: {exception.Message}");
+        }
     }
 
     /// <summary>Ends the program and returns an exception that describes a problem, with its last output.</summary>

@@ -65,7 +65,6 @@ internal sealed class ProgramSelfCheck(
 
         if (update is not null)
         {
-            program.CheckFrozenLayers();
             _facts = _facts with
             {
                 IgnoresLabels = TryProbe(() => IgnoresLabels(update)),
@@ -85,7 +84,7 @@ internal sealed class ProgramSelfCheck(
     {
         if (_process is { } process)
         {
-            if (scenario.Trains)
+            if (scenario.Trains && !program.NeedsExit)
             {
                 // On a normal exit the process would write the check's trainings to the user's logs and checkpoints.
                 process.Kill();

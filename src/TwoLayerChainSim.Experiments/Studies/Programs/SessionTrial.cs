@@ -22,11 +22,8 @@ internal static class SessionTrial
     private static ProgramFacts Run(ProgramProcess process, ProgramFacts facts)
     {
         process.Send('Q', Activity, bytes: []);
-        var answer = process.ReceiveAnswer('Q', Activity);
-        try
+        return process.ReceiveJson('Q', Activity, root =>
         {
-            using var json = JsonDocument.Parse(answer);
-            var root = json.RootElement;
             var examples = root.GetProperty("examples");
             var warnings = root.GetProperty("warnings").EnumerateArray();
             return facts with
@@ -36,11 +33,6 @@ internal static class SessionTrial
                 Rounds = root.GetProperty("rounds").GetInt32(),
                 Warnings = [.. warnings.Select(warning => $"'{facts.Command}': {warning.GetString()}")],
             };
-        }
-        catch (Exception exception) when (
-            exception is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
-        {
-            throw process.CreateFailure(Activity, $"its answer is not the expected JSON: {exception.Message}");
-        }
+        });
     }
 }

@@ -1,12 +1,15 @@
+using System.IO.Compression;
+
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
-/// <summary>A program is started once, and every run gets a fresh copy of it.</summary>
+/// <summary>Every run gets a forked copy of a program, which behaves like a new process.</summary>
 [Trait("Category", "EndToEnd")]
 [Trait("Category", "Linux")]
 public class ProgramIsolationTests
 {
     private const string Serve = "serve(np.zeros(1), train, lambda net, x, y: (net[0], 1.0), data=data)";
     private const string NoFork = "os.environ['TWOLAYERCHAIN_FORK'] = '0'";
+    private const string ImportLibrary = "sys.path.insert(1, os.path.abspath('site-packages')); import sklearn";
 
     /// <summary>A step of 0.1 for the first 8 calls of a process, which are those of one run, and then 0.</summary>
     private const string Schedule = """
@@ -39,24 +42,24 @@ public class ProgramIsolationTests
         Assert.Contains("! The program keeps state", result.Out, StringComparison.Ordinal);
     }
 
+    /// <remarks>Without forking: three starts before the study, two initial models and one that trains.</remarks>
     [PythonTheory]
-    [InlineData("", 1)]
-    [InlineData(NoFork, 5)]
-    public void Installed_packages_are_imported_once_unless_forking_is_off(string setUp, int imports)
+    [InlineData("", 2)]
+    [InlineData(NoFork, 6)]
+    [Trait("Category", "Soak")]
+    public void Runs_share_the_import_of_a_library_with_the_settings_made_before_it(string setUp, int imports)
     {
         using var study = new ToyStudy($"""
             {setUp}
-            sys.path.append(os.path.abspath("site-packages"))
-            import library
+            os.environ["MODE"] = os.environ.get("MODE", "") + "set"
+            {ImportLibrary}
             serve(np.random.random(1) / 2, lambda net, x, y: net + 0.1, lambda net, x, y: (net[0], 1.0), data=data)
             """);
-        Directory.CreateDirectory(study.PathOf("site-packages"));
-        File.WriteAllText(study.PathOf("site-packages/library.py"), "print('import', file=open('imports', 'a'))");
+        InstallLibrary(study, "import os; print('noise'); print(os.environ['MODE'], file=open('imports', 'a'))");
 
-        study.RunToAccuracy("replications=3");
+        study.RunToAccuracy("replications=2");
 
-        // Without forking: the self-check, three initial models and the process that trains.
-        Assert.Equal(imports, File.ReadAllLines(study.PathOf("imports")).Length);
+        Assert.Equal(Enumerable.Repeat("set", imports), File.ReadAllLines(study.PathOf("imports")));
     }
 
     [PythonTheory]
@@ -93,13 +96,22 @@ public class ProgramIsolationTests
     }
 
     [PythonTheory]
-    [InlineData("from threading import *; Thread(target=Event().wait, daemon=True).start()", "threads")]
-    [InlineData("import subprocess; child = subprocess.Popen(['sleep', '99'])", "processes")]
-    [InlineData("import sqlite3; base = sqlite3.connect('base')", "database")]
-    [InlineData("import atexit, tempfile; atexit.register(os.rmdir, tempfile.mkdtemp(dir='.'))", "mkdtemp")]
-    public void A_program_that_cannot_be_forked_runs_in_new_processes_and_says_why(string setUp, string obstacle)
+    [InlineData("", "from threading import *; Thread(target=Event().wait, daemon=True).start()", "threads")]
+    [InlineData("os.environ['CACHE'] = str(os.getpid())", "", "sets CACHE")]
+    [InlineData("sys.patch = 1", "from sys import patch", "cannot be imported")]
+    [InlineData("", "import numpy; numpy.random.random()", "imported beforehand")]
+    [Trait("Category", "Soak")]
+    public void A_program_that_cannot_be_forked_runs_in_new_processes_and_says_why(
+        string setUp, string library, string obstacle)
     {
-        using var study = new ToyStudy($"{setUp}\ndef train(net, x, y): net += 0.1\n{Serve}");
+        using var study = new ToyStudy($"""
+            {setUp}
+            {ImportLibrary}
+            data[0][:] = np.random.random()
+            def train(net, x, y): net += 0.1
+            {Serve}
+            """);
+        InstallLibrary(study, library);
 
         var result = study.Run();
 
@@ -129,10 +141,98 @@ public class ProgramIsolationTests
 
         Assert.Equal(0.2, study.RunToAccuracy("replications=3"), 1e-6);
 
-        // The script runs a second time, to find that the initial model does not depend on the seed.
-        Assert.Equal(["start", "start", "trained", "trained", "trained"], File.ReadAllLines(study.PathOf("log")));
+        // The script starts three times before the study, the last time for the self-check.
+        string[] trained = ["start", "trained"];
+        Assert.Equal(
+            ["start", "start", .. trained, .. trained, .. trained, .. trained], File.ReadAllLines(study.PathOf("log")));
         Assert.Equal("True", File.ReadAllText(study.PathOf("checkpoint")));
         Assert.Empty(Directory.GetDirectories(study.PathOf(""), "scratch*"));
+    }
+
+    [PythonTheory]
+    [InlineData("f'cache{os.getpid()}'", "np.zeros(1)", 2)]
+    [InlineData("'cache'", "np.zeros(1)", 2)]
+    [InlineData("'cache'", "np.random.random(1) / 1e9", 1)]
+    [Trait("Category", "Soak")]
+    public void A_program_may_remove_its_files_in_finally_and_at_exit(string folder, string model, int threads)
+    {
+        using var study = new ToyStudy($"""
+            import atexit
+            folder = {folder}
+            os.makedirs(folder, exist_ok=True)
+            atexit.register(os.rmdir, folder)
+            np.save(folder + "/step.npy", 0.1)
+            def train(net, x, y): net += np.load(folder + "/step.npy")
+            try:
+                serve({model}, train, lambda net, x, y: (net[0], 1.0), data=data)
+            finally:
+                os.remove(folder + "/step.npy")
+            """);
+        study.Threads = threads;
+
+        Assert.Equal(0.2, study.RunToAccuracy("replications=3"), 1e-6);
+        Assert.Empty(Directory.GetDirectories(study.PathOf(""), "cache*"));
+    }
+
+    [PythonTheory]
+    [InlineData("at")]
+    [InlineData("wt")]
+    [Trait("Category", "Soak")]
+    public void A_compressed_log_in_a_module_of_the_user_has_the_lines_of_all_runs(string mode)
+    {
+        using var study = new ToyStudy($"""
+            from own import log
+            def train(net, x, y): print(task.episode, file=log, flush=True)
+            with log: {Serve}
+            """);
+        File.WriteAllText(study.PathOf("own.py"), $"import gzip; log = gzip.open('log.gz', '{mode}')");
+
+        study.RunToAccuracy("replications=2");
+
+        using var stream = new GZipStream(File.OpenRead(study.PathOf("log.gz")), CompressionMode.Decompress);
+        using var log = new StreamReader(stream);
+        Assert.Equal(2 * 4, log.ReadToEnd().Count(episode => episode == '2'));
+    }
+
+    [PythonFact]
+    [Trait("Category", "Soak")]
+    public void Each_copy_has_its_own_threads_child_processes_and_database_connection()
+    {
+        using var study = new ToyStudy($"""
+            import concurrent.futures, sqlite3, subprocess
+            pool = concurrent.futures.ThreadPoolExecutor(1)
+            child = pool.submit(subprocess.Popen, ["cat"], stdin=subprocess.PIPE).result()
+            base = sqlite3.connect("base")
+            base.execute("create table if not exists log (episode)")
+            def train(net, x, y):
+                net += pool.submit(float, "0.1").result()
+                base.execute("insert into log values (?)", [task.episode])
+            try:
+                {Serve}
+            finally:
+                base.commit()
+                print(*base.execute("select count(*) from log where episode = 2").fetchone(), file=open("rows", "w"))
+            """);
+
+        var result = study.Run("replications=2");
+
+        Assert.DoesNotContain("share processes", result.Error, StringComparison.Ordinal);
+        Assert.Equal(["8"], File.ReadAllLines(study.PathOf("rows")));
+    }
+
+    [PythonTheory]
+    [InlineData("$1 -u -m m; true", true)]
+    [InlineData("$1 -c pass; $1 m.py", false)]
+    [Trait("Category", "Soak")]
+    public void A_wrapper_may_start_the_program(string script, bool isForked)
+    {
+        using var study = new ToyStudy($"def train(net, x, y): net += 0.1\n{Serve}");
+        File.WriteAllText(study.PathOf("start.sh"), $"cd \"${{0%/*}}\"; {script}");
+
+        var result = study.Run($"learning.program=[sh, '{study.PathOf("start.sh")}', '{Python.WithNumpy}']");
+
+        Assert.Equal(isForked, !result.Error.Contains("not forked", StringComparison.Ordinal));
+        Assert.Equal(0.2, study.Values("accuracy")[^1], 1e-6);
     }
 
     [PythonFact("torch")]
@@ -154,5 +254,12 @@ public class ProgramIsolationTests
 
         Assert.Equal(2 * 0.1 * 3 / 4, study.Values("accuracy")[^1], 1e-6);
         Assert.DoesNotMatch("warning|not forked", result.Error);
+    }
+
+    /// <summary>Writes a stand-in for one of the libraries that the template imports.</summary>
+    private static void InstallLibrary(ToyStudy study, string source)
+    {
+        Directory.CreateDirectory(study.PathOf("site-packages"));
+        File.WriteAllText(study.PathOf("site-packages/sklearn.py"), source);
     }
 }

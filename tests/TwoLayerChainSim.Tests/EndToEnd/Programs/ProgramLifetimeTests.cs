@@ -96,9 +96,8 @@ public class ProgramLifetimeTests
     {
         // The program waits until the simulator is gone, so it has to end its children itself.
         using var folder = new ProgramFolder(StartChildren + """
-            simulator = os.getppid()
             (here / "ready").touch()
-            while os.getppid() == simulator:
+            while not (here / "killed").exists():
                 time.sleep(0.02)
             serve(net, train, score)
             """);
@@ -110,6 +109,8 @@ public class ProgramLifetimeTests
         }
 
         simulator.Kill();
+        Assert.True(simulator.WaitForExit(TimeSpan.FromMinutes(1)));
+        File.WriteAllText(folder.PathOf("killed"), "");
         Assert.True(File.Exists(folder.PathOf("ready")));
         Assert.Empty(folder.Left());
     }
