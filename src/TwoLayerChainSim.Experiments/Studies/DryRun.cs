@@ -40,7 +40,7 @@ internal static class DryRun
         var hasCommittees = InapplicableSettings.HaveCommittees(runs);
         var toleranceWarnings = read.Diagnostics.Where(diagnostic => diagnostic.IsOnlyForFaults && hasCommittees);
         var warnings = InapplicableSettings.FindWarnings(read, runs).Union(toleranceWarnings)
-            .Union(runs.Select(run => run.Scenario).Distinct().SelectMany(ProgramRules.WarnOfIgnoredKeys));
+            .Union(runs.Select(run => run.Scenario).Distinct().SelectMany(IgnoredKeys.ListLeftToProgram));
         return read with { Diagnostics = [.. warnings, .. problems] };
     }
 

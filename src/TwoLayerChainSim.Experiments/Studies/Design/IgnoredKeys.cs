@@ -24,6 +24,13 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],
     ];
 
+    /// <summary>The training keys that have no effect, because the program controls its own training.</summary>
+    private static readonly string[] TrainingKeys =
+    [
+        "learning.model", "learning.hidden-units", "learning.learning-rate", "learning.batch-size",
+        "learning.local-epochs", "learning.proximal",
+    ];
+
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
 
@@ -56,6 +63,23 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             .DefaultIfEmpty(condition.Clauses[0])
         let problem = $"has no effect here, only where {KeyCondition.Describe([.. unmet])}"
         select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, use.Key.Key, problem);
+
+    /// <summary>Returns a warning for each training key that a user set although a program does the training.</summary>
+    /// <remarks>Reading a scenario gives none of them: only a started program tells whether it trains.</remarks>
+    public static IEnumerable<ScenarioDiagnostic> ListLeftToProgram(ResolvedScenario scenario)
+    {
+        var learning = scenario.Settings.World.Learning;
+        if (learning.Program.IsNone || learning.ProgramFacts is { OnlyAggregates: true })
+        {
+            return [];
+        }
+
+        var problem = learning.ProgramFacts is null
+            ? "has no effect unless learning.program only aggregates"
+            : "has no effect here: learning.program controls its own training";
+        return TrainingKeys.Where(key => scenario.IsChosen(scenario[key]))
+            .Select(key => new ScenarioDiagnostic(Severity.Warning, scenario[key].Origin, key, problem));
+    }
 
     private static string Advise(string key, SchemeEntry[] schemes)
     {

@@ -221,7 +221,7 @@ internal sealed class LearningPrograms : IDisposable
     private void WarnOfIgnoredKeys(ResolvedScenario scenario)
     {
         // The user did not write the alternatives that a review of assumptions tries.
-        var warnings = ProgramRules.WarnOfIgnoredKeys(scenario).Where(item => item.Origin.Source != "--assumptions");
+        var warnings = IgnoredKeys.ListLeftToProgram(scenario).Where(item => item.Origin.Source != "--assumptions");
         foreach (var warning in warnings)
         {
             WarnOnce($"{warning.Origin}: {warning.Key}: {warning.Message}");
