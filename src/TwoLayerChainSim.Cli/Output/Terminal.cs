@@ -6,8 +6,10 @@ namespace TwoLayerChainSim.Cli.Output;
 /// <param name="Error">Standard error, for messages and progress.</param>
 internal sealed record Terminal(TextWriter Out, TextWriter Error)
 {
-    /// <summary>The streams of this process.</summary>
-    public static Terminal OfProcess => new(Console.Out, Console.Error)
+    /// <summary>The streams of this process. Files and pipes get UTF-8, and a screen gets its own encoding.</summary>
+    public static Terminal OfProcess => new(
+        Console.IsOutputRedirected ? EnsureUnicode(Console.Out, Console.OpenStandardOutput) : Console.Out,
+        Console.IsErrorRedirected ? EnsureUnicode(Console.Error, Console.OpenStandardError) : Console.Error)
     {
         IsOutOnScreen = !Console.IsOutputRedirected,
         IsErrorOnScreen = !Console.IsErrorRedirected,
@@ -20,4 +22,11 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
 
     /// <summary>The number of columns of the screen, which the user may change while a command runs.</summary>
     public Func<int> GetWidth { get; init; } = () => 80;
+
+    /// <summary>Replaces a writer that uses a code page by one that writes UTF-8 without a byte order mark.</summary>
+    /// <remarks>Setting <see cref="Console.OutputEncoding"/> would change the user's shell too on Windows.</remarks>
+    private static TextWriter EnsureUnicode(TextWriter writer, Func<Stream> openStream) =>
+        writer.Encoding.WebName.StartsWith("utf-", StringComparison.Ordinal)
+            ? writer
+            : TextWriter.Synchronized(new StreamWriter(openStream()) { AutoFlush = true });
 }

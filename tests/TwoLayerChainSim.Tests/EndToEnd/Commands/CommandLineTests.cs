@@ -79,6 +79,19 @@ public class CommandLineTests
         }
     }
 
+    /// <summary>A Latin-1 locale makes .NET choose a one-byte encoding, as a Windows code page does.</summary>
+    [Fact]
+    [Trait("Category", "Soak")]
+    public void Pipes_get_UTF_8_in_any_locale()
+    {
+        using var cli = new CliRunner { Environment = { ["LC_ALL"] = "en_US.ISO-8859-1" } };
+
+        var config = cli.Run("show-config", cli.Write("s.yaml", "description: Łódź"), "--format", "json");
+
+        Assert.Contains("Łódź", config.Out, StringComparison.Ordinal);
+        Assert.Contains("Łódź", cli.Run("Łódź").Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_version_is_that_of_the_assembly()
     {
