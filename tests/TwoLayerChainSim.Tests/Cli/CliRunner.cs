@@ -1,13 +1,19 @@
 using System.Diagnostics;
+using System.Text;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
-/// <summary>What a call of the program did.</summary>
+/// <summary>What a call of the program did. Its lines end with LF, also where the system writes CRLF.</summary>
 /// <param name="ExitCode">Exit code.</param>
 /// <param name="Out">Standard output.</param>
 /// <param name="Error">Standard error.</param>
-internal sealed record CliResult(int ExitCode, string Out, string Error);
+internal sealed record CliResult(int ExitCode, string Out, string Error)
+{
+    public string Out { get; init; } = Out.Replace("\r\n", "\n", StringComparison.Ordinal);
+
+    public string Error { get; init; } = Error.Replace("\r\n", "\n", StringComparison.Ordinal);
+}
 
 /// <summary>Calls the program as a child process in its own temporary working directory.</summary>
 internal sealed class CliRunner : IDisposable
@@ -76,6 +82,7 @@ internal sealed class CliRunner : IDisposable
             : new ProcessStartInfo(program, arguments);
         start.WorkingDirectory = Folder;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
+        start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
         foreach (var (name, value) in Environment)
         {
             start.Environment[name] = value;

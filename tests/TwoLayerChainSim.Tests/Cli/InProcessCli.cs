@@ -21,7 +21,8 @@ internal static class InProcessCli
     /// <summary>Calls it with the given runner of experiments.</summary>
     public static CliResult Run(IExperimentRunner runner, string[] arguments)
     {
-        var (output, error) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
+        // These are the line ends of Windows, so that a test that cannot handle them fails on every system.
+        var (output, error) = (new StringWriter { NewLine = "\r\n" }, new StringWriter { NewLine = "\r\n" });
 
         // A study reports progress and messages from several threads.
         var terminal = new Terminal(output, TextWriter.Synchronized(error));

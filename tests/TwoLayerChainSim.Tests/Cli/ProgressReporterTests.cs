@@ -8,7 +8,7 @@ public class ProgressReporterTests
     [Fact]
     public void A_redirected_run_gets_a_line_after_ten_seconds_and_then_one_a_minute()
     {
-        var (clock, text) = (new ManualClock(), new StringWriter());
+        var (clock, text) = (new ManualClock(), new StringWriter { NewLine = "\n" });
         using var reporter = new ProgressReporter("auto", text, columns: null, clock);
         reporter.Report(new(30, 120, "two-layer, replication 3"));
 
@@ -25,7 +25,7 @@ public class ProgressReporterTests
     [Fact]
     public void A_terminal_shows_one_line_that_is_rewritten_and_removed()
     {
-        var (clock, text) = (new ManualClock(), new StringWriter());
+        var (clock, text) = (new ManualClock(), new StringWriter { NewLine = "\n" });
         var reporter = new ProgressReporter("auto", text, () => 80, clock);
         reporter.Report(new(0, 120, new string('x', 200)));
 
@@ -44,7 +44,7 @@ public class ProgressReporterTests
     [Fact]
     public void The_line_fits_a_narrow_terminal_also_after_it_was_made_narrower()
     {
-        var (clock, text, columns) = (new ManualClock(), new StringWriter(), 60);
+        var (clock, text, columns) = (new ManualClock(), new StringWriter { NewLine = "\n" }, 60);
         using var reporter = new ProgressReporter("auto", text, () => columns, clock);
         reporter.Report(new(0, 120, new string('x', 200)));
 
@@ -59,7 +59,7 @@ public class ProgressReporterTests
     [Fact]
     public void Progress_can_be_switched_off()
     {
-        var (clock, text) = (new ManualClock(), new StringWriter());
+        var (clock, text) = (new ManualClock(), new StringWriter { NewLine = "\n" });
         using (var reporter = new ProgressReporter("off", text, () => 80, clock))
         {
             clock.Advance(TimeSpan.FromHours(1));

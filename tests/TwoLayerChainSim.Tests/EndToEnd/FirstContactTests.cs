@@ -48,7 +48,7 @@ public sealed class FirstContactTests : IDisposable
         Assert.DoesNotContain('\u001b', text);
         Assert.Contains("\r0:0", text, StringComparison.Ordinal);
         Assert.All(text.Split(['\r', '\n']), line => Assert.InRange(line.Length, 0, 80));
-        Assert.EndsWith($"\n{Path.Combine(_cli.Folder, "results")}\r\n", text, StringComparison.Ordinal);
+        Assert.EndsWith($"\n{Path.Combine(_cli.Folder, "results")}\n", text, StringComparison.Ordinal);
     }
 
     [Fact]

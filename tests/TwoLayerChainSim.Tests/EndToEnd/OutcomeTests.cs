@@ -89,7 +89,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Missing_PNG_files_are_explained_in_one_line()
     {
-        var (folder, error) = (study.NewFolder(), new StringWriter());
+        var (folder, error) = (study.NewFolder(), new StringWriter { NewLine = "\n" });
         Directory.CreateDirectory(Path.Combine(folder, "figures"));
         File.WriteAllText(Path.Combine(folder, "figures", "fig5a.svg"), "<svg/>");
         var terminal = new Terminal(TextWriter.Null, error);

@@ -25,7 +25,7 @@ public class TutorialTests
         var results = CommandPage.AssertTranscriptIsTrue("tutorial.md", arguments =>
         {
             var result = cli.Execute("dotnet", [cli.Program, .. arguments]);
-            var output = result.Out.ReplaceLineEndings("\n").Replace('\\', '/');
+            var output = result.Out.Replace('\\', '/');
             return result with { Out = Regex.Replace(output, @"\d{8}-\d{6}-[0-9a-f]{6}", "DATE-TIME-ID") };
         });
 
