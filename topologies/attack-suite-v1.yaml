@@ -28,7 +28,7 @@ stress:
 
 compare:
   variants:
-    Two-layer hardened:
+    Two-layer hardened:       # any scenario can use it: --variant two-layer-hardened-v1
       scheme: two-layer
       aggregation.rule: trimmed-mean    # against backdoors and updates that pass the check
       reputation.max-gain: 0.1          # against on-off attackers

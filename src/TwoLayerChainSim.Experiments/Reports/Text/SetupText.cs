@@ -97,6 +97,12 @@ internal static class SetupText
             : $"{FormatRange(cells)} of {nodes} × {devices}{inTasks}";
     }
 
+    /// <summary>Says what the built-in variants that ran stand for.</summary>
+    public static IEnumerable<string> DescribeVariants(ImmutableArray<ObservedPoint> points) => points
+        .DistinctBy(point => point.Label)
+        .SelectMany(point => point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label))
+        .Select(BuiltInVariants.Describe);
+
     /// <summary>Names the model's size and the rate between sites, on which wired systems mainly depend.</summary>
     /// <returns>Null for radio, and if the points differ in either.</returns>
     private static string? DescribeLoad(ImmutableArray<ObservedPoint> points)

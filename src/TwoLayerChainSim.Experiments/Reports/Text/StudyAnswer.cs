@@ -106,6 +106,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
                 .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points, Additions)),
                 .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
                 .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
+                .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
             ],
         };
 

@@ -8,8 +8,6 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 {
     public const string Option = "--variant";
 
-    private static readonly Lazy<ImmutableArray<Variant>> BuiltIn = new(ReadBuiltIn);
-
     private readonly List<Variant> _variants = [];
 
     /// <summary>The YAML text <c>"name": {changes}</c> of each variant.</summary>
@@ -50,7 +48,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
         foreach (var text in texts)
         {
-            var known = Find(existing.Value.Variants, text) ?? Find(BuiltIn.Value, text);
+            var known = Find(existing.Value.Variants, text) ?? Find(BuiltInVariants.All, text);
             if (known is not null)
             {
                 reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
@@ -72,7 +70,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                     origin, key: "", $"found '{TextNode.Printable(text)}'",
                     allowed: $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
                     Suggestion.FindClosest(
-                        text, existing.Value.Variants.Concat(BuiltIn.Value).Select(variant => variant.Name)));
+                        text, existing.Value.Variants.Concat(BuiltInVariants.All).Select(variant => variant.Name)));
             }
         }
 
@@ -118,13 +116,6 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private static Variant? Find(ImmutableArray<Variant> variants, string nameOrId) =>
         variants.FirstOrDefault(variant => variant.Name == nameOrId || variant.Id == nameOrId);
-
-    /// <summary>Reads the variants of the built-in attack suite, which any scenario can name.</summary>
-    private static ImmutableArray<Variant> ReadBuiltIn()
-    {
-        var suite = new ShippedScenario("topologies/attack-suite.yaml");
-        return ScenarioReader.ReadText(suite.Text, suite.Name).Scenario!.Settings.Compare.Variants;
-    }
 
     private void Add(TextNode name, ImmutableArray<ResolvedValue> changes)
     {

@@ -167,13 +167,15 @@ public class SuitePlanTests
         Assert.Equal(("undefended", "{scheme: flchain}"), (variant.Id, variant.Settings));
     }
 
-    [Fact]
-    public void Any_scenario_can_name_the_hardened_variant()
+    [Theory]
+    [InlineData("two-layer-hardened", "attack-suite")]
+    [InlineData("two-layer-hardened-v1", "attack-suite-v1")]
+    public void Any_scenario_can_name_the_hardened_variants(string id, string suite)
     {
-        var scenario = VariantReader.Replace(ResolvedScenario.Default, ["two-layer-hardened"]).Scenario!;
+        var scenario = VariantReader.Replace(ResolvedScenario.Default, [id]).Scenario!;
 
         Assert.Equal(
-            ScenarioReader.ReadFile("attack-suite").Scenario!.Settings.Compare.Variants[0].Settings,
+            ScenarioReader.ReadFile(suite).Scenario!.Settings.Compare.Variants[0].Settings,
             scenario.Settings.Compare.Variants.Single().Settings);
     }
 

@@ -1,0 +1,38 @@
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>The variants of the built-in attack suites, which any scenario can name.</summary>
+internal static class BuiltInVariants
+{
+    private const string HardenedId = "two-layer-hardened";
+    private const string FormerId = $"{HardenedId}-v1";
+
+    private static readonly Lazy<ImmutableArray<Variant>> Variants = new(() =>
+    [
+        .. Read("attack-suite"),
+        Read("attack-suite-v1").Single() with { Id = FormerId, Name = "Two-layer hardened v1" },
+    ]);
+
+    public static ImmutableArray<Variant> All => Variants.Value;
+
+    /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>
+    public static string Describe(Variant variant)
+    {
+        // The settings decide, because a stored scenario may have the former design under today's name.
+        var builtIn = variant.Id is HardenedId or FormerId
+            ? All.FirstOrDefault(other => other.Settings == variant.Settings)
+            : null;
+        return builtIn?.Id switch
+        {
+            HardenedId => $"{variant.Name} takes a median in each cell and one over the cells; "
+                + $"the design of release 0.3.0 is {FormerId}.",
+            FormerId => $"{variant.Name} uses a trimmed mean, stricter reputation and probation.",
+            _ => string.Empty,
+        };
+    }
+
+    private static ImmutableArray<Variant> Read(string name)
+    {
+        var suite = new ShippedScenario($"topologies/{name}.yaml");
+        return ScenarioReader.ReadText(suite.Text, suite.Name).Scenario!.Settings.Compare.Variants;
+    }
+}
