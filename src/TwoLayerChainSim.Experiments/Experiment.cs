@@ -60,11 +60,14 @@ internal abstract class Experiment(ResolvedScenario scenario)
         IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null)
     {
         countCopies ??= _ => 1;
-        double SumWork(IEnumerable<PlannedRun> some) => some.Sum(run => countCopies(run) * run.Work);
+        double? SumWork(IEnumerable<PlannedRun> some) =>
+            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(run => countCopies(run) * run.Work);
+        var time = SumWork(runs) is { } seconds
+            ? FormattableString.Invariant($"about {seconds:0} s on one core")
+            : WorkEstimate.UnknownTime;
         return ResultTable.Of(
             "runs",
-            titlePrefix + FormattableString.Invariant(
-                $"{runs.Sum(countCopies)} runs, about {SumWork(runs):0} s on one core"),
+            $"{titlePrefix}{runs.Sum(countCopies)} runs, {time}",
             [
                 new("scheme", point => point.First().Key.Scheme),
                 .. SweptKeys.Select(

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
@@ -147,17 +148,19 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     }
 
     /// <summary>Builds the table of <c>--dry-run</c>: the expected runs and seconds of each candidate.</summary>
-    public ResultTable Work(ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> work) => ResultTable.Of(
-        "runs",
-        FormattableString.Invariant(
-            $"About {work.Sum(row => row.Runs)} runs, {work.Sum(row => row.Seconds):0} s on one core"),
-        [
-            .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double Seconds)>(
-                key, row => row.Candidate.Values[i])),
-            new("runs", row => row.Runs),
-            new("core_seconds", row => row.Seconds),
-        ],
-        work);
+    public ResultTable Work(ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> work) =>
+        ResultTable.Of(
+            "runs",
+            $"About {work.Sum(row => row.Runs)} runs, " + (work.Any(row => row.Seconds is null)
+                ? WorkEstimate.UnknownTime
+                : FormattableString.Invariant($"{work.Sum(row => row.Seconds):0} s on one core")),
+            [
+                .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double? Seconds)>(
+                    key, row => row.Candidate.Values[i])),
+                new("runs", row => row.Runs),
+                new("core_seconds", row => row.Seconds),
+            ],
+            work);
 
     /// <summary>Creates a target's two CSV columns: the measured value and the mean score.</summary>
     private static IEnumerable<Column<PlanCandidate>> CreateTargetColumns(PlanTarget target, int targetIndex)

@@ -13,6 +13,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="MemoryBytes">The peak memory for images and models.</param>
 internal readonly record struct WorkEstimate(double Events, double TrainedSamples = 0, double MemoryBytes = 0)
 {
+    /// <summary>The words of a dry run in place of a time that is not known.</summary>
+    public const string UnknownTime = "whose time depends on learning.program; a dry run does not start it";
+
     // Typical speeds of one processor core. An event of a chain includes its share of the work on links and ledgers,
     // which a plain event does not have.
     private const double EventsPerSecond = 4.5e5;
@@ -60,6 +63,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         + ((Events - PlainEvents) / EventsPerSecond) + (PlainEvents / PlainEventsPerSecond)
         + (TrainedSamples / SamplesPerSecond);
 
+    /// <summary>True if a user's program trains, so that <see cref="Seconds"/> can only order the runs.</summary>
+    public bool IsTimeUnknown { get; private init; }
+
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)
     {
@@ -96,6 +102,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var hasManyBlocks = world.Radio.Fading == FadingMode.Block && world.Radio.Contention != Contention.Fifo;
         estimate = estimate with
         {
+            IsTimeUnknown = scenario.Trains && !world.Learning.Program.IsNone,
             PlainEvents = Math.Min(events, episodes * EpisodeCost.Transfers(plan)),
             FadingSeconds = hasManyBlocks ? FadingSecondsPerDevice * episodes * plan.Devices : 0,
         };

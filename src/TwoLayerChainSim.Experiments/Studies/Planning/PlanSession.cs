@@ -56,7 +56,7 @@ internal sealed class PlanSession
     /// <param name="enough">
     /// The time to spend on timing. Zero makes no runs; otherwise at least two rounds over the candidates are made.
     /// </param>
-    public ImmutableArray<(PlanCandidate Candidate, int Runs, double Seconds)> Estimate(TimeSpan enough)
+    public ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> Estimate(TimeSpan enough)
     {
         var start = _clock.GetTimestamp();
         var rounds = enough > TimeSpan.Zero ? MaximumTimingRounds : 0;
@@ -81,7 +81,10 @@ internal sealed class PlanSession
         }
 
         var runCounts = _forecast.Runs(ExpectVariationRuns);
-        return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * _forecast.SecondsPerRun(k)))];
+        return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * EstimateSeconds(k)))];
+
+        double? EstimateSeconds(int k) =>
+            _study.Points[_tried[k]].Size.IsTimeUnknown ? null : _forecast.SecondsPerRun(k);
     }
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
