@@ -53,17 +53,20 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_reference_describes_every_file_that_a_command_writes()
     {
-        // No sample has named variants, which add a file.
-        var withVariants = scratch.NewFolder();
-        Run(["compare", "samples/timed.yaml", "--variant", "Mine: scheme=flchain", "--output", withVariants]);
         var folders = SampleStudy.All.Where(study => study.WritesResults).Select(study => new SampleFolder(
             string.Join(' ', study.Command.Concat(study.Input).Where(
                 (word, index) => index == 0 || word is "--assumptions" or "--devices")),
             RunOnce(study.Name).Folder!));
 
         ReferencePage.AssertIsCurrent(
-            "result-files.md", ResultFileReference.Write([.. folders, new("compare", withVariants)]));
+            "result-files.md", ResultFileReference.Write([.. folders, new("compare", RunVariantsOnce())]));
     }
+
+    [Fact]
+    public void Released_columns_keep_their_positions() => ReleasedColumns.AssertAreKept(
+        SampleStudy.All.Where(study => study.WritesResults)
+            .Select(study => (study.Name, RunOnce(study.Name).Folder!))
+            .Append(("compare-variants", RunVariantsOnce())));
 
     [Fact]
     public void Every_command_that_answers_a_question_has_a_sample()
@@ -86,6 +89,13 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private static SampleStudy Find(string name) => SampleStudy.All.Single(study => study.Name == name);
 
     private static CliResult Run(string[] words) => InProcessCli.RunAsTyped([.. words.Select(SampleStudy.Resolve)]);
+
+    /// <summary>Returns the folder of a study with named variants, which add a file that no sample has.</summary>
+    private string RunVariantsOnce() => Finished.GetOrAdd("compare-variants", _ =>
+    {
+        var path = scratch.NewFolder();
+        return (Run(["compare", "samples/timed.yaml", "--variant", "Mine: scheme=flchain", "--output", path]), path);
+    }).Folder!;
 
     private (CliResult Result, string? Folder) RunOnce(string name) => Finished.GetOrAdd(name, _ =>
     {
