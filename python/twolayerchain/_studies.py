@@ -3,18 +3,14 @@
 from __future__ import annotations
 
 import html
-import io
 import json
 import os
 import shlex
-import subprocess
-import sys
-import threading
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Union
+from typing import TYPE_CHECKING, Any, Union
 
-from . import _launcher
+from . import _arguments, _launcher, _simulator
 
 if TYPE_CHECKING:
     import pandas
@@ -25,9 +21,6 @@ Settings = Mapping[str, Any]
 # Exit codes of the simulator: a run failed, or the input is invalid; SIGINT or SIGTERM ended the study.
 _EXIT_FAILED = (1, 2)
 _EXIT_INTERRUPTED = (130, 143)
-
-# The options that the simulator accepts several times. A list for any other option is one value.
-_REPEATABLE_OPTIONS = ("axis", "beside", "set", "trace_node", "variant")
 
 _LAUNCHER_HINT = (
     f"set the environment variable {_launcher.VARIABLE} to its path, "
@@ -144,6 +137,36 @@ class Result(_Answer):
         return [finding for finding in self.findings if finding not in shown]
 
 
+class _DryRun(Result):
+    """The planned runs of a study. It has no folder, and none of the results that are read from one."""
+
+    def __init__(self, rows: list[dict[str, Any]]) -> None:
+        seconds = [row["core_seconds"] for row in rows]
+        time = (
+            "whose time depends on learning.program" if None in seconds else f"about {sum(seconds):.0f} s on one core"
+        )
+        _Answer.__init__(self, f"Dry run: {sum(row['runs'] for row in rows)} runs, {time}.", caveats=(), setup="")
+        self.findings = [self.verdict]
+        self.as_expected = True
+        self._rows = rows
+
+    @property
+    def tables(self) -> dict[str, pandas.DataFrame]:
+        """The runs and the estimated seconds of each point (`runs`)."""
+        import pandas
+
+        return {"runs": pandas.DataFrame(self._rows)}
+
+    def __getattr__(self, name: str) -> Any:
+        raise AttributeError(f"A dry run has no {name}; use tables['runs'], or run the study without dry_run.")
+
+    def __repr__(self) -> str:
+        return self.verdict
+
+    def _repr_html_(self) -> str:
+        return self._format_html(())
+
+
 class Explanation(_Answer):
     """The answer of `why` for one scheme or variant. A notebook displays its verdict, caveats and savings."""
 
@@ -189,27 +212,25 @@ def compare(scenario: PathLike, settings: Settings | None = None, **options: Any
     """Compares the schemes: accuracy by episode, and delay by number of devices.
 
     scenario: the scenario file.
-    settings: overrides of scenario keys, such as {"network.devices-per-mec": 20}.
+    settings: overrides of scenario keys, such as {"network.devices-per-mec": 20} or {"gmuc": {"shards": 2}}.
     options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
         A repeatable option takes a list, such as variant=["With D2D:", "Without: d2d.enabled=false"].
+        With dry_run=True, the result has only a verdict and the table "runs".
     """
     return _run_study("compare", scenario, settings, options)
 
 
 def sweep(
     scenario: PathLike,
-    axes: Mapping[str, Sequence[Any]] | None = None,
+    axes: Mapping[str, Iterable[Any]] | None = None,
     settings: Settings | None = None,
     **options: Any,
 ) -> Result:
     """Runs a scheme at every combination of values, such as {"gmuc.shards": [1, 2, 3]}; by default the scenario's."""
-    axis_arguments = []
-    for key, values in (axes or {}).items():
-        axis_arguments += ["--axis", f"{key}={','.join(map(_format_value, values))}"]
-    if isinstance(options.get("metric"), (list, tuple)):
+    if _arguments.is_list(options.get("metric")):
         # --metric takes one name, and the key behind it takes several.
         settings = {**(settings or {}), "sweep.metrics": options.pop("metric")}
-    return _run_study("sweep", scenario, settings, options, axis_arguments)
+    return _run_study("sweep", scenario, settings, options, _arguments.format_axes(axes or {}))
 
 
 def stress(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
@@ -231,7 +252,7 @@ def why(scenario: PathLike, settings: Settings | None = None, **options: Any) ->
     options: command-line options, such as episode=3, beside=["flchain"] or play="episode.html".
     """
     options.pop("progress", None)  # The command shows no progress and rejects the option.
-    document, failure = _run_command("why", scenario, _format_options(settings or {}, options))
+    document, failure = _run_command("why", scenario, _arguments.format_options(settings or {}, options))
     if failure is not None:
         raise SimulatorError(failure)
     return Explanation(document)
@@ -244,8 +265,10 @@ def _run_study(
     options: Mapping[str, Any],
     extra_arguments: Sequence[str] = (),
 ) -> Result:
-    arguments = [*extra_arguments, *_format_options(settings or {}, {"progress": "live", **options})]
+    arguments = [*extra_arguments, *_arguments.format_options(settings or {}, {"progress": "live", **options})]
     document, failure = _run_command(command, scenario, arguments)
+    if isinstance(document, list):
+        return _DryRun(document)
     result = Result(document["folder"], document["findings"], document["as_expected"], **_read_answer(document))
     if failure is not None:
         raise SimulatorError(failure, result)
@@ -272,7 +295,12 @@ def _run_command(command: str, scenario: PathLike | None, arguments: Sequence[st
     scenario_argument = [] if scenario is None else [os.fspath(scenario)]
     words = [*launcher, command, *scenario_argument, "--format", "json", *arguments]
 
-    exit_code, output, messages = _execute(words)
+    try:
+        exit_code, output, messages = _simulator.execute(words)
+    except OSError as error:
+        raise SimulatorError(
+            f"The simulator '{words[0]}' does not start ({error.strerror}): {_LAUNCHER_HINT}"
+        ) from None
     if exit_code in _EXIT_INTERRUPTED:
         raise KeyboardInterrupt
 
@@ -280,71 +308,10 @@ def _run_command(command: str, scenario: PathLike | None, arguments: Sequence[st
         explanation = "\n".join(line.removeprefix("error: ") for line in lines)
         return explanation or f"{shlex.join(words)} ended with exit code {exit_code}"
 
-    if not output.lstrip().startswith("{"):
+    if not output.lstrip().startswith(("{", "[")):
         raise SimulatorError(explain(messages))
     errors = [line for line in messages if line.startswith("error: ")]
     return json.loads(output), explain(errors) if exit_code in _EXIT_FAILED else None
-
-
-def _format_options(settings: Settings, options: Mapping[str, Any]) -> list[str]:
-    """Returns the command-line words for settings and options. True is a flag; None and False are omitted."""
-    words = []
-    for key, value in settings.items():
-        words += ["--set", f"{key}={_format_value(value)}"]
-    for name, value in options.items():
-        is_repeated = name.replace("-", "_") in _REPEATABLE_OPTIONS and isinstance(value, (list, tuple))
-        for item in value if is_repeated else [value]:
-            if item is None or item is False:
-                continue
-            words.append(f"--{name.replace('_', '-')}")
-            if item is not True:
-                words.append(_format_value(item))
-    return words
-
-
-def _execute(words: list[str]) -> tuple[int, str, list[str]]:
-    """Runs the simulator. Returns its exit code, its standard output and the messages on its standard error."""
-    try:
-        process = subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-    except OSError as error:
-        raise SimulatorError(
-            f"The simulator '{words[0]}' does not start ({error.strerror}): {_LAUNCHER_HINT}"
-        ) from None
-    with process:
-        assert process.stdout is not None
-        messages: list[str] = []
-        listener = threading.Thread(target=_relay_messages, args=(process.stderr, messages))
-        listener.start()
-        try:
-            output = process.stdout.read().decode("utf-8")
-        except KeyboardInterrupt:
-            process.wait()  # Ctrl-C has reached the simulator too, which now saves the finished runs.
-            raise
-        listener.join()
-    return process.returncode, output, messages
-
-
-def _relay_messages(stream: IO[bytes], messages: list[str]) -> None:
-    """Prints progress, warnings and the names of started programs; appends all but progress to `messages`."""
-    # newline="" keeps the carriage return with which a progress line ends.
-    for line in io.TextIOWrapper(stream, encoding="utf-8", errors="replace", newline=""):
-        if line.endswith("\r"):
-            print(f"\r{line[:-1]}", end="", file=sys.stderr, flush=True)
-        elif line.strip():
-            messages.append(line.strip())
-            if "warning: " in line or line.startswith("note: starts "):
-                print(f"\r{line.strip()}", file=sys.stderr, flush=True)
-
-
-def _format_value(value: Any) -> str:
-    """Returns a value in the syntax of a scenario file."""
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    if isinstance(value, (list, tuple)):
-        return f"[{', '.join(map(_format_value, value))}]"
-    if isinstance(value, os.PathLike):
-        return os.fsdecode(value)
-    return str(value)
 
 
 def _read_table(path: Path) -> pandas.DataFrame:

@@ -5,13 +5,16 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>The lookup of a command's executable file, as a shell would do it.</summary>
 internal static class Executable
 {
+    /// <summary>The variable in which the Python package passes its own interpreter, such as a notebook's.</summary>
+    private const string PythonVariable = "TWOLAYERCHAIN_PYTHON";
+
     /// <summary>Interchangeable names of the Python interpreter; many systems have only one of them.</summary>
     private static readonly string[] PythonNames = ["python", "python3"];
 
     /// <summary>Returns the path of a command's first word, or null if there is no such file.</summary>
     /// <remarks>
     /// A word with a directory separator is a path relative to the command's folder. Any other word is looked up on
-    /// the PATH.
+    /// the PATH, unless it names Python and <see cref="PythonVariable"/> is set.
     /// </remarks>
     public static string? Find(ProgramCommand command)
     {
@@ -20,6 +23,11 @@ internal static class Executable
         {
             var path = Path.GetFullPath(word, command.Folder);
             return File.Exists(path) ? path : null;
+        }
+
+        if (PythonNames.Contains(word) && Environment.GetEnvironmentVariable(PythonVariable) is [_, ..] python)
+        {
+            return python;
         }
 
         // For Python, try the given name first and then the other one. The repeated name does no harm.

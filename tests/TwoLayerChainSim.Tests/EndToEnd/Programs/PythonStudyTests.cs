@@ -104,6 +104,62 @@ public sealed class PythonStudyTests : IDisposable
         Assert.Equal("two-layer 1\nflchain 1\nvanilla-plain 1\n", output);
     }
 
+    [PythonFact]
+    [Trait("Category", "Soak")]
+    public void A_dry_run_takes_nested_settings_and_numpy_values()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
+
+        var output = Execute("""
+            import numpy as np
+            variants = {"A, or: B": {"d2d": {"enabled": np.False_}}, "C": {}}
+            settings = {"compare": {"variants": variants, "delay-devices": np.arange(2.0, 4)}, "replications": 5.0}
+            axes = {"network": {"devices-per-mec": np.geomspace(2, 16, 4)}}
+            print(t.sweep("feng2022", axes, settings, dry_run=np.True_))
+            """);
+
+        Assert.StartsWith("Dry run: 40 runs, about ", output, StringComparison.Ordinal);
+    }
+
+    [PythonFact]
+    [Trait("Category", "Soak")]
+    public void A_learning_program_runs_in_the_Python_of_the_caller()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
+        _cli.Write("p.py", "import sys; open('interpreter', 'w').write(sys.executable)");
+
+        Execute("""
+            import contextlib, os, sys
+            os.symlink("/bin/false", "python")
+            os.environ["PATH"] = os.getcwd() + os.pathsep + os.environ["PATH"]
+            with contextlib.suppress(t.SimulatorError):
+                t.run(settings={"learning.program": ["python", "p.py"]})
+            assert open("interpreter").read() == sys.executable
+            """);
+    }
+
+    [PythonFact]
+    [Trait("Category", "Soak")]
+    public void An_interruption_of_only_the_caller_stops_the_simulator_and_waits_for_it()
+    {
+        // Its last output is more than a pipe holds.
+        UseFakeSimulator(OldStudy, end: """
+            trap 'head -c 100000 /dev/zero; touch saved; exit 130' INT
+            sleep 0.3; kill -INT $PPID
+            for second in 1 2 3 4 5; do sleep 1; done
+            """);
+
+        var output = Execute("""
+            import os
+            try:
+                t.run()
+            except KeyboardInterrupt:
+                print(os.path.exists("saved"))
+            """);
+
+        Assert.Equal("True\n", output);
+    }
+
     public void Dispose() => _cli.Dispose();
 
     /// <summary>Uses a script that appends its arguments to the file <c>calls</c> and prints a JSON object.</summary>
