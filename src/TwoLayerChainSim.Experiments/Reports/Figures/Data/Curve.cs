@@ -32,6 +32,9 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>Whether a line joins the points. Default: true.</summary>
     internal bool HasLine { get; init; } = true;
 
+    /// <summary>True if only markers are drawn. A line in the legend would then suggest a hidden curve.</summary>
+    internal bool HasOnlyMarkers => !HasLine || (HasMarkers && Points.Count == 1);
+
     /// <summary>Whether the points have markers. Default: true.</summary>
     internal bool HasMarkers { get; init; } = true;
 

@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The renderer of line charts and bar charts, with their confidence intervals and curve labels.</summary>
 /// <remarks>
-/// Lengths are typographic points (1/72 inch). Labels stand to the right of the plot, or in a legend below it if they
-/// are too wide.
+/// Lengths are typographic points (1/72 inch). The legend of lines is above the plot. That of bars is to the right of
+/// the plot, or below it if the labels are too wide.
 /// </remarks>
 internal sealed class LineDrawing
 {
@@ -15,8 +15,8 @@ internal sealed class LineDrawing
     /// <summary>The stroke width of a curve.</summary>
     public const double LineWidth = 1.25;
 
-    /// <summary>The length of the leader line from the plot's right edge to a label's marker.</summary>
-    private const double LeaderLength = 12;
+    /// <summary>The distance from the plot's right edge to the markers in the legend of bars.</summary>
+    private const double LegendGap = 12;
 
     /// <summary>Maximum share of the figure's width for labels beside the plot.</summary>
     private const double MaximumLabelShare = 0.32;
@@ -32,7 +32,7 @@ internal sealed class LineDrawing
     private readonly Figure _figure;
     private readonly PlotFrame _frame;
 
-    /// <summary>The y coordinate of the legend below the plot; null if the labels are beside the plot.</summary>
+    /// <summary>The y coordinate of the legend of bars if it is below the plot; otherwise null.</summary>
     private readonly double? _legendTop;
 
     private LineDrawing(IFigureCanvas canvas, Figure figure)
@@ -44,25 +44,36 @@ internal sealed class LineDrawing
         var isNarrow = figure.WidthMillimetres == Figure.OneColumn;
         var height = isNarrow ? 0.66 * width : 0.48 * width; // The factors are the ratios of height to width.
         var labelWidth = _curves.Max(curve => FigureText.Width(curve.Style.Label));
-        var areLabelsBelow = labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars);
+        var samples = _curves.Where(curve => curve.Points.Count > 0)
+            .Select(curve => curve with { HasLine = !curve.HasOnlyMarkers });
+        var curveLegend = figure.Form == FigureForm.Lines ? new CurveLegend(samples, width) : null;
+        var areLabelsBelow = curveLegend is null
+            && (labelWidth > MaximumLabelShare * width || (isNarrow && figure.Form == FigureForm.Bars));
+        var top = curveLegend?.Height ?? 0;
+        height += top;
         var xTicks = FigureTicks.ChooseX(figure);
 
-        // The last tick label is centred on the end of the axis. A label with a unit prefix, such as "20 Mbit/s", is
-        // long and needs room beside the plot.
-        var tickOverhang = figure.X.HasUnitPrefixes ? FigureText.Width(figure.X.TextOf(xTicks.Major[^1])) / 2 : 0;
+        // The last tick label is centred on the end of the axis, so half of it needs room beside the plot.
+        var tickOverhang = curveLegend is not null || figure.X.HasUnitPrefixes
+            ? FigureText.Width(figure.X.TextOf(xTicks.Major[^1])) / 2
+            : 0;
         const double marginWithoutLabels = 2;
         const double edgePadding = 6;
-        var labelMargin = areLabelsBelow ? marginWithoutLabels : labelWidth + LeaderLength;
+        var labelMargin = areLabelsBelow || curveLegend is not null ? marginWithoutLabels : labelWidth + LegendGap;
         var rightMargin = Math.Max(tickOverhang, labelMargin) + edgePadding;
         _frame = new PlotFrame(
             (figure.X, xTicks),
             (figure.Y, FigureTicks.ChooseY(figure)),
             start: 0,
             right: width - rightMargin,
-            bottom: height - PlotFrame.Below);
+            bottom: height - PlotFrame.Below)
+        {
+            Top = top + FigureText.Size,
+        };
         height += _frame.WrappedHeight;
         _legendTop = areLabelsBelow ? height + 2 : null;
         canvas.Begin(width, height + (areLabelsBelow ? (_curves.Count * LabelHeight) + 4 : 0));
+        curveLegend?.Draw(canvas);
     }
 
     private LineDrawing(IFigureCanvas canvas, Figure figure, PlotFrame frame)
@@ -74,7 +85,7 @@ internal sealed class LineDrawing
     }
 
     /// <summary>The x coordinate of the markers that precede the curve labels.</summary>
-    private double LabelMarkerX => _legendTop is null ? _frame.Right + LeaderLength : _frame.Left;
+    private double LabelMarkerX => _legendTop is null ? _frame.Right + LegendGap : _frame.Left;
 
     public static void Draw(Figure figure, IFigureCanvas canvas)
     {
@@ -87,7 +98,7 @@ internal sealed class LineDrawing
         }
         else
         {
-            drawing.DrawLines(hasLabels: true);
+            drawing.DrawLines();
         }
     }
 
@@ -95,10 +106,10 @@ internal sealed class LineDrawing
     public static void DrawSubplot(Figure figure, IFigureCanvas canvas, PlotFrame frame)
     {
         frame.Draw(canvas);
-        new LineDrawing(canvas, figure, frame).DrawLines(hasLabels: false);
+        new LineDrawing(canvas, figure, frame).DrawLines();
     }
 
-    private void DrawLines(bool hasLabels)
+    private void DrawLines()
     {
         DrawTargets();
         foreach (var curve in _curves.Reverse())
@@ -107,10 +118,6 @@ internal sealed class LineDrawing
         }
 
         DrawVerticalMark();
-        if (hasLabels)
-        {
-            DrawCurveLabels();
-        }
 
         // The first curve is the most important and is drawn over the others.
         for (var i = _curves.Count - 1; i >= 0; i--)
@@ -314,35 +321,6 @@ internal sealed class LineDrawing
             var x = _figure.X.TextOf(point.X);
             _canvas.AddTooltip(
                 position.X, position.Y, $"{curve.Style.Label}, {x}: {EstimateText.Format(point.Estimate)}");
-        }
-    }
-
-    /// <summary>Draws each curve's label near its last point, or in the legend below the plot.</summary>
-    private void DrawCurveLabels()
-    {
-        var curves = _curves.Where(curve => curve.Points.Count > 0).ToArray();
-        var endYs = curves.Select(curve => _frame.Y(curve.Points[^1].Y)).ToArray();
-        var labelYs = LabelPlaces.Spread(endYs, gap: LabelHeight, _frame.Top, _frame.Bottom);
-        foreach (var (i, curve) in curves.Index())
-        {
-            var style = curve.Style;
-            _canvas.BeginGroup(style.Label);
-            if (_legendTop is { } legendTop)
-            {
-                const double pieceLength = 20;
-                var y = legendTop + ((i + 0.5) * LabelHeight);
-                _canvas.Curve([(_frame.Left - pieceLength, y), (_frame.Left, y)], style.Color, LineWidth, style.Dash);
-                DrawLabel(y, style);
-                continue;
-            }
-
-            if (curve.HasLine)
-            {
-                var endX = _frame.X(curve.Points[^1].X);
-                _canvas.Line(endX, endYs[i], _frame.Right + LeaderLength, labelYs[i], style.Color);
-            }
-
-            DrawLabel(labelYs[i], style);
         }
     }
 

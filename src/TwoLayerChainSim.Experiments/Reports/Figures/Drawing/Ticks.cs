@@ -124,6 +124,12 @@ internal static class FigureTicks
             return new Ticks(0.5, categories + 0.5, Major: [.. Enumerable.Range(1, categories)], Minor: []);
         }
 
+        // An axis that names a second position would suggest that there is a result for it.
+        if (positions is [> 0 and var only] && !hasBars)
+        {
+            return new Ticks(only / 2, only * (figure.X.IsLogarithmic ? 2 : 1.5), Major: [only], Minor: []);
+        }
+
         // Labels such as "200 Mbit/s" need more room than numbers.
         var isCrowded = figure.WidthMillimetres == Figure.OneColumn || figure.X.HasUnitPrefixes;
         var maximumIntervals = isCrowded ? FewIntervals : ManyIntervals;

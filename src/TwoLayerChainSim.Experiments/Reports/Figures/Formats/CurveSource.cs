@@ -96,7 +96,7 @@ internal static class CurveSource
         }
 
         var marker = Pgfplots.WriteMark(curve.Style);
-        return curve.HasLine ? marker : $"only marks,mark repeat=1,{marker}";
+        return curve.HasOnlyMarkers ? $"only marks,mark repeat=1,{marker}" : marker;
     }
 
     /// <summary>

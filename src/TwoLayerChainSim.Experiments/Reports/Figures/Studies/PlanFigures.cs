@@ -34,7 +34,7 @@ internal static class PlanFigures
         // percentile figure beside that of the throughput, so draw the mean delay instead.
         if (speedFigures.Length < 2)
         {
-            return DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]);
+            return [.. DrawSweep(table.Rows, [Metrics.Delay, LoadMetrics.Throughput]).Select(UseBarsForOnePoint)];
         }
 
         // The planner leaves out some candidates without a run, but a formula still gives their capture probabilities.
@@ -56,7 +56,7 @@ internal static class PlanFigures
         ];
         if (FindKnee(speedFigures[0]) is not { } knee)
         {
-            return [.. speedFigures, .. supporting];
+            return [.. speedFigures.Concat(supporting).Select(UseBarsForOnePoint)];
         }
 
         return
@@ -79,6 +79,13 @@ internal static class PlanFigures
             return [.. figures.Select(Relabel).Select(figure => AddTargets(figure, targets))];
         }
     }
+
+    /// <summary>Turns curves at a single count, such as one shard, into bars, which also show the intervals.</summary>
+    private static Figure UseBarsForOnePoint(Figure figure) =>
+        figure is { Form: FigureForm.Lines, X.Unit: "1", Positions: [var x] } && double.IsInteger(x)
+            && figure.Curves.Any(curve => curve.Points[0].Y > 0) // Bars of height 0 would leave the plot empty.
+            ? CurveChart.WithBars(figure with { Y = figure.Y with { IsLogarithmic = false } })
+            : figure;
 
     /// <summary>Marks the limits of the targets that concern the figure's metric with horizontal lines.</summary>
     private static Figure AddTargets(Figure figure, ImmutableArray<PlanTarget> targets) =>

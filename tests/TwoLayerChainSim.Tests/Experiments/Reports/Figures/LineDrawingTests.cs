@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -94,6 +95,32 @@ public class LineDrawingTests
         var (tickX, tickY) = (TickOf(svg, "10", "middle"), TickOf(svg, "0.5", "end"));
         Assert.Equal(Number(tickX, "x"), Number(circle, "cx"), 0.02);
         Assert.Equal(Number(tickY, "y") - 2.8, Number(circle, "cy"), 0.02);
+    }
+
+    [Fact]
+    public void A_curve_that_ends_early_has_no_ink_beyond_its_last_point()
+    {
+        var early = new Curve("flchain", [Point(0, 0.1, null), Point(4, 0.3, null)]);
+        var figure = SmallFigure() with { WidthMillimetres = 180, Curves = [early, SmallFigure().Curves[0]] };
+        var svg = XDocument.Parse(figure.ToSvg()).Root!;
+
+        var xs = svg.Descendants().Where(e => (string?)e.Attribute("stroke") == early.Style.Color)
+            .SelectMany(e => Regex.Matches(e.ToString(), @"(?<=[ML]|\b(x1|x2|cx)="")[\d.]+"))
+            .Select(x => double.Parse(x.Value, CultureInfo.InvariantCulture));
+
+        const double markerRadius = 4;
+        Assert.Equal(Number(TickOf(svg, "4", "middle"), "x"), xs.Max(), markerRadius);
+        Assert.Contains(svg.Descendants(), e => e.Name.LocalName == "text" && e.Value == early.Style.Label);
+    }
+
+    [Fact]
+    public void A_single_point_has_no_line_and_no_second_position()
+    {
+        var figure = SmallFigure() with { Curves = [new Curve("flchain", [Point(1, 0.1, null)])] };
+
+        Assert.Equal([1], FigureTicks.ChooseX(figure).Major);
+        Assert.Contains("only marks", figure.ToTex(), StringComparison.Ordinal);
+        Assert.Contains("xtick={1}", figure.ToTex(), StringComparison.Ordinal);
     }
 
     [Fact]
