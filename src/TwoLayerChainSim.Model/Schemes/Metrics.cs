@@ -38,7 +38,7 @@ public static class Metrics
     { HasMean = true };
 
     /// <summary>Updates in the aggregate.</summary>
-    public static Metric<EpisodeReport> Aggregated { get; } = new(
+    public static Metric<EpisodeReport> Aggregated { get; } = DefineMean(
         "updates_aggregated", "1", "Updates that went into the aggregate.", report => report.Counts.Aggregated);
 
     /// <summary>Energy of the devices.</summary>
@@ -105,9 +105,10 @@ public static class Metrics
             report => report.Delay.Download.TotalSeconds) { Stage = "Download" },
         new("delay_restart", "s", "Delay due to forks and restarts.",
             report => report.Delay.Restarts.TotalSeconds) { Stage = "Restarts" },
-        new("devices_selected", "1", "Devices that took part.", report => report.Counts.Selected),
-        new("updates_rejected", "1", "Updates that the quality check rejected.", report => report.Counts.Rejected),
-        new("view_changes", "1", "View changes in all consensus instances.",
+        DefineMean("devices_selected", "1", "Devices that took part.", report => report.Counts.Selected),
+        DefineMean("updates_rejected", "1", "Updates that the quality check rejected.",
+            report => report.Counts.Rejected),
+        DefineMean("view_changes", "1", "View changes in all consensus instances.",
             report => report.Counts.ViewChanges),
     ];
 
@@ -121,13 +122,14 @@ public static class Metrics
             report => report.Incentive.Renegotiated) { HasMean = true },
         Late,
         TrainingFrequency,
-        new("selection_honest", "1", "Share of honest devices that took part.", report =>
+        DefineMean("selection_honest", "1", "Share of honest devices that took part.", report =>
             report.Incentive.Honest?.SelectionRate),
-        new("selection_malicious", "1", "Share of malicious devices that took part.",
+        DefineMean("selection_malicious", "1", "Share of malicious devices that took part.",
             report => report.Incentive.Malicious?.SelectionRate),
-        new("income_honest", "token", "Mean income of honest devices, including those that did not take part.",
+        DefineMean("income_honest", "token", "Mean income of honest devices, including those that did not take part.",
             report => report.Incentive.Honest?.Income),
-        new("income_malicious", "token", "Mean income of malicious devices, including those that did not take part.",
+        DefineMean(
+            "income_malicious", "token", "Mean income of malicious devices, including those that did not take part.",
             report => report.Incentive.Malicious?.Income),
     ];
 
@@ -138,32 +140,34 @@ public static class Metrics
     /// </remarks>
     public static ImmutableArray<Metric<EpisodeReport>> SetUp { get; } =
     [
-        new("setup_delay", "s", "One-off setup time until all devices hold the initial model.",
+        DefineSetUp("setup_delay", "s", "One-off setup time until all devices hold the initial model.",
             report => report.Delay.Total.TotalSeconds),
-        new("setup_delay_registration", "s", "Setup time for publishing the task and registering devices.",
+        DefineSetUp("setup_delay_registration", "s", "Setup time for publishing the task and registering devices.",
             report => report.Delay.Upload.TotalSeconds),
-        new("setup_delay_chain", "s", "Setup time for forming the chain and deciding its first block.",
+        DefineSetUp("setup_delay_chain", "s", "Setup time for forming the chain and deciding its first block.",
             report => (report.Delay.CrossChain + report.Delay.GlobalChain).TotalSeconds),
-        new("setup_delay_download", "s", "Setup time for downloading the initial model.",
+        DefineSetUp("setup_delay_download", "s", "Setup time for downloading the initial model.",
             report => report.Delay.Download.TotalSeconds),
-        new("setup_bytes", "B", "Bytes sent during setup.",
+        DefineSetUp("setup_bytes", "B", "Bytes sent during setup.",
             report => (report.Effort.UplinkBits + report.Effort.DownlinkBits + report.Effort.BackboneBits) / 8.0),
-        new("setup_messages", "1", "Consensus messages for the first block.",
+        DefineSetUp("setup_messages", "1", "Consensus messages for the first block.",
             report => report.Effort.GlobalChainMessages),
     ];
 
     /// <summary>The metrics that appear only in result files.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> Others { get; } =
     [
-        new("messages_lmuc", "1", "Consensus messages on the local chains.",
+        DefineMean("messages_lmuc", "1", "Consensus messages on the local chains.",
             report => report.Effort.LocalChainMessages),
-        new("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",
+        DefineMean("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",
             report => report.Effort.GlobalChainMessages),
-        new("bytes_uplink", "B", "Bytes from devices to base stations.", report => report.Effort.UplinkBits / 8.0),
-        new("bytes_downlink", "B", "Bytes from base stations; a multicast counts once.", report =>
+        DefineMean("bytes_uplink", "B", "Bytes from devices to base stations.",
+            report => report.Effort.UplinkBits / 8.0),
+        DefineMean("bytes_downlink", "B", "Bytes from base stations; a multicast counts once.", report =>
             report.Effort.DownlinkBits / 8.0),
-        new("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.", report => report.Effort.D2dBits / 8.0),
-        new("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0),
+        DefineMean("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.",
+            report => report.Effort.D2dBits / 8.0),
+        DefineMean("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0),
         BytesTotal,
         LedgerBytes,
         new("energy_mec", "J", "Energy that MEC nodes spend on consensus and mining.", report =>
@@ -171,9 +175,9 @@ public static class Metrics
         {
             HasMean = true,
         },
-        new("devices_selected_malicious", "1", "Malicious devices that took part.",
+        DefineMean("devices_selected_malicious", "1", "Malicious devices that took part.",
             report => report.Counts.SelectedMalicious),
-        new("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
+        DefineMean("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
             report => report.Counts.RejectedMalicious),
 
         // The next four metrics time the last block of the global chain, or of the only chain. The "first leader" is
@@ -211,22 +215,33 @@ public static class Metrics
             report => report.Privacy?.Largest),
         new("epsilon_mean", "1", "Mean privacy loss of a device so far.",
             report => report.Privacy?.Mean),
-        new("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
+        DefineMean("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
 
         // MEC nodes relay local blocks. A block that a node corrupts on the way is fetched by another route.
-        new("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
+        DefineMean("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
             report => report.Counts.Refetches),
-        new("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
-        new("captured", "1", "Blocks that a coalition forced through, and results that a colluding server forged.",
+        DefineMean("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
+        DefineMean(
+            "captured", "1", "Blocks that a coalition forced through, and results that a colluding server forged.",
             report => report.Counts.Captured),
-        new("handovers", "1", "Handovers between base stations.",
+        DefineMean("handovers", "1", "Handovers between base stations.",
             report => report.Handovers?.Count),
-        new("updates_lost_handover", "1", "Updates lost in a handover.",
+        DefineMean("updates_lost_handover", "1", "Updates lost in a handover.",
             report => report.Handovers?.UpdatesLost),
-        new("d2d_share", "1", "Share of local-chain messages sent over D2D.", report => ComputeD2dShare(report.Counts)),
-        new("d2d_relayed", "1", "Local-chain messages that a device relayed.",
+        DefineMean("d2d_share", "1", "Share of local-chain messages sent over D2D.",
+            report => ComputeD2dShare(report.Counts)),
+        DefineMean("d2d_relayed", "1", "Local-chain messages that a device relayed.",
             report => report.Counts.MessagesRelayed),
     ];
+
+    /// <summary>Defines a metric that answers average over the episodes; files have only the episodes' rows.</summary>
+    private static Metric<EpisodeReport> DefineMean(
+        string name, string unit, string meaning, Func<EpisodeReport, double?> getValue) =>
+        new(name, unit, meaning, getValue) { Summary = RunSummary.Mean };
+
+    private static Metric<EpisodeReport> DefineSetUp(
+        string name, string unit, string meaning, Func<EpisodeReport, double?> getValue) =>
+        new(name, unit, meaning, getValue) { Summary = RunSummary.WholeRun };
 
     /// <summary>Returns the recall of one class; null if the model was not evaluated or has no such class.</summary>
     private static double? GetRecall(EpisodeReport report, int label) =>

@@ -147,7 +147,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [Theory]
     [InlineData(Compare, @"takes [\d.]+ s with \w.* and [\d.]+ s with .*; one replication cannot confirm the fastest")]
     [InlineData(Sweep, @"from [\d.]+ s with .* to [\d.]+ s with .*; one replication cannot confirm the difference")]
-    [InlineData(Sweep + " --verbose", @"delay is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
+    [InlineData(
+        Sweep + " --verbose", @"delay per episode is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
     public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
     {
         var answer = Ask(command, Timed, "replications=1", "compare.delay-replications=1");

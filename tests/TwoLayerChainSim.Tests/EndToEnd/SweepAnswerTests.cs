@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -63,6 +64,32 @@ public class SweepAnswerTests : ResultScratch
             (row["network_devices_per_mec"], row["vanilla_plain_bytes_total_B"], row["devices"],
                 row["vanilla_plain_bytes_total_MB"]));
     }
+
+    [Fact]
+    public void A_count_is_the_mean_over_the_episodes_and_the_answer_says_so()
+    {
+        var text = Sweep(
+            "--axis", "scheme=blockfl-pow", "--metric", "forks", "--replications", "1", "--set", "episodes=20",
+            "--set", "blockfl.mining-rate=0.1 Hz", "--set", "backbone.delay-mean=2 s",
+            "--set", "learning.parameters=100");
+
+        var forks = ResultFolderCheck.Rows($"{Scratch}/out/metrics.csv").Where(row => row["metric"] == "forks")
+            .Select(row => double.Parse(row["value"], CultureInfo.InvariantCulture)).ToArray();
+        var stated = Regex.Match(text, @"^Forks per episode is ([\d.]+) ").Groups[1].Value;
+        Assert.Equal(20, forks.Length);
+        Assert.NotEqual(forks[^1], forks.Average());
+        Assert.Equal(forks.Average(), double.Parse(stated, CultureInfo.InvariantCulture), tolerance: 0.005);
+    }
+
+    [Theory]
+    [InlineData("view_changes", "view changes per episode")]
+    [InlineData("d2d_share", "mean D2D share")]
+    [InlineData("epsilon", "final epsilon")]
+    [InlineData("samples_held", "final samples held")]
+    [InlineData("score_f1", "final score f1")]
+    [InlineData("setup_delay", "setup delay")]
+    public void The_name_of_a_value_says_what_it_covers(string metric, string words) =>
+        Assert.Equal(words, PlainNames.NameSummary(MetricCatalog.Find(metric)));
 
     [Fact]
     public void Output_for_programs_keeps_keys_and_units() => Assert.Contains(

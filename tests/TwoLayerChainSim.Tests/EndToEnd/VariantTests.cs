@@ -48,7 +48,8 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Contains("\nPlain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
         Assert.Contains("y error plus expr", Text(folder, "figures/delay-by-scheme.tex"), StringComparison.Ordinal);
-        Assert.Matches("Delay is [0-9.]+ s with Plain[^<]* and [0-9.]+ s with Slow", Text(folder, "report.html"));
+        Assert.Matches(
+            "Delay per episode is [0-9.]+ s with Plain[^<]* and [0-9.]+ s with Slow", Text(folder, "report.html"));
     }
 
     [Theory]

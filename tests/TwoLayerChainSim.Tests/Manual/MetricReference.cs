@@ -28,12 +28,20 @@ internal static class MetricReference
         var text = new StringBuilder();
         foreach (var (heading, metrics) in groups)
         {
-            var rows = metrics.Where(metric => listed.Add(metric.Name))
-                .Select(metric => new[] { FormatCode(metric.Name), metric.Unit, Escape(metric.Meaning) });
-            var table = FormatTable(["metric", "unit", "meaning"], rows);
+            var rows = metrics.Where(metric => listed.Add(metric.Name)).Select(metric =>
+                new[] { FormatCode(metric.Name), metric.Unit, DescribeSummary(metric), Escape(metric.Meaning) });
+            var table = FormatTable(["metric", "unit", "summary", "meaning"], rows);
             text.Append(table.Length == 0 ? "" : $"## {heading}\n\n{table}");
         }
 
         return text.ToString();
     }
+
+    private static string DescribeSummary(Metric metric) => metric switch
+    {
+        Metric<EpisodeReport> { HasMean: true } => "mean, stored",
+        { Summary: RunSummary.Mean } => "mean",
+        { Summary: RunSummary.Final } => "final",
+        _ => "whole run",
+    };
 }

@@ -33,20 +33,28 @@ internal static class MetricCsv
     /// <summary>
     /// Reads only the rows that reports need, so the file may be larger than memory. It keeps the rows without an
     /// episode, which describe a whole run. It also keeps the last episode's row of each metric (see
-    /// <see cref="LastRows{TRow}"/>) and all delays.
+    /// <see cref="LastRows{TRow}"/>) and all delays, and adds the means over episodes that the file lacks.
     /// </summary>
     /// <exception cref="FormatException">The text is not a metrics table.</exception>
     public static MetricTable ReadLast(Stream text)
     {
         var rows = new List<MetricRow>();
         var last = new LastRows<MetricRow>(row => row.Measurement);
+        var sums = new Dictionary<(Metric Metric, string Task), (double Sum, int Count)>();
         RunKey? run = null;
         var sweptKeys = Read(text, row =>
         {
             if (row.Run != run)
             {
-                rows.AddRange(last.Take());
+                EndRun();
                 run = row.Run;
+            }
+
+            if (row.Measurement is { Episode: not null, Value: { } value, Task: var task, Metric: var metric }
+                && metric is Metric<EpisodeReport> { Summary: RunSummary.Mean, HasMean: false })
+            {
+                var (sum, count) = sums.GetValueOrDefault((metric, task));
+                sums[(metric, task)] = (sum + value, count + 1);
             }
 
             // Reports show the median delay over all episodes, so every delay row is kept.
@@ -59,8 +67,19 @@ internal static class MetricCsv
                 last.Add(row);
             }
         });
-        rows.AddRange(last.Take());
+        EndRun();
         return new MetricTable(sweptKeys, rows);
+
+        void EndRun()
+        {
+            rows.AddRange(last.Take());
+            foreach (var ((metric, task), (sum, count)) in sums)
+            {
+                rows.Add(new MetricRow(run!, new Measurement(metric, sum / count, Task: task)));
+            }
+
+            sums.Clear();
+        }
     }
 
     private static string[] Read(Stream text, Action<MetricRow> take)

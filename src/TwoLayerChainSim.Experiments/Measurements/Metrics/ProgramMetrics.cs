@@ -34,7 +34,10 @@ internal static partial class ProgramMetrics
     /// Creates the metric for a name without the prefix. The unit "1" marks a number without dimension.
     /// </summary>
     private static Metric Define(string name) =>
-        new(Prefix + name, Unit: "1", $"The value '{name}' that learning.program reports for the test set.");
+        new(Prefix + name, Unit: "1", $"The value '{name}' that learning.program reports for the test set.")
+        {
+            Summary = RunSummary.Final,
+        };
 
     [GeneratedRegex(@"\A[a-z0-9_]{1,40}\z", RegexOptions.CultureInvariant)]
     private static partial Regex NamePattern();

@@ -20,11 +20,6 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
     public Legend Legend => legend;
 
-    /// <summary>Returns whether a metric is an amount that each episode adds, such as its traffic.</summary>
-    public static bool IsPerEpisode(Metric metric) => metric is Metric<EpisodeReport> { HasMean: true } ofEpisodes
-        && (metric == Metrics.Delay || ofEpisodes.Stage.Length > 0 || metric.Unit is "B" or "J" or "token"
-            || metric.Name == "gas");
-
     /// <summary>Names an axis, such as "backbone rate" or "clients".</summary>
     public string Name(string axis) => ShowsTotal(axis)
         ? $"{_nouns.Device}s"
@@ -73,7 +68,6 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             : new ReadableUnit(figure.X.Unit, Size: 1);
         var points = figure.Curves.SelectMany(curve => curve.Points);
         var yUnit = ReadableUnit.Choose(metric.Unit, points.Max(point => point.Y));
-        var yTitle = IsPerEpisode(metric) ? $"{Title(metric)} per episode" : Title(metric);
         return figure with
         {
             Title = $"{Title(metric)} by {(ShowsTotal(axis) ? "number of " : "")}{Name(axis)}",
@@ -85,7 +79,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
                 Title = Phrases.Capitalise(Name(axis)),
                 Unit = xUnit.Symbol,
             },
-            Y = figure.Y with { Title = yTitle, Unit = yUnit.Symbol },
+            Y = figure.Y with { Title = TitleSummary(metric), Unit = yUnit.Symbol },
             Curves =
             [
                 .. figure.Curves.Zip(curveLabels, (curve, label) => curve with

@@ -97,11 +97,12 @@ internal sealed class SweepReport(
         // The extremes are chosen after the runs, so the intervals are simultaneous over all pairs of points.
         var ranking = Rank(points, metric, comparisons: points.Length * (points.Length - 1) / 2);
         var (lowest, highest) = (ranking.Designs[0], ranking.Designs[^1]);
+        var subject = TitleSummary(metric);
         string Describe(DesignResult point) => $"{Format(point.Mean, metric)} with {point.Id}";
         if (points.Length == 1 || lowest.Mean == highest.Mean)
         {
             var value = Format(lowest.Mean, metric);
-            return $"{Title(metric)} is {(points.Length == 1 ? Describe(lowest) : $"{value} at every point")}.";
+            return $"{subject} is {(points.Length == 1 ? Describe(lowest) : $"{value} at every point")}.";
         }
 
         var isClearAlone = Rank([lowest, highest], metric, comparisons: 1).Winner is not null;
@@ -112,7 +113,7 @@ internal sealed class SweepReport(
             Standing.Unconfirmed => $"; {Phrases.DescribeDoubt(ranking.Replications, claim)}",
             _ => string.Empty,
         };
-        return $"{Title(metric)} ranges from {Describe(lowest)} to {Describe(highest)}{remark}.";
+        return $"{subject} ranges from {Describe(lowest)} to {Describe(highest)}{remark}.";
     }
 
     private static string Format(double value, Metric metric) => ReadableUnit.Choose(metric.Unit, value).Format(value);
@@ -169,8 +170,7 @@ internal sealed class SweepReport(
         {
             Id = string.Join('-', [metric.Name.Replace('_', '-'), "map", .. idParts]),
             Title = $"{Title(metric)} by {labels.Name(axes[0])} and {labels.Name(axes[1])}{suffix}",
-            Description =
-                $"{Title(metric)} at the end of a run, mean over replications{suffix}. Darker is worse.",
+            Description = $"{TitleSummary(metric)}, mean over replications{suffix}. Darker is worse.",
             Form = FigureForm.Cells,
             X = CreateAxis(axes[0]) with { Names = [.. _places] },
             Y = FigureAxis.Of(metric, Title(metric)) with { IsBetterMore = !HarmfulShares.Contains(metric.Name) },
@@ -294,8 +294,8 @@ internal sealed class SweepReport(
         }
 
         var subject = axes is [Scheme]
-            ? Title(metric)
-            : $"With {DescribeCurve(runs, labels.Describe)}, {PlainNames.NameMetric(metric)}";
+            ? TitleSummary(metric)
+            : $"With {DescribeCurve(runs, labels.Describe)}, {PlainNames.NameSummary(metric)}";
         var unit = ReadableUnit.Choose(metric.Unit, Math.Max(start.Mean, end.Mean));
         var (before, after) = (unit.Format(start.Mean), unit.Format(end.Mean));
         var standing = ranking.Compare(start.Id, end.Id);

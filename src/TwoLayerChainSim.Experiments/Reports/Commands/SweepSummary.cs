@@ -164,14 +164,10 @@ internal sealed class SweepSummary(
     {
         var counts = points.Select(point => metrics.Max(metric => Collect(point, metric)?.Values.Count)).OfType<int>();
         var hasIntervals = metrics.Length <= MaxMetricsWithIntervals && counts.Max() > 1;
-        Metric[] final =
-        [
-            .. metrics.Where(metric => ProgramMetrics.Find(metric.Name) is not null
-                || MetricCatalog.EpisodeMetrics.Any(known => known == metric && !known.HasMean)),
-        ];
+        Metric[] final = [.. metrics.Where(metric => metric.Summary == RunSummary.Final)];
         return $"Means of {Phrases.Count(counts, "replication")}"
             + (hasIntervals ? " with 95 % intervals" : "")
-            + (metrics.Any(SweepLabels.IsPerEpisode) ? ", per episode" : "")
+            + (metrics.Any(metric => metric.Summary == RunSummary.Mean) ? ", per episode" : "")
             + (final.Length > 0 ? $"; {Phrases.Join(final.Select(NameMetric))} in the last episode" : "");
     }
 
@@ -183,7 +179,7 @@ internal sealed class SweepSummary(
 
         public int Replications => Math.Min(First!.Values.Count, Second!.Values.Count);
 
-        public string Period => SweepLabels.IsPerEpisode(Metric) ? " per episode" : "";
+        public string Period => IsPerEpisode(Metric) ? " per episode" : "";
 
         public bool IsConfirmed => Standing is Measurements.Standing.Better or Measurements.Standing.Worse;
 

@@ -56,6 +56,23 @@ internal static class PlainNames
             ?? SpellOut(Nouns.Contains(words[0]) ? [.. words[1..], words[0]] : words);
     }
 
+    /// <summary>Names a metric's value for a run, such as "forks per episode" or "final accuracy".</summary>
+    public static string NameSummary(Metric metric) => metric.Summary switch
+    {
+        RunSummary.Mean => IsPerEpisode(metric) ? $"{NameMetric(metric)} per episode" : $"mean {NameMetric(metric)}",
+        RunSummary.Final => $"final {NameMetric(metric)}",
+        _ => NameMetric(metric),
+    };
+
+    /// <summary>Returns whether a metric is an amount that each episode adds, unlike a share or a latency.</summary>
+    public static bool IsPerEpisode(Metric metric) => metric switch
+    {
+        { Summary: not RunSummary.Mean } or { IsShare: true } => false,
+        { Name: "staleness" or "d2d_share" or "selection_honest" or "selection_malicious" } => false,
+        { Name: "delay" } or Metric<EpisodeReport> { Stage.Length: > 0 } => true,
+        _ => metric.Unit is "1" or "B" or "J" or "token",
+    };
+
     private static string NameOneKey(string key)
     {
         var name = key[(key.LastIndexOf('.') + 1)..];

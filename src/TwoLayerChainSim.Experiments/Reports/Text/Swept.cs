@@ -51,6 +51,9 @@ internal static class Swept
     /// <summary>Returns a metric's name in words, with a capital letter.</summary>
     public static string Title(Metric metric) => Phrases.Capitalise(PlainNames.NameMetric(metric));
 
+    /// <summary>Returns the name of a metric's value for a run, with a capital letter.</summary>
+    public static string TitleSummary(Metric metric) => Phrases.Capitalise(PlainNames.NameSummary(metric));
+
     /// <summary>Returns an axis's name in words, with a capital letter.</summary>
     public static string Title(string axis) => Phrases.Capitalise(PlainNames.NameKey(axis));
 

@@ -20,7 +20,8 @@ internal static class CrowdsensingMetrics
                     + "would have lost.",
                 report => report.Refusals),
             Define("data_submitted", "1", "Items of sensing data submitted.", report => report.DataSubmitted),
-            Define("samples_held", "1", "Samples that the edge servers hold.", report => report.SamplesHeld),
+            Define("samples_held", "1", "Samples that the edge servers hold.",
+                report => report.SamplesHeld, RunSummary.Final),
             Metrics.Aggregated,
 
             Define("updates_invalid", "1",
@@ -36,7 +37,7 @@ internal static class CrowdsensingMetrics
                 settlement => settlement.IsDelivered ? 1 : 0),
             DefineForSettlement("requestor_cooperation", "1",
                 "The requestor pays in full with this probability after the leader published the model.",
-                settlement => settlement.Mix.AfterCooperation),
+                settlement => settlement.Mix.AfterCooperation, RunSummary.Final),
         ],
         Others:
         [
@@ -54,21 +55,29 @@ internal static class CrowdsensingMetrics
                 settlement => settlement.Game.RequestorPayoff),
             DefineForSettlement(
                 "payoff_leader_long_run", "1", "The leader's long-run payoff if the requestor keeps its strategy.",
-                settlement => settlement.LongRun?.Leader ?? double.NaN),
+                settlement => settlement.LongRun?.Leader ?? double.NaN, RunSummary.Final),
             DefineForSettlement(
                 "payoff_requestor_long_run", "1", "The requestor's long-run payoff if it keeps its strategy.",
-                settlement => settlement.LongRun?.Requestor ?? double.NaN),
+                settlement => settlement.LongRun?.Requestor ?? double.NaN, RunSummary.Final),
         ]);
 
     /// <summary>Defines a metric that is read from an episode's crowdsensing report.</summary>
     private static Metric<EpisodeReport> Define(
-        string name, string unit, string meaning, Func<CrowdsensingReport, double> getValue) =>
-        new(name, unit, meaning, report => report.Crowdsensing is { } crowdsensing ? getValue(crowdsensing) : null);
+        string name, string unit, string meaning, Func<CrowdsensingReport, double> getValue,
+        RunSummary summary = RunSummary.Mean) =>
+        new(name, unit, meaning, report => report.Crowdsensing is { } crowdsensing ? getValue(crowdsensing) : null)
+        {
+            Summary = summary,
+        };
 
     /// <summary>
     /// Defines a metric that has a value only in episodes whose block was decided, and so was billed.
     /// </summary>
     private static Metric<EpisodeReport> DefineForSettlement(
-        string name, string unit, string meaning, Func<SettlementReport, double> getValue) =>
-        new(name, unit, meaning, report => report.Crowdsensing?.Settlement is { } settled ? getValue(settled) : null);
+        string name, string unit, string meaning, Func<SettlementReport, double> getValue,
+        RunSummary summary = RunSummary.Mean) =>
+        new(name, unit, meaning, report => report.Crowdsensing?.Settlement is { } settled ? getValue(settled) : null)
+        {
+            Summary = summary,
+        };
 }

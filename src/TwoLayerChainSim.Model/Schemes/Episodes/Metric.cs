@@ -1,5 +1,18 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
+/// <summary>The way in which one number stands for a metric in a whole run.</summary>
+internal enum RunSummary
+{
+    /// <summary>The metric is measured once and covers the run, as a total or a rate does.</summary>
+    WholeRun,
+
+    /// <summary>The mean over the episodes, for what each episode does anew.</summary>
+    Mean,
+
+    /// <summary>The value after the last episode, for a state that the episodes build up.</summary>
+    Final,
+}
+
 /// <summary>The definition of a measured quantity, from which result files, tables and figures are derived.</summary>
 /// <param name="Unit">The unit of the values; <c>1</c> for a dimensionless number.</param>
 /// <param name="Meaning">A description in one sentence.</param>
@@ -7,6 +20,8 @@ public record Metric(string Name, string Unit, string Meaning) : ICatalogueEntry
 {
     /// <summary>True if the values are shares in [0, 1], which a colour scale can show. Default false.</summary>
     public bool IsShare { get; init; }
+
+    internal virtual RunSummary Summary { get; init; }
 }
 
 /// <summary>A metric together with the function that computes it from a report.</summary>
@@ -30,6 +45,10 @@ public sealed record Metric<TReport>(string Name, string Unit, string Meaning, F
     /// otherwise empty.
     /// </summary>
     public string Stage { get; init; } = string.Empty;
+
+    /// <summary>A metric of episodes that declares no mean is final, as those of users' programs expect.</summary>
+    internal override RunSummary Summary { get => HasMean ? RunSummary.Mean : field; init; } =
+        typeof(TReport) == typeof(EpisodeReport) ? RunSummary.Final : RunSummary.WholeRun;
 }
 
 /// <summary>The metrics that only one scheme reports.</summary>
