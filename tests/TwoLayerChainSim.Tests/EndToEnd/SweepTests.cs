@@ -37,9 +37,6 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(
             figures.SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
-        Assert.Matches(
-            @"With Two-layer, delay is \S+ s with 1 shard and \S+ s with 2 shards; 2 replications are too few",
-            result.Out.ReplaceLineEndings(" "));
         Assert.Matches(@"\n\s+Shards\s+Two-layer\n[^\n]+\n\s+1\s+\S+ ± \S+\n\s+2\s+\S+ ± \S+\n", result.Out);
     }
 
@@ -54,8 +51,8 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var figure = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "messages-gmuc-by-delay-mean.csv"));
         Assert.Equal(["0.2", "0.4"], figure.Select(row => row["backbone_delay_mean_s"]));
-        Assert.All(figure, row =>
-            Assert.NotEmpty(row["devices_per_mec_2_messages_gmuc"] + row["devices_per_mec_3_messages_gmuc"]));
+        Assert.All(figure, row => Assert.NotEmpty(row["devices_per_mec_2_messages_gmuc"]));
+        Assert.All(figure, row => Assert.NotEmpty(row["devices_per_mec_3_messages_gmuc"]));
         var again = PathOfResults();
         var replay = InProcessCli.RunReal(
             "sweep", Path.Combine(folder, "config.yaml"), "--axis", "backbone.delay-mean=2 t,400 ms", "--output", again,

@@ -126,10 +126,13 @@ public class PbftNormalCaseTests
     public void A_quorum_of_commits_does_not_decide_before_the_replica_is_prepared()
     {
         var backup = new ReplicaProbe(1);
+        backup.Propose(0, Good);
         backup.Commit(0, Good);
         backup.Commit(2, Good);
         backup.Commit(3, Good);
         Assert.Empty(backup.Decisions);
+        backup.Prepare(2, Good);
+        Assert.Single(backup.Decisions);
     }
 
     [Fact]

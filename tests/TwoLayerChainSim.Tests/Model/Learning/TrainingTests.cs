@@ -164,12 +164,13 @@ public class TrainingTests
     [Fact]
     public void Canary_a_shared_stream_gives_different_results_than_separate_streams()
     {
-        var (own, _) = TrainDevices(1);
+        var (own, _) = TrainDevices(1, _ => new RandomStream(4));
         var shared = new RandomStream(4);
 
         var (mixed, _) = TrainDevices(1, _ => shared);
 
-        Assert.NotEqual(own, mixed);
+        // The seeds are equal, so only the draws of an earlier device can make a difference.
+        Assert.Single(own.Zip(mixed), pair => pair.First.SequenceEqual(pair.Second));
     }
 
     [Fact]
