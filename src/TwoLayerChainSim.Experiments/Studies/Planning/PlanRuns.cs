@@ -25,6 +25,9 @@ internal sealed class PlanRuns(
         [.. firstRuns.Select(_ => new SortedDictionary<int, PlanSample>())];
     private readonly bool[] _hasFailed = new bool[firstRuns.Length];
 
+    /// <summary>Raised with the candidate and the sample each time that a run is used.</summary>
+    public event Action<int, PlanSample>? Sampled;
+
     /// <summary>Returns the consumed runs of a candidate.</summary>
     public IReadOnlyCollection<PlanSample> Used(int candidate) => _used[candidate].Values;
 
@@ -33,11 +36,36 @@ internal sealed class PlanRuns(
     /// <summary>Enumerates a candidate's runs from a replication on, until one fails or the budget ends.</summary>
     public IEnumerable<PlanSample> EnumerateFrom(int candidate, int replication)
     {
-        while ((_used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication)) is { } sample)
+        while (GetOrRun(candidate, replication) is { } sample)
         {
             yield return sample;
             replication++;
         }
+    }
+
+    /// <summary>Makes a candidate's first runs if it has too few, until one fails or the budget ends.</summary>
+    /// <param name="stopsAfter">Tells a run after which no more are wanted. Optional.</param>
+    public void Ensure(int candidate, int minimum, Predicate<PlanSample>? stopsAfter = null)
+    {
+        var wanted = _used[candidate].Count < minimum ? minimum : 0;
+        for (var replication = 0; replication < wanted; replication++)
+        {
+            if (GetOrRun(candidate, replication) is not { } sample || stopsAfter?.Invoke(sample) == true)
+            {
+                return;
+            }
+        }
+    }
+
+    private PlanSample? GetOrRun(int candidate, int replication)
+    {
+        var sample = _used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication);
+        if (sample is not null)
+        {
+            Sampled?.Invoke(candidate, sample);
+        }
+
+        return sample;
     }
 
     /// <summary>Requests one run. Returns null if it failed or the plan must stop.</summary>

@@ -97,14 +97,13 @@ internal sealed class PlanSession
         }
 
         var runs = new PlanRuns([.. _tried.Select(i => _study.Points[i])], _study.Runner, MeasureTimed, _budget);
-
-        // The search's callback reports progress on the search itself, so the variable must exist first.
-        PlanSearch? search = null;
-        search = new PlanSearch(
+        var search = new PlanSearch(
             _tried.Length, [.. _study.Targets.Select(target => target.Demand)],
-            (k, first) => RunAndRecord(k, first)
+            (k, first) => runs.EnumerateFrom(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             _budget.Runs - _reserved);
+        runs.Sampled += _forecast.Add;
+        runs.Sampled += (_, _) => ReportProgress();
         if (_study.IsQuick)
         {
             // The snapshot recognises the likely answer by its runs.
@@ -115,8 +114,9 @@ internal sealed class PlanSession
             if (OperatorQuestion.IsAsked(_study.Scenario))
             {
                 // The cheapest candidate gets these runs in any case. Making them first shows a likely answer sooner.
-                _ = RunAndRecord(k: 0, first: 0).Take(PlanSearch.LikelyRuns)
-                    .TakeWhile(run => _study.Targets.All(target => target.Score(run) >= target.Least)).Count();
+                runs.Ensure(
+                    candidate: 0, PlanSearch.LikelyRuns,
+                    stopsAfter: run => !_study.Targets.All(target => target.Score(run) >= target.Least));
             }
 
             EnsureRuns(candidates: FirstLook, minimum: 1);
@@ -125,31 +125,19 @@ internal sealed class PlanSession
         }
 
         var analysis = new OperatorAnalysis(
-            _study, (candidate, variation, first) => RunVariation(candidate, variation, first).Select(ReportProgress));
+            _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
         var state = analysis.AddTo(Snapshot(runs, search));
         return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
 
         void EnsureRuns(int candidates, int minimum)
         {
-            foreach (var k in Enumerable.Range(0, _tried.Length).Take(candidates)
-                .Where(k => runs.Used(k).Count < minimum))
+            for (var k = 0; k < Math.Min(candidates, _tried.Length); k++)
             {
-                // Enumerating the sequence executes the runs.
-                _ = RunAndRecord(k, first: 0).Take(minimum).Count();
+                runs.Ensure(k, minimum);
             }
         }
 
-        IEnumerable<PlanSample> RunAndRecord(int k, int first) => runs.EnumerateFrom(k, first).Select(run =>
-        {
-            _forecast.Add(k, run);
-            return ReportProgress(run);
-        });
-
-        PlanSample ReportProgress(PlanSample run)
-        {
-            onRun(() => Snapshot(runs, search!), () => EstimateSecondsLeft(runs));
-            return run;
-        }
+        void ReportProgress() => onRun(() => Snapshot(runs, search), () => EstimateSecondsLeft(runs));
     }
 
     private double EstimateSecondsLeft(PlanRuns runs)
@@ -169,7 +157,8 @@ internal sealed class PlanSession
     }
 
     /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
-    private IEnumerable<PlanSample> RunVariation(PlanCandidate candidate, PlanVariation variation, int firstReplication)
+    private IEnumerable<PlanSample> RunVariation(
+        PlanCandidate candidate, PlanVariation variation, int firstReplication, Action onRun)
     {
         var id = (candidate.Key, variation.Name);
         if (!_variationRuns.TryGetValue(id, out var runs))
@@ -178,6 +167,7 @@ internal sealed class PlanSession
             _variationRuns[id] = runs = mayRun && _study.PrepareVariation(candidate, variation) is { } first
                 ? new PlanRuns([first], _study.Runner, _study.Measure, _budget)
                 : null;
+            runs?.Sampled += (_, _) => onRun();
         }
 
         return runs?.EnumerateFrom(candidate: 0, firstReplication) ?? [];

@@ -42,12 +42,8 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
         return attempt.Result;
     }
 
-    private sealed class Attempt(Simulator simulator, PowMiners miners) : IEventHandler
+    private sealed class Attempt(Simulator simulator, PowMiners miners)
     {
-        // Event tokens. A non-negative token is the index of a miner that has found a competing block.
-        private const long Won = -1; // The winner has found its block.
-        private const long Received = -2; // The winner's block has reached one other miner.
-
         /// <summary>The time at which each miner would find a block if it kept mining.</summary>
         private readonly SimTime[] _findTimes = new SimTime[miners.RatesHz.Count];
 
@@ -74,40 +70,18 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
             }
 
             _winner = Array.IndexOf(_findTimes, _findTimes.Min());
-            Schedule(_findTimes[_winner], Won);
-        }
-
-        public void Handle(long token)
-        {
-            if (token == Won)
-            {
-                simulator.Causes?.Ended(CreateMiningCause(_winner));
-                Propagate();
-            }
-            else if (token == Received)
-            {
-                simulator.Causes?.Ended(new Cause("the block of miner {0} reached the others", _winner));
-                _pendingDeliveries--;
-            }
-            else
-            {
-                simulator.Causes?.Ended(CreateMiningCause((int)token));
-                _forks.Add((int)token);
-            }
-
-            if (_pendingDeliveries == 0)
-            {
-                Ended.Complete();
-            }
+            Schedule(_findTimes[_winner], OnWon);
         }
 
         /// <summary>
         /// Sends the winner's block to the other miners, and schedules a fork for each that finds its own block first.
         /// </summary>
-        private void Propagate()
+        private void OnWon()
         {
+            simulator.Causes?.Ended(CreateMiningCause(_winner));
             _found = simulator.Now;
             _pendingDeliveries = _findTimes.Length - 1;
+            Action onReceived = OnReceived; // One delegate serves all miners.
             for (var miner = 0; miner < _findTimes.Length; miner++)
             {
                 if (miner == _winner)
@@ -118,14 +92,38 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
                 var arrival = simulator.Now + miners.Propagation(_winner, miner);
                 if (_findTimes[miner] <= arrival)
                 {
-                    Schedule(_findTimes[miner], miner);
+                    var rival = miner;
+                    Schedule(_findTimes[rival], () => OnFork(rival));
                 }
 
-                Schedule(arrival, Received);
+                Schedule(arrival, onReceived);
+            }
+
+            EndIfDelivered();
+        }
+
+        private void OnFork(int miner)
+        {
+            simulator.Causes?.Ended(CreateMiningCause(miner));
+            _forks.Add(miner);
+        }
+
+        private void OnReceived()
+        {
+            simulator.Causes?.Ended(new Cause("the block of miner {0} reached the others", _winner));
+            _pendingDeliveries--;
+            EndIfDelivered();
+        }
+
+        private void EndIfDelivered()
+        {
+            if (_pendingDeliveries == 0)
+            {
+                Ended.Complete();
             }
         }
 
-        private void Schedule(SimTime at, long token) => simulator.After(at - simulator.Now, this, token);
+        private void Schedule(SimTime at, Action handler) => simulator.After(at - simulator.Now, handler);
     }
 }
 
