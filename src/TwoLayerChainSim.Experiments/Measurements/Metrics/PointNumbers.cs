@@ -1,3 +1,4 @@
+using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
@@ -69,7 +70,7 @@ internal sealed class PointNumbers(RunKey first)
                 metric == Metrics.Completed ? EstimateShare(values) : Estimate.OfMean(values).ClipToRange(metric);
             var row = new SummaryRow(first.Scheme, first.Swept, task, metric, episode, estimate, planned)
             {
-                Median = ComputeMedian(values),
+                Median = values.Count == 0 ? null : values.Median(),
             };
 
             // The time to reach a target accuracy needs its own summary, because some runs never reach the target.
@@ -95,13 +96,6 @@ internal sealed class PointNumbers(RunKey first)
 
         return planned;
     }
-
-    /// <summary>
-    /// Returns the median; null if there are no values. It reuses the median of <c>TargetTimes</c>, which is the
-    /// ordinary median if no run is listed as having missed its target (censored).
-    /// </summary>
-    private static double? ComputeMedian(List<double> values) =>
-        values.Count == 0 ? null : new TargetTimes([.. values.Order()], CensoredDurations: []).Median;
 
     /// <summary>
     /// Summarises times to an accuracy by their median only. A mean would be biased, because slow runs never reach the

@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>A resource, such as a processor or a link, that may be the bottleneck of an episode.</summary>
@@ -39,8 +41,9 @@ internal static class Suspects
     /// <param name="meanSeconds">The mean duration of each recorded cause.</param>
     public static ImmutableArray<Suspect> Find(CriticalPath path, IReadOnlyDictionary<Cause, double> meanSeconds)
     {
-        var medians =
-            meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value).ToDictionary(kind => kind.Key!, Median);
+        // Of two middle values, the upper one counts as the median.
+        var medians = meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value)
+            .ToDictionary(kind => kind.Key!, kind => Statistics.OrderStatistic(kind, (kind.Count() / 2) + 1));
         var labelled = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
 
         // The factor that shortens a cause's mean duration to the median of its kind; 1 if it is not above the median.
@@ -80,11 +83,5 @@ internal static class Suspects
             .. onPath.Take(MaxOnPath).Concat(offPath.Take(MaxOffPath)).DistinctBy(suspect => suspect.Resource),
             .. kinds.Take(MaxKinds),
         ];
-    }
-
-    private static double Median(IEnumerable<double> values)
-    {
-        double[] ordered = [.. values.Order()];
-        return ordered[ordered.Length / 2];
     }
 }

@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>A forecast of the runs and the time that the command <c>plan</c> needs.</summary>
@@ -39,9 +41,9 @@ internal sealed class PlanForecast(
         // Without any measured time, a ratio of 1 leaves the estimated work unchanged.
         var recent = _times.TakeLast(Math.Min(RecentTimes, (_times.Count + 1) / 2)).ToArray();
         var own = recent.Where(time => time.Candidate == candidate).ToArray();
-        double[] ratios = [.. (own.Length > 0 ? own : recent).Select(time => time.PerWork).DefaultIfEmpty(1).Order()];
-        var medianRatio = ratios[(ratios.Length - 1) / 2];
-        return medianRatio * work[candidate];
+        var ratios = (own.Length > 0 ? own : recent).Select(time => time.PerWork).DefaultIfEmpty(1);
+        var lowerMedian = ratios.QuantileCustom(0.5, QuantileDefinition.EmpiricalInvCDF);
+        return lowerMedian * work[candidate];
     }
 
     /// <summary>Predicts the final number of runs of each candidate.</summary>

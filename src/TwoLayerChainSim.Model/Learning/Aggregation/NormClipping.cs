@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>
@@ -24,8 +26,8 @@ public sealed class NormClipping : IAggregationRule
     /// <param name="norms">The norms of the vectors, at least one.</param>
     internal static double[] ComputeClippingFactors(double[] norms)
     {
-        double[] sorted = [.. norms.Order()];
-        var median = 0.5 * (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]);
+        // Sorting gives NaN a fixed place, which the selection in Statistics.Median does not.
+        var median = SortedArrayStatistics.Median([.. norms.Order()]);
         return [.. norms.Select(norm => norm > median ? median / norm : 1)];
     }
 }

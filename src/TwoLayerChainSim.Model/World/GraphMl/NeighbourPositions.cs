@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The estimation of missing node positions as the median position of neighbouring nodes.</summary>
@@ -26,8 +28,8 @@ internal static class NeighbourPositions
             foreach (var (node, known) in found)
             {
                 located[node] = new GeoLocation(
-                    Median([.. known.Select(place => place.LatitudeDegrees)]),
-                    Median([.. known.Select(place => place.LongitudeDegrees)]));
+                    known.Select(place => place.LatitudeDegrees).Median(),
+                    known.Select(place => place.LongitudeDegrees).Median());
             }
 
             filled += found.Length;
@@ -42,11 +44,5 @@ internal static class NeighbourPositions
 
         GeoLocation[] GetNeighbourLocations(int node) =>
             [.. neighbours[node].Distinct().Select(other => located[other]).OfType<GeoLocation>()];
-    }
-
-    private static double Median(double[] values)
-    {
-        Array.Sort(values);
-        return 0.5 * (values[(values.Length - 1) / 2] + values[values.Length / 2]);
     }
 }
