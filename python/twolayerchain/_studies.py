@@ -208,10 +208,10 @@ def run(scenario: PathLike | None = None, settings: Settings | None = None, **op
     return _run_study("run", scenario, settings, options)
 
 
-def compare(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
+def compare(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Result:
     """Compares the schemes: accuracy by episode, and delay by number of devices.
 
-    scenario: the scenario file.
+    scenario: the scenario file. A question needs none: compare(sites=8, devices=160, attackers="20%").
     settings: overrides of scenario keys, such as {"network.devices-per-mec": 20} or {"gmuc": {"shards": 2}}.
     options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
         A repeatable option takes a list, such as variant=["With D2D:", "Without: d2d.enabled=false"].
@@ -221,7 +221,7 @@ def compare(scenario: PathLike, settings: Settings | None = None, **options: Any
 
 
 def sweep(
-    scenario: PathLike,
+    scenario: PathLike | None = None,
     axes: Mapping[str, Iterable[Any]] | None = None,
     settings: Settings | None = None,
     **options: Any,
@@ -233,7 +233,7 @@ def sweep(
     return _run_study("sweep", scenario, settings, options, _arguments.format_axes(axes or {}))
 
 
-def stress(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Result:
+def stress(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Result:
     """Finds the share of attackers that breaks each design, and how often consensus fails. See `compare`."""
     return _run_study("stress", scenario, settings, options)
 
@@ -246,7 +246,7 @@ def plan(scenario: PathLike | None = None, settings: Settings | None = None, **o
     return _run_study("plan", scenario, settings, options)
 
 
-def why(scenario: PathLike, settings: Settings | None = None, **options: Any) -> Explanation:
+def why(scenario: PathLike | None = None, settings: Settings | None = None, **options: Any) -> Explanation:
     """Explains the delay of an episode: what it waited for, and what would have made it shorter.
 
     options: command-line options, such as episode=3, beside=["flchain"] or play="episode.html".

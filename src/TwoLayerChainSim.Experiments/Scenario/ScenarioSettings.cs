@@ -100,7 +100,7 @@ internal sealed record ScenarioSettings
     /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
 
-    /// <summary>True if the quality check or the aggregation rule reads the MEC nodes' clean samples.</summary>
+    /// <summary>True if the update check or the aggregation rule reads the MEC nodes' clean samples.</summary>
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference;

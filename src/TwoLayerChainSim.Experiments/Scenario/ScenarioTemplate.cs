@@ -1,4 +1,3 @@
-using System.Text;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Scenario;

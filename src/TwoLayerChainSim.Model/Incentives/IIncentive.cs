@@ -71,7 +71,7 @@ public sealed record DeviceTerms(int Device)
 /// <param name="Late">Devices that took part and missed their deadline.</param>
 public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnlyList<int> Late)
 {
-    /// <summary>Devices whose update a block records as rejected by the quality check.</summary>
+    /// <summary>Devices whose update a block records as rejected by the update check.</summary>
     public IReadOnlyList<int> Refused { get; init; } = [];
 
     /// <summary>The updates of all participants, including the late ones.</summary>

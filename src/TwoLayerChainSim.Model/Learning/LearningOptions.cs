@@ -96,7 +96,7 @@ public sealed record LearningOptions
     [Setting("Mean training samples per device", "[P]", 1, 1e6)]
     public int SamplesPerDevice { get; init; } = 300;
 
-    [Setting("Samples that each MEC node keeps for the quality check", "[P] as many as a device holds", 1, 1e6)]
+    [Setting("Samples that each MEC node keeps for the update check", "[P] as many as a device holds", 1, 1e6)]
     public int ValidationSamples { get; init; } = 300;
 
     [Setting("How samples are divided among devices", "[P] not given by Feng 2022", When = "learning.mode=real")]

@@ -106,7 +106,7 @@ public static class Metrics
         new("delay_restart", "s", "Delay due to forks and restarts.",
             report => report.Delay.Restarts.TotalSeconds) { Stage = "Restarts" },
         DefineMean("devices_selected", "1", "Devices that took part.", report => report.Counts.Selected),
-        DefineMean("updates_rejected", "1", "Updates that the quality check rejected.",
+        DefineMean("updates_rejected", "1", "Updates that the update check rejected.",
             report => report.Counts.Rejected),
         DefineMean("view_changes", "1", "View changes in all consensus instances.",
             report => report.Counts.ViewChanges),

@@ -45,7 +45,7 @@ public sealed record SchemeEntry(
     public bool HasSetUp => Committees.Any(committee => committee.Members.Contains(FaultTarget.MecNodes));
 
     /// <summary>
-    /// Returns the quality check that the scheme applies to updates; by default the one that the scenario key
+    /// Returns the update check that the scheme applies to updates; by default the one that the scenario key
     /// <c>aggregation.check</c> names.
     /// </summary>
     public Func<WorldOptions, SchemeOptions, QualityCheck> Check { get; init; } = (world, _) => world.Aggregation.Check;

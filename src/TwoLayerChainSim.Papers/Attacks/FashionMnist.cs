@@ -16,7 +16,7 @@ internal sealed class FashionMnist() : Reproduction(
     "attacks/fashion-mnist", "Robust aggregation rules against FedAvg, where clients flip labels",
     "measurements in samuele-lolli/Aggregation-Federated-Learning-Analysis, results/tables (b34cf869)")
 {
-    // Validation samples serve only the quality check, which is not under test here, so their number is the minimum. By
+    // Validation samples serve only the update check, which is not under test here, so their number is the minimum. By
     // default one MEC node malfunctions. That is turned off, so that label flipping is the only attack.
     private const string Scenario = """
         scheme: vanilla-plain

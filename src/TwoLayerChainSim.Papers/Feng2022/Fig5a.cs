@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// a malfunctioning MEC node.
 /// </summary>
 /// <remarks>
-/// Each claim is checked under four readings: with and without the malfunction, and with the quality check of updates
+/// Each claim is checked under four readings: with and without the malfunction, and with the update check of updates
 /// in the two-layer scheme only or in every scheme.
 /// </remarks>
 internal sealed class Fig5a() : FengFigure(
@@ -23,7 +23,7 @@ internal sealed class Fig5a() : FengFigure(
     private static readonly ImmutableArray<string> MalfunctionCases =
         ["cheating devices alone", "and 1 of 3 MEC nodes malfunctions"];
 
-    /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's quality check.</summary>
+    /// <summary>Name suffix of the readings in which every scheme uses the two-layer scheme's update check.</summary>
     private const string SameCheckSuffix = ", every scheme checks updates";
 
     private const string FinalAccuracy = "accuracy of the two-layer scheme after the last episode";

@@ -14,7 +14,7 @@ internal sealed class Fig5() : Reproduction(
     "hu2021/fig5", "Accuracy by the amount of data and by the number of edge servers that share it",
     $"{HuSetting.Paper}, Fig. 5")
 {
-    // Validation samples serve the quality check, which plays no role in this figure, so their number is the minimum.
+    // Validation samples serve the update check, which plays no role in this figure, so their number is the minimum.
     private const string Scenario = """
         scheme: vanilla-ideal
         episodes: 40

@@ -43,7 +43,7 @@ internal sealed class ReputationFigure() : Reproduction(
             ],
             [.. CompareSchemes(trials), .. CheckUnreliableWorkers(permanentTrials)],
             $"At most {MaxReplications} replications; all schemes see the same workers and tasks.",
-            "The paper does not state how often the quality check rejects: 2 % of honest updates, 50 % of "
+            "The paper does not state how often the update check rejects: 2 % of honest updates, 50 % of "
                 + "low-quality ones.");
     }
 

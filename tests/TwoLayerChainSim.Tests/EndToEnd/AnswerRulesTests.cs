@@ -69,7 +69,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
     {
         Assert.Matches(
-            @"Added: the update filter 'reference' to [^;]*Vanilla \(plain\)[^;]*\(off with compare.defence=own\)",
+            @"Added: the update check 'reference' to [^;]*Vanilla \(plain\)[^;]*\(off with compare.defence=own\)",
             Ask(command, Trained));
         Assert.DoesNotContain("filter '", Ask(command, Trained, "compare.defence=own"), StringComparison.Ordinal);
     }

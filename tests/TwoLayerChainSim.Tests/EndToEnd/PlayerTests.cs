@@ -104,7 +104,7 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(0, InProcessCli.RunReal("why", "classroom", "--play", path).ExitCode);
 
         var page = File.ReadAllText(path);
-        Assert.Matches(@"Device \d+ \(an attacker\) is excluded\. It failed the quality check in episode 2", page);
+        Assert.Matches(@"Device \d+ \(an attacker\) is excluded\. It failed the update check in episode 2", page);
         Assert.Matches(@"MEC node (\d) is malfunctioning(?s:.*)Shard \d refetches the block of cell \1", page);
         var chains = Assert.Single(Episodes(page))["chains"]!.AsArray();
         Assert.Equal(

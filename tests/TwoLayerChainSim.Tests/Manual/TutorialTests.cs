@@ -14,7 +14,7 @@ public class TutorialTests
         "rejects the update of device 2 ", "rejects the update of device 43 ", "MEC node 2 relays a corrupt block",
         "refetches the block of cell 2 from device 14", "Device 2 (an attacker) is excluded",
         "Device 43 (an attacker) is excluded",
-        "Device 34 (an attacker) stays out: it failed the quality check in episode 1",
+        "Device 34 (an attacker) stays out: it failed the update check in episode 1",
     ];
 
     [Fact]

@@ -101,7 +101,7 @@ public class LearningRelationTests
     [MemberData(nameof(Schemes))]
     public void M51_without_feedback_real_training_has_the_event_times_of_a_run_for_timing_only(string scheme)
     {
-        // The one feedback is the quality check: who is refused is not selected again.
+        // The one feedback is the update check: who is refused is not selected again.
         foreach (var settings in RandomScenario.Some(6))
         {
             string[] open = [.. settings, "learning.samples-per-device=20", "two-layer.quality-check=none"];

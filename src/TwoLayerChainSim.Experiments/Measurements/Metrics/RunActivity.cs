@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="MalfunctioningNodes">
 /// The number of MEC nodes that malfunction in each episode; 0 if the scheme never relied on such a node.
 /// </param>
-/// <param name="Checks">The names of the quality checks that validated at least one update.</param>
+/// <param name="Checks">The names of the update checks that validated at least one update.</param>
 /// <param name="Aggregations">The number of global models that the aggregation rule computed.</param>
 internal sealed record RunActivity(
     int Devices,

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
@@ -104,7 +103,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             var sharesDefence = results.Settings.Defence == CompareDefence.Same
                 && !results.Legend.HasVariants
                 && !ReportLimitations.DescribeUnequalChecks(trained.Designs, results.Legend).Any();
-            return $"{Begin(sharesDefence ? "With the same defence, all" : "All")} reach the same accuracy, "
+            return $"{Begin(sharesDefence ? "With the same update check, all" : "All")} reach the same accuracy, "
                 + $"about {EstimateText.Significant(best.Mean, digits: 2)}.";
         }
 

@@ -11,6 +11,9 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     private static readonly Metric Downlink = MetricCatalog.Find("bytes_downlink");
     private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
 
+    private static readonly Metric[] InCells =
+        [MetricCatalog.Find("bytes_uplink"), Downlink, MetricCatalog.Find("bytes_d2d")];
+
     private readonly PointResult _point = verdict.Point;
 
     private bool HasAccuracy => _point.Designs[0].Trains;
@@ -58,7 +61,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1")),
         ("Backbone", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
         (_point.Settings.World.IsWired ? "Local cables" : "Radio",
-            id => Format(_point.FindMean(id, Metrics.BytesTotal) - _point.FindMean(id, Backbone), "B", digits: 2)),
+            id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2)),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListChainColumns()

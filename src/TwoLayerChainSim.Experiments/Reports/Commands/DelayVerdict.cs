@@ -85,8 +85,7 @@ internal sealed class DelayVerdict
     /// <summary>Returns a caveat if the fastest design aggregates no updates, or far fewer than the next.</summary>
     public string DescribeLessWork()
     {
-        double[] updates =
-            [.. Ranking.Designs.Select(design => Point.MeasureLastEpisode(design.Id, Metrics.Aggregated))];
+        double[] updates = [.. Ranking.Designs.Select(design => Point.FindMean(design.Id, Metrics.Aggregated) ?? 0)];
         var best = Label(Ranking.Designs[0].Id);
         return updates switch
         {

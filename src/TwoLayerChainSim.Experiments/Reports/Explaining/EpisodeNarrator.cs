@@ -115,7 +115,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
             {
                 { Liar: { } liar } => $"the malicious MEC node {liar}",
                 { AreOutscored: true } => "the scoring by peers",
-                _ => "the quality check",
+                _ => "the update check",
             };
             var nodes = MecNodesTrain ? rejected.Devices : rejected.Devices.Select(World.NodeOfDevice);
             foreach (var node in nodes)

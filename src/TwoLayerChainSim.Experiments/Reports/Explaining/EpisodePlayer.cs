@@ -48,7 +48,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
 
         var settingNote = setting.Length > 0 ? $" ({setting})" : "";
         html.Add($"</div><p class=\"soft\">One replication, timed without training{settingNote}.")
-            .Add($"Verdicts on updates are therefore drawn: a quality check catches attackers at the rates")
+            .Add($"Verdicts on updates are therefore drawn: an update check catches attackers at the rates")
             .Add($"<code>attacks.detected-first</code> and <code>attacks.detected</code>.</p>")
             .Add($"<script>{Script}</script></section>");
     }

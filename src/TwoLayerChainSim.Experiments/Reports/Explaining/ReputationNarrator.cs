@@ -108,7 +108,7 @@ internal sealed class ReputationNarrator(Recording recording, EpisodeLog log, Na
         var demerits = recording.Milestones.History.List(device, lastEpisode).GroupBy(
             demerit => demerit.Cause switch
             {
-                DemeritCause.FailedCheck => "failed the quality check",
+                DemeritCause.FailedCheck => "failed the update check",
                 DemeritCause.BlockedVote => "was blamed for a stalled vote",
                 DemeritCause.RejectedByAttackers => "was voted out by attackers",
                 _ => $"was falsely reported by MEC node {demerit.Cell}",

@@ -23,7 +23,7 @@ internal static class ReportLimitations
 
     /// <summary>
     /// Returns a caveat if only some of the compared schemes use clean reference data (validation samples), in their
-    /// quality check or their aggregation rule. Such data give a scheme an advantage that is not due to its design.
+    /// update check or their aggregation rule. Such data give a scheme an advantage that is not due to its design.
     /// </summary>
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs, Legend legend)
     {
@@ -42,8 +42,8 @@ internal static class ReportLimitations
         var unfiltered = string.Join(", ", defencesByUseOfCleanData[false]);
         return
         [
-            $"Not like for like: clean reference data filter the updates of {filtered}, "
-                + $"but not those of {unfiltered}. Much of a gap can come from the filter.",
+            $"Not like for like: clean reference data check the updates of {filtered}, "
+                + $"but not those of {unfiltered}. Much of a gap can come from the check.",
         ];
     }
 

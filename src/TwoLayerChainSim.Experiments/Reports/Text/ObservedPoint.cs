@@ -52,7 +52,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>True if the scenario asks for attackers in a timing-only ("timed") run.</summary>
     /// <remarks>
-    /// Such a run has no real updates, so whether a quality check catches an attacker is drawn at random, with the
+    /// Such a run has no real updates, so whether an update check catches an attacker is drawn at random, with the
     /// scenario's detection rates. If these rates are all 0, nobody attacks in such a run.
     /// </remarks>
     public bool HasTimedAttack

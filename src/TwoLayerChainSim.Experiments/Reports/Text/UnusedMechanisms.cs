@@ -82,7 +82,7 @@ internal static class UnusedMechanisms
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
             yield return new Inactive(
-                $"quality check ({KeyChoice.Word(check.ToString())})",
+                $"update check ({KeyChoice.Word(check.ToString())})",
                 "no update was validated (a scheme of your own must call episode.Aggregate)");
         }
 

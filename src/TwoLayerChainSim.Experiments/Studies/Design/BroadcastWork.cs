@@ -1,6 +1,4 @@
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.BlockFl;
-using TwoLayerChainSim.Model.Schemes.FlChain;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 

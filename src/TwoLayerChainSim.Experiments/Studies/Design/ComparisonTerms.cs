@@ -80,7 +80,7 @@ internal static class ComparisonTerms
             new("flchain.transfer", "separate"));
 
     /// <summary>
-    /// Applies <c>compare.defence</c>: no quality check, two-layer's check in every design, or each design's own.
+    /// Applies <c>compare.defence</c>: no update check, two-layer's check in every design, or each design's own.
     /// </summary>
     public static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
     {

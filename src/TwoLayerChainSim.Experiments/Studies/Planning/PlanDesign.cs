@@ -34,7 +34,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     /// <summary>Whether <c>gmuc.shards</c> divides the design's chain. FLchain has one channel per task.</summary>
     public bool HasShards => ConsensusKey is not (null or "flchain.consensus");
 
-    /// <summary>Whether the design has a quality check, which rejects poisoned updates.</summary>
+    /// <summary>Whether the design has an update check, which rejects poisoned updates.</summary>
     public bool ChecksUpdates =>
         _entry.Check(scenario.Settings.World, scenario.Settings.Schemes) != QualityCheck.None;
 

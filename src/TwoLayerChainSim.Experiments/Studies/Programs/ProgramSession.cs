@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <summary>One learning task of one run, served by a program that keeps state, such as a Flower app.</summary>
 /// <remarks>
 /// The task has a process of its own, which starts with the first request and serves nothing else. State therefore
-/// cannot pass between runs. Only the quality checks of the task's cells call concurrently. Their requests, for a
+/// cannot pass between runs. Only the update checks of the task's cells call concurrently. Their requests, for a
 /// reference update or a validation loss, change no state. Results thus do not depend on the number of threads.
 /// </remarks>
 /// <param name="data">The data set whose samples the requests name by index.</param>

@@ -209,7 +209,7 @@ internal sealed class RunFactory(
         scenario.Settings.World.Learning.ValidationSamples,
         _world.Learning.Passes)
     {
-        // Without a model to test, the quality check's verdicts on updates are drawn at random. The draws use a
+        // Without a model to test, the update check's verdicts on updates are drawn at random. The draws use a
         // device's StableId, which, unlike its Id, stays the same when a study varies the number of devices.
         Verdicts = new(
             world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId, world.Streams),

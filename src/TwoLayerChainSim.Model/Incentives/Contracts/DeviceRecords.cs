@@ -72,7 +72,7 @@ internal sealed class DeviceRecords(int rounds)
 
     /// <summary>The behaviour of one device in one round.</summary>
     /// <param name="IsAccepted">
-    /// True if its update was used, and false if the quality check rejected it. Null if neither happened, for example
+    /// True if its update was used, and false if the update check rejected it. Null if neither happened, for example
     /// because the device was late.
     /// </param>
     /// <param name="IsComplete">True if the device met its deadline.</param>

@@ -21,7 +21,7 @@ public sealed record ReputationTrialOptions
     internal const double SuccessProbabilityMin = 0.8;
 
     /// <summary>
-    /// Probability that the quality check rejects the update of a low-quality worker. The value is this project's
+    /// Probability that the update check rejects the update of a low-quality worker. The value is this project's
     /// assumption.
     /// </summary>
     private const double LowQualityRejection = 0.5;
@@ -52,7 +52,7 @@ public sealed record ReputationTrialOptions
     public double FlipProbability { get; init; } = 0.8;
 
     /// <summary>
-    /// Probability that the quality check rejects the update of an honest worker, [0, 1]. The default, 0.02, is this
+    /// Probability that the update check rejects the update of an honest worker, [0, 1]. The default, 0.02, is this
     /// project's assumption.
     /// </summary>
     public double HonestRejection { get; init; } = 0.02;

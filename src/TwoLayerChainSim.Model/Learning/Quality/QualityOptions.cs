@@ -26,7 +26,7 @@ public enum QualityCheck
     None,
 }
 
-/// <summary>Thresholds of the quality checks on model updates, and their computational cost.</summary>
+/// <summary>Thresholds of the update checks on model updates, and their computational cost.</summary>
 /// <remarks>RONI means "reject on negative influence".</remarks>
 public sealed record QualityOptions
 {

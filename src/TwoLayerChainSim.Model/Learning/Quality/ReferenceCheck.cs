@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning.Aggregation;
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>
-/// A quality check that compares model updates with a <em>reference</em>, which the validator trains on its own clean
+/// An update check that compares model updates with a <em>reference</em>, which the validator trains on its own clean
 /// samples. It rejects updates that point away from the reference, are much longer, or copy an earlier update. It needs
 /// neither an honest majority nor identically distributed data.
 /// </summary>

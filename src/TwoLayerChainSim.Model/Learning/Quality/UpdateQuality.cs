@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning.Aggregation;
 
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
-/// <summary>The entry point of the quality checks, which validate the model updates of a cell.</summary>
+/// <summary>The entry point of the update checks, which validate the model updates of a cell.</summary>
 public static class UpdateQuality
 {
     /// <summary>Validates updates with the selected check.</summary>

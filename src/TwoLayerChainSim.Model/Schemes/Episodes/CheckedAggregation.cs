@@ -46,7 +46,7 @@ public static class CheckedAggregation
 
     /// <summary>Lets each of some devices validate and aggregate the updates, and waits for the slowest.</summary>
     /// <param name="samplesOf">
-    /// The MEC node whose clean samples the devices use for the quality check. That node does none of the work.
+    /// The MEC node whose clean samples the devices use for the update check. That node does none of the work.
     /// </param>
     internal static async Task<AggregatedModel> AggregateOnDevices(
         this Episode episode,
@@ -62,7 +62,7 @@ public static class CheckedAggregation
     }
 
     /// <summary>Validates and aggregates updates without counting the work, which the caller must do.</summary>
-    /// <param name="samplesOf">The MEC node whose clean samples are used for the quality check.</param>
+    /// <param name="samplesOf">The MEC node whose clean samples are used for the update check.</param>
     internal static AggregatedModel ComputeAggregate(
         this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int samplesOf) =>
         ComputeModel(episode, model, episode.ValidateMore(model, updates, judge: samplesOf, holders: null));

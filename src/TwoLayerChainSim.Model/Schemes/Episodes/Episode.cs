@@ -145,7 +145,7 @@ public sealed class Episode
     /// </param>
     /// <param name="consensusCycles">Returns a device's expected processor cycles for consensus; null for none.</param>
     /// <param name="reputation">Returns a device's recorded reputation; null if the scheme records none.</param>
-    /// <param name="check">The quality check that the updates will face; null for <c>aggregation.check</c>.</param>
+    /// <param name="check">The update check that the updates will face; null for <c>aggregation.check</c>.</param>
     /// <returns>The updates, including those of devices that will be late; see <see cref="Participation"/>.</returns>
     public IReadOnlyList<LocalUpdate> ComputeUpdates(
         GlobalModel model,

@@ -135,7 +135,7 @@ public sealed record EpisodeCounts
     /// <summary>Number of malicious devices that took part.</summary>
     public int SelectedMalicious { get; init; }
 
-    /// <summary>Number of updates that the quality check rejected.</summary>
+    /// <summary>Number of updates that the update check rejected.</summary>
     public int Rejected { get; init; }
 
     /// <summary>Number of rejected updates that came from malicious devices.</summary>

@@ -8,7 +8,7 @@ internal abstract record Milestone;
 
 /// <summary>The rejection of some devices' updates, which are then not aggregated.</summary>
 /// <param name="Liar">The malicious MEC node that gave these verdicts in place of the check; null for none.</param>
-/// <param name="AreOutscored">True if peers scored the updates too low; false if a quality check refused them.</param>
+/// <param name="AreOutscored">True if peers scored the updates too low; false if an update check refused them.</param>
 internal sealed record UpdatesRejected(ImmutableArray<int> Devices, int? Liar = null, bool AreOutscored = false)
     : Milestone;
 

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal static class SentUpdates
 {
     /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
-    /// <param name="check">The quality check. Only the watermark check needs watermarks.</param>
+    /// <param name="check">The update check. Only the watermark check needs watermarks.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
         SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
     {

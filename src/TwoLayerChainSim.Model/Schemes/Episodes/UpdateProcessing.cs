@@ -65,7 +65,7 @@ internal sealed class UpdateProcessing(
         }
     }
 
-    /// <summary>Queues the quality check of a number of updates at a MEC node.</summary>
+    /// <summary>Queues the update check of a number of updates at a MEC node.</summary>
     public void Validate(int node, QualityCheck check, int updateCount)
     {
         if (IsCounted && updateCount > 0)
@@ -110,7 +110,7 @@ internal sealed class UpdateProcessing(
     }
 
     /// <summary>Waits while each of some devices verifies and aggregates all updates.</summary>
-    /// <param name="check">A quality check that each device runs in addition, with a reference of its own.</param>
+    /// <param name="check">An update check that each device runs in addition, with a reference of its own.</param>
     public async Task AggregateOnDevices(
         IEnumerable<int> devices, IReadOnlyList<LocalUpdate> updates, QualityCheck check = QualityCheck.None)
     {

@@ -31,7 +31,7 @@ internal sealed class ActivityCounter
     /// <summary>Devices that changed or withheld an update after training.</summary>
     public IReadOnlySet<int> UpdateFalsifiers => _updateFalsifiers;
 
-    /// <summary>The quality checks that validated at least one update.</summary>
+    /// <summary>The update checks that validated at least one update.</summary>
     public IReadOnlySet<QualityCheck> Checks => _checks;
 
     /// <summary>
@@ -49,7 +49,7 @@ internal sealed class ActivityCounter
 
     public void AddUpdateFalsifier(int device) => Add(_updateFalsifiers, device);
 
-    /// <summary>Records that a quality check was applied, unless it is <c>None</c> or there were no updates.</summary>
+    /// <summary>Records that an update check was applied, unless it is <c>None</c> or there were no updates.</summary>
     public void AddCheck(QualityCheck check, int updates)
     {
         if (check != QualityCheck.None && updates > 0)

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The quality check's access to a MEC node's validation sample. All validators of a cell use the same sample order,
+/// The update check's access to a MEC node's validation sample. All validators of a cell use the same sample order,
 /// so they reach the same result.
 /// </summary>
 /// <param name="samples">The indices of the validation sample in <paramref name="data"/>.</param>

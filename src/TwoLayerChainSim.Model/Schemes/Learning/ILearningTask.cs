@@ -27,7 +27,7 @@ public interface ILearningTask
     double OperationsPerSample { get; }
 
     /// <summary>
-    /// Returns the arithmetic operations to validate (judge) a number of updates with a quality check.
+    /// Returns the arithmetic operations to validate (judge) a number of updates with an update check.
     /// </summary>
     double JudgingOperations(QualityCheck check, int updates);
 
@@ -61,7 +61,7 @@ public interface ILearningTask
     /// <param name="episode">Episode number, from 1.</param>
     LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode);
 
-    /// <summary>Validates updates with a quality check.</summary>
+    /// <summary>Validates updates with an update check.</summary>
     /// <param name="cell">The MEC node whose validation sample is used.</param>
     /// <param name="model">The global model from which the updates start.</param>
     /// <param name="updates">The updates in the order of their arrival.</param>

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A statistical stand-in for the quality check in timing-only runs, whose updates have no content. It draws whether an
+/// A statistical stand-in for the update check in timing-only runs, whose updates have no content. It draws whether an
 /// update passes, with the error rates of real training, so that devices lose their reputation at a realistic pace.
 /// </summary>
 /// <param name="attacks">The attack settings, which include the rates of detection and of false rejection.</param>
@@ -32,7 +32,7 @@ public sealed class StandInVerdicts(
         }
     }
 
-    /// <summary>Draws whether an update passes the quality check.</summary>
+    /// <summary>Draws whether an update passes the update check.</summary>
     /// <param name="model">The global model from which the update starts.</param>
     public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
     {

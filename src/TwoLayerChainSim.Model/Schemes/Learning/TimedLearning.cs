@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
 {
-    /// <summary>The run's counts of attacks and defences. This class records only its quality checks there.</summary>
+    /// <summary>The run's counts of attacks and defences. This class records only its update checks there.</summary>
     private readonly ActivityCounter _activity = new();
 
     ActivityCounter ICountsActivity.Activity => _activity;
@@ -26,7 +26,7 @@ public sealed class TimedLearning(
     {
     }
 
-    /// <summary>The random stand-in for the quality check; null (the default) lets every update pass.</summary>
+    /// <summary>The random stand-in for the update check; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 
     /// <inheritdoc/>
@@ -35,7 +35,7 @@ public sealed class TimedLearning(
     /// <inheritdoc/>
     public GlobalModel InitialModel { get; } = new(Version: 0, Digest: default, Parameters: null);
 
-    /// <summary>Returns the arithmetic operations to validate a number of updates with a quality check.</summary>
+    /// <summary>Returns the arithmetic operations to validate a number of updates with an update check.</summary>
     public double JudgingOperations(QualityCheck check, int updates) =>
         QualityOptions.Operations(check, updates, model, validationSamples, localEpochs);
 
@@ -73,7 +73,7 @@ public sealed class TimedLearning(
     public LocalUpdate TrainCollected(GlobalModel model, CollectedData collected, int episode) =>
         LocalUpdate.StandIn(collected.MecNode, collected.Samples, episode);
 
-    /// <summary>Returns, for each update, whether it passes the quality check.</summary>
+    /// <summary>Returns, for each update, whether it passes the update check.</summary>
     public bool[] Judge(
         QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
     {

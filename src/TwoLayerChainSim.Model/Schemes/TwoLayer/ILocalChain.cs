@@ -27,7 +27,7 @@ internal interface ILocalChain
     /// </param>
     /// <param name="updates">The updates of all participating devices, including devices that will be late.</param>
     /// <returns>
-    /// The block, and the MEC node's opinion of each device: whether its update passed the quality check. Null if the
+    /// The block, and the MEC node's opinion of each device: whether its update passed the update check. Null if the
     /// cell has no committee.
     /// </returns>
     Task<LocalRecord?> Record(

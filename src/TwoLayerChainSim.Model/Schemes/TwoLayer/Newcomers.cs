@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// </summary>
 /// <remarks>
 /// The devices that are present from the task's start have no probation, for two reasons. No update would be aggregated
-/// in the first episodes. And the quality check cannot tell poisoned updates from honest ones while the model is
+/// in the first episodes. And the update check cannot tell poisoned updates from honest ones while the model is
 /// untrained.
 /// </remarks>
 /// <param name="requiredPasses">The number of updates that must pass in a row; 0 for no probation.</param>

@@ -3,7 +3,7 @@
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>
-/// The party that trains the reference update: an update on the MEC node's clean samples, with which the quality check
+/// The party that trains the reference update: an update on the MEC node's clean samples, with which the update check
 /// compares the devices' updates.
 /// </summary>
 public enum ReferenceTrainer

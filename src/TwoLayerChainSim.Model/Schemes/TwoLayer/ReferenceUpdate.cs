@@ -24,7 +24,7 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
         return referenceTest + withOwnReference - referenceTraining;
     }
 
-    /// <summary>Returns true if the quality check needs a reference and the MEC node trains it.</summary>
+    /// <summary>Returns true if the update check needs a reference and the MEC node trains it.</summary>
     public bool IsTrainedByMecNode(ILearningTask learning) =>
         options.ReferenceTrainer == ReferenceTrainer.MecNode && learning.ReferenceOperations(options.QualityCheck) > 0;
 

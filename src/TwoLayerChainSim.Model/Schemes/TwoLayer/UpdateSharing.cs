@@ -168,7 +168,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
 
 /// <summary>The result of sharing a cell's updates.</summary>
 /// <param name="Arrived">
-/// The updates in order of arrival. If the quality check finds copies, it takes the earliest one as the original.
+/// The updates in order of arrival. If the update check finds copies, it takes the earliest one as the original.
 /// </param>
 /// <param name="ReferenceProvider">The MEC node that trained the check's reference; null if none did.</param>
 internal sealed record SharedUpdates(IReadOnlyList<LocalUpdate> Arrived, int? ReferenceProvider);

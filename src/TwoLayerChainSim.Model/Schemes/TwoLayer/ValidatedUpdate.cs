@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <summary>The result of validating one update on a local chain.</summary>
 internal enum UpdateStatus
 {
-    /// <summary>The update passed the quality check and is aggregated.</summary>
+    /// <summary>The update passed the update check and is aggregated.</summary>
     Accepted,
 
     /// <summary>
@@ -14,7 +14,7 @@ internal enum UpdateStatus
     /// </summary>
     Cleared,
 
-    /// <summary>The update failed the quality check.</summary>
+    /// <summary>The update failed the update check.</summary>
     Rejected,
 }
 
@@ -24,7 +24,7 @@ internal readonly record struct ValidatedUpdate(LocalUpdate Update, UpdateStatus
     /// <summary>The device that computed the update.</summary>
     public int Device => Update.Device;
 
-    /// <summary>True if the update passed the quality check, whether or not it is aggregated.</summary>
+    /// <summary>True if the update passed the update check, whether or not it is aggregated.</summary>
     public bool HasPassed => Status != UpdateStatus.Rejected;
 
     /// <summary>True if the update is aggregated.</summary>

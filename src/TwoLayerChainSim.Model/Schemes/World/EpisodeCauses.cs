@@ -31,7 +31,7 @@ internal static class EpisodeCauses
     public static Cause BlockWithheld(int device) =>
         new("device {0} kept the certified block to itself", device, With: "device {0}, whose timer ran");
 
-    /// <summary>The time that a device spends on the quality check of updates.</summary>
+    /// <summary>The time that a device spends on the update check of updates.</summary>
     public static Cause Judged(int device) => new("device {0} judged updates", device, With: Processor);
 
     public static Cause Aggregated(int device) =>

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The numbers of updates in a usual episode of one task, as far as the settings determine them.</summary>
 /// <remarks>
 /// Cells count with their mean size, and drop-outs with their expected number. Deadlines, faults, incentives and
-/// quality checks can remove further updates.
+/// update checks can remove further updates.
 /// </remarks>
 /// <param name="Trained">The updates that devices train.</param>
 /// <param name="Aggregated">The updates, or the cells' means, that the aggregation rule gets at once.</param>

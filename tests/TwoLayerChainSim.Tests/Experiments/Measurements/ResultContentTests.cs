@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 

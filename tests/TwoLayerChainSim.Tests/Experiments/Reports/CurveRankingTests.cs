@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Experiments.Measurements;

@@ -52,7 +52,7 @@ public class NarrationTests
     }
 
     [Theory]
-    [InlineData("failed the quality check in episode 1", "attacks.detected-first=1")]
+    [InlineData("failed the update check in episode 1", "attacks.detected-first=1")]
     [InlineData("was falsely reported by MEC node", "attacks.malicious-fraction=0", "attacks.lying-mec-nodes=true")]
     [InlineData(
         "was blamed for a stalled vote in episode 1", "attacks.malicious-votes=true", "attacks.detected-first=0",

@@ -9,8 +9,8 @@ public class ReportLimitationsTests
 {
     [Fact]
     public void Reference_data_for_only_some_schemes_is_a_limitation() => Assert.Equal(
-        "Not like for like: clean reference data filter the updates of Two-layer (check: reference), but not those of "
-            + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the filter.",
+        "Not like for like: clean reference data check the updates of Two-layer (check: reference), but not those of "
+            + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the check.",
         Assert.Single(Of(SchemeRuns.Training, "compare.defence=own")));
 
     [Fact]

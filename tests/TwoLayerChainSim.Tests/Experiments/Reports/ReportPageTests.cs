@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Tests.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Support;
 

@@ -114,7 +114,7 @@ public class SetupTests
         Assert.Equal(
             [
                 "The malfunction of MEC nodes (absolute) never acted in Mine",
-                "The quality check (cosine) never acted in Mine",
+                "The update check (cosine) never acted in Mine",
             ],
             UnusedMechanisms.ListWarnings(points).Select(warning => warning.Text.Split(':')[0]));
     }

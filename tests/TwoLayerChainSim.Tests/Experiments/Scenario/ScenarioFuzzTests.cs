@@ -3,7 +3,6 @@ using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Architecture;
-using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Tests.Model.Consensus;
-using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 
-/// <summary>The operation counts of the quality checks, compared with the work they do.</summary>
+/// <summary>The operation counts of the update checks, compared with the work they do.</summary>
 public class JudgingWorkTests
 {
     private const int Samples = 20;

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.Schemes.Incentives;
 
 /// <summary>
 /// The contract on the network: what honest and malicious devices earn in two-layer runs that really train, where the
-/// quality check finds tampered labels.
+/// update check finds tampered labels.
 /// </summary>
 public class ContractRunTests
 {
