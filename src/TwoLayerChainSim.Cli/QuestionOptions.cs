@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Cli;
 
@@ -15,8 +17,8 @@ internal static class QuestionOptions
     /// <summary>Everyday names for designs, with their schemes.</summary>
     private static readonly Dictionary<string, string> DesignNames = new()
     {
-        ["blockfl"] = "blockfl-pow",
-        ["central"] = "vanilla-plain",
+        ["blockfl"] = BlockFlPow.Entry.Name,
+        ["central"] = VanillaFl.Plain.Name,
     };
 
     public static Option<long?> Sites { get; } =
@@ -83,7 +85,8 @@ internal static class QuestionOptions
         Set(Shards, "gmuc.shards", parsed.GetValue(Shards));
         if (parsed.GetValue(Shards) is not null)
         {
-            Imply(ValueOrigin.Derived.Source, ("gmuc.strategy", "isolation"), ("gmuc.shard-mec-nodes", "all"));
+            // These defaults replace a file's other layout of shards.
+            Imply(ValueOrigin.Default.Source, ("gmuc.strategy", "isolation"), ("gmuc.shard-mec-nodes", "all"));
             Imply(Shards.Name, ("gmuc.chains", "area"), ("gmuc.shared-sending", "true"));
             var hasTasks = ReadLayout()?.Settings.World.Load.Tasks > 0;
             Imply(Shards.Name, hasTasks ? [] : [("load.tasks", "1"), ("load.task-cells", "0")]);

@@ -66,15 +66,14 @@ public class TidyTests
         Assert.Empty(wrong);
     }
 
-    /// <summary>Without the category, the soak tests would never run a class at its full size.</summary>
     [Fact]
-    public void Test_classes_have_the_scaled_trait_exactly_when_they_scale()
+    public void Test_classes_have_the_end_to_end_trait_exactly_when_they_are_in_that_folder()
     {
         var wrong =
             from file in SourceTree.CSharpFiles("tests/TwoLayerChainSim.Tests")
-            where file.Path.EndsWith("Tests.cs", StringComparison.Ordinal)
-            let hasTrait = file.Text.Contains("[Trait(\"Category\", \"Scaled\")]", StringComparison.Ordinal)
-            where hasTrait != Regex.IsMatch(file.Text, @"Soak\.(Scale|IsOn)|RandomScenario\.Some")
+            where Regex.IsMatch(file.Text, @"^public (sealed )?class \w+Tests\b", RegexOptions.Multiline)
+            let hasTrait = file.Text.Contains("[Trait(\"Category\", \"EndToEnd\")]", StringComparison.Ordinal)
+            where hasTrait != file.Path.Contains("/EndToEnd/", StringComparison.Ordinal)
             select file.Path;
         Assert.True(!wrong.Any(), string.Join('\n', wrong));
     }

@@ -32,6 +32,7 @@ public class AnswerTextTests
         StudyFinding[] findings =
         [
             .. StudyFinding.From("reversal", Importance.Caveat, "reversal 1", "reversal 2", "reversal 3"),
+            new("assumption", Importance.Caveat, "other"),
             new("evidence", Importance.Detail, "detail"),
             new("unequal-checks", Importance.Caveat, "unequal"),
             new(FailedRuns.FindingId, Importance.Warning, "failed"),
@@ -40,7 +41,7 @@ public class AnswerTextTests
         var answer = new StudyAnswer("verdict").With(findings);
 
         Assert.Equal(
-            ["failed", "reversal 1", "unequal", "reversal 2", "reversal 3"],
+            ["failed", "unequal", "reversal 1", "other", "reversal 2", "reversal 3"],
             answer.Caveats.Select(caveat => caveat.Text));
     }
 }

@@ -55,7 +55,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     /// <summary>Gives the verdict of each study of other sizes. A plain comparison shows them in its figure.</summary>
     private IEnumerable<StudyFinding> DescribeOtherSizes(DelayVerdict own) =>
         from result in results.List(StudyKind.Delay, StudyKind.City)
-        where result.Points.Any(point => point.Size != own.Point.Size)
+        where result.Points.Any(point => point.Size != own.Point.Size) && !result.Points.Contains(own.Point)
         let verdict = new DelayVerdict(results, result.Study.Kind, result.Points)
         let nodes = verdict.Point.Settings.World.MecNodes
         let name = verdict.IsCity ? "A growing city"

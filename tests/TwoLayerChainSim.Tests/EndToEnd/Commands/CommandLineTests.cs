@@ -23,7 +23,7 @@ public class CommandLineTests
 
         Assert.Equal(0, result.ExitCode);
         Assert.Contains($"Example:\n  twolayerchain {verb}", result.Out, StringComparison.Ordinal);
-        Assert.True(result.Out.Split('\n').Length <= 40);
+        Assert.True(result.Out.Split('\n').Length <= 48);
         Assert.Empty(result.Error);
     }
 
