@@ -37,7 +37,7 @@ internal static class QuestionOptions
         "--designs", "Schemes to compare, such as two-layer,flchain,blockfl,central; see list", "a,b");
 
     public static Option<string?> Environment { get; } = SharedOptions.CreateTextOption(
-        "--environment", "Links, devices and model, such as rural-lte (key environment); see list", "name");
+        "--environment", "Links, devices and model, such as rural-lte (key environment)", "name");
 
     public static Option<string?> Episodes { get; } =
         SharedOptions.CreateTextOption("--episodes", "Episodes per run (key episodes)", "n");

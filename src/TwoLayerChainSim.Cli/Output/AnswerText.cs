@@ -91,12 +91,17 @@ internal static class AnswerText
         int GetRoom(List<string> closing) => MaxLines - verdict.Length - closing.Count - 2;
         var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, PreferredTableLines).Length;
         var caveats = Math.Min(StudyAnswer.MaxCaveats, answer.Caveats.Count);
-        while (caveats > 1 && GetRoom(FormatClosing(answer, caveats, report)) < neededRoom)
+        string[] setup = [.. answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines))];
+        bool IsCrowded() => GetRoom(FormatClosing(answer, caveats, setup, report)) < neededRoom;
+
+        // The setup gives up its line breaks before any caveat is dropped.
+        setup = setup.Length > 1 && IsCrowded() ? [.. TextTable.ToLines(string.Join(' ', setup), Width)] : setup;
+        while (caveats > 1 && IsCrowded())
         {
             caveats--;
         }
 
-        var closing = FormatClosing(answer, caveats, report);
+        var closing = FormatClosing(answer, caveats, setup, report);
         var table = answer.Table is null ? [] : FitTable(answer.Table, GetRoom(closing));
 
         // The further studies precede the last lines, which say where the rest is.
@@ -116,11 +121,11 @@ internal static class AnswerText
         Wrap(text, Width - bullet.Length, maxLines)
             .Select((line, i) => (i == 0 ? bullet : new string(' ', bullet.Length)) + line);
 
-    private static List<string> FormatClosing(StudyAnswer answer, int caveats, string? report)
+    private static List<string> FormatClosing(StudyAnswer answer, int caveats, string[] setup, string? report)
     {
         List<string> closing =
             [.. answer.Caveats.Take(caveats).SelectMany(caveat => FormatItem(Bullet, caveat.Text, MaxCaveatLines))];
-        closing.AddRange(answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines)));
+        closing.AddRange(setup);
         var omitted = answer.Caveats.Count - caveats;
         var more = omitted > 0 ? $"{Phrases.Count([omitted], "more caveat")} and " : string.Empty;
         closing.Add($"Add --verbose for {more}the details.");

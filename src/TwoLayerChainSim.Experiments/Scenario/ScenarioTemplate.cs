@@ -11,8 +11,8 @@ internal static class ScenarioTemplate
     private static readonly (string Key, string? Value, string Comment)[] Lines =
     [
         ("environment", EnvironmentCatalog.Metro.Name, "measured links, devices and model size"),
-        ("episodes", "10", "rounds of federated learning"),
-        ("replications", "3", "more give narrower intervals"),
+        ("episodes", "8", "rounds of federated learning"),
+        ("replications", "4", "more give narrower intervals"),
         ("network.mec-nodes", "4", "sites"),
         ("network.devices-per-mec", "10", "devices at each site"),
         ("gmuc.shards", null, "groups of sites, each with its own chain"),

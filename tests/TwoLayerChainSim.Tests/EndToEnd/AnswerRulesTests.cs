@@ -95,7 +95,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(command, yaml, "network.devices-per-mec=1");
 
-        Assert.Matches(@"(per episode with|fastest with) 4 MEC nodes × 1 device\b", answer);
+        Assert.Matches(@"(Per episode with|fastest with) 4 MEC nodes × 1 device\b", answer);
     }
 
     [Fact]

@@ -103,8 +103,10 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             var sharesDefence = results.Settings.Defence == CompareDefence.Same
                 && !results.Legend.HasVariants
                 && !ReportLimitations.DescribeUnequalChecks(trained.Designs, results.Legend).Any();
-            return $"{Begin(sharesDefence ? "With the same update check, all" : "All")} reach the same accuracy, "
-                + $"about {EstimateText.Significant(best.Mean, digits: 2)}.";
+            var everyone = trained.Rank(Metrics.Accuracy);
+            var limit = everyone.AreSame(everyone.Designs) ? "" : " blockchains";
+            return $"{Begin(sharesDefence ? "With the same update check, all" : "All")}{limit} reach the same "
+                + $"accuracy, about {EstimateText.Significant(best.Mean, digits: 2)}.";
         }
 
         if (ranking.Tiers is not [var leaders, [var behind, ..], ..])

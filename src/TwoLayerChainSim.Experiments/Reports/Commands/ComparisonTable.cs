@@ -24,7 +24,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         var title = verdict.IsCity
             ? $"{settings.Environment}, {Phrases.Count([settings.World.MecNodes], "site")} × "
                 + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
-            : $"Means per episode with {_point.Size}" + (HasAccuracy ? "; final accuracy" : "");
+            : $"Per episode with {_point.Size}" + (HasAccuracy ? $"; accuracy after episode {settings.Episodes}" : "");
         var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
             verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id));
         (string Name, Func<string, string?> Format)[] columns =
@@ -40,7 +40,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private static string? Format(double? value, string unit, int digits = 3)
     {
-        var readable = ReadableUnit.Choose(unit, value ?? 0);
+        // Terabytes would hide how far a row lies above its neighbours in gigabytes.
+        var readable = ReadableUnit.Choose(unit, Math.Min(value ?? 0, 1e9));
         return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
     }
 

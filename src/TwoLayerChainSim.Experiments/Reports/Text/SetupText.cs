@@ -98,18 +98,23 @@ internal static class SetupText
         .SelectMany(point => point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label))
         .Select(BuiltInVariants.Describe);
 
-    /// <summary>Names the model's size and the rate between sites, on which wired systems mainly depend.</summary>
-    /// <returns>Null if the points differ in either. For radio, only a plain scenario gets the size.</returns>
+    /// <summary>Names the model's size and the links, on which delays mainly depend.</summary>
+    /// <returns>Null if the points differ in them, and for radio unless the scenario is a plain one.</returns>
     private static string? DescribeLoad(ImmutableArray<ObservedPoint> points)
     {
         static string? Describe(ObservedPoint point)
         {
             var world = point.Settings.World;
             var size = FormattableString.Invariant($"{ScenarioWork.Parameters(world.Learning):N0} parameters");
-            return world is { IsWired: true, BackboneFile: null }
-                ? $"{size}; {Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s")} between MEC nodes"
-                : point.Settings.Compare.IsPlain ? $"times for {size}"
-                : null;
+            var rate = Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s");
+            if (world.IsWired || !point.Settings.Compare.IsPlain)
+            {
+                return world is { IsWired: true, BackboneFile: null } ? $"{size}; {rate} between MEC nodes" : null;
+            }
+
+            var holder = point.Run.Scenario["backbone.port"].Value.Text == "shared" ? "node" : "link";
+            var backbone = world.BackboneFile is null ? $", {rate} per {holder}" : "";
+            return $"times for {size}{backbone} and {point.Run.Scenario["radio.downlink"].Value.Text}";
         }
 
         return points.Select(Describe).Distinct().ToArray() is [var only] ? only : null;
@@ -131,7 +136,10 @@ internal static class SetupText
             return "the program's own data";
         }
 
-        return point.Settings.World.Learning.Partition == PartitionKind.Iid ? "IID data" : "non-IID data";
+        var learning = point.Settings.World.Learning;
+        var isAssumed = point.Settings.Compare.IsPlain && learning.Data == ImageOrigin.Generated;
+        var data = isAssumed ? "generated digits" : "data";
+        return learning.Partition == PartitionKind.Iid ? $"IID {data}" : $"non-IID {data}";
     }
 
     /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>

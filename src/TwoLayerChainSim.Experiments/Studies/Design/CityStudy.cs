@@ -11,6 +11,8 @@ internal static class CityStudy
     /// <summary>The result column with the devices of the whole city.</summary>
     public const string DevicesColumn = "devices";
 
+    private const string DevicesKey = "compare.city-devices";
+
     /// <summary>The keys that must have their default, because they lay out the deployment in another way.</summary>
     private static readonly string[] LayoutKeys =
         ["network.device-file", "movement.trace-file", "gmuc.shards", "load.tasks"];
@@ -34,7 +36,11 @@ internal static class CityStudy
         var hasOwnDeployment = scenario.Values
             .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
             .Any(value => IsFromOption(value) && OwnDeploymentKeys.Contains(value.Key.Path));
-        return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
+
+        // The size of a site is set again, so that no warning calls the file's key ineffective.
+        return isFromFile && hasOwnDeployment
+            ? scenario.Changed(new(SitesKey, "[]"), new(DevicesKey, scenario[DevicesKey].Value.Yaml))
+            : scenario;
     }
 
     /// <summary>Creates the study. Its axes are the designs and the sites.</summary>
@@ -56,7 +62,7 @@ internal static class CityStudy
             Column = new Axis(DevicesColumn, [.. sites.Select(count => $"{count * compare.CityDevices}")]),
         };
         var city = scenario.Changed(
-            new("network.devices-per-mec", $"{compare.CityDevices}", "compare.city-devices"),
+            new("network.devices-per-mec", $"{compare.CityDevices}", DevicesKey),
             new("gmuc.shard-mec-nodes", "all", SitesKey));
         var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));
         var withoutMalfunctions = new ScenarioOverride(ComparisonTerms.MalfunctioningNodes, "0");

@@ -44,7 +44,8 @@ public sealed record BackboneOptions
     [Setting("How to treat a negative delay, here and for D2D", "[P] not stated by Feng 2022")]
     public Truncation Truncation { get; init; } = Truncation.Resample;
 
-    [Setting("Rate of a backbone link, first come first served; link speeds in backbone.file override it",
+    [Setting("Rate of a backbone link, or of all links of a MEC node together if backbone.port is shared; link speeds "
+        + "in backbone.file override it",
         "[P] usual wired backhaul", "1 kbit/s", "10000 Gbit/s")]
     public double RateBitsPerSecond { get; init; } = 1e9;
 
@@ -65,7 +66,7 @@ public sealed record BackboneOptions
     /// <summary>True if the MEC nodes are at named places with measured round-trip times.</summary>
     public bool HasPlaces => RoundTripsFile is not null || !Regions.IsEmpty;
 
-    [Setting("What a MEC node's message queues behind", "[P]")]
+    [Setting("Whether a MEC node sends on all its links at once, or they share one line", "[P]")]
     public PortSharing Port { get; init; }
 
     /// <summary>

@@ -109,7 +109,7 @@ public sealed class ExampleTests : IDisposable
         Assert.Equal(File.ReadAllText(Path.Combine(Examples, "my_model.py")), Written("mine.py"));
         Assert.Equal(File.ReadAllText(Path.Combine(Examples, "my-scheme.cs")), Written("mine.cs"));
         Assert.Contains("  program: [python, mine.py] ", Written("mine.yaml"), StringComparison.Ordinal);
-        Assert.Matches(@"accuracy-schemes: \[.*, peer-fl\]", Written("mine.yaml"));
+        Assert.Matches(@"designs: \[.*, peer-fl\]", Written("mine.yaml"));
         Assert.Matches(@"delay-schemes: \[.*, peer-fl\]", Written("mine.yaml"));
         Assert.Contains("mine.yaml exists", _cli.Run("new", "mine").Error, StringComparison.Ordinal);
     }
