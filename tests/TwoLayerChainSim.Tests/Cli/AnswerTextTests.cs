@@ -27,6 +27,19 @@ public class AnswerTextTests
     }
 
     [Fact]
+    public void The_setup_loses_its_line_breaks_before_a_caveat_is_dropped()
+    {
+        var answer = new StudyAnswer("verdict")
+            .With(StudyFinding.From("risk", Importance.Caveat, "first", "second"))
+            .With(StudyFinding.From("setup", Importance.Setup, Enumerable.Repeat("Short.", 25)));
+
+        var (lines, caveats) = AnswerText.Format(answer, report: null);
+
+        Assert.Equal(2, caveats);
+        Assert.Equal(25, lines.SelectMany(line => line.Split(' ')).Count(word => word == "Short."));
+    }
+
+    [Fact]
     public void Failed_runs_come_first_and_one_kind_of_caveat_cannot_hide_another()
     {
         StudyFinding[] findings =

@@ -52,7 +52,7 @@ internal static class SetupText
 
         if (ListSetBy("compare.edge", "environment") is [var moved, ..])
         {
-            clauses.Add($"the environment {moved.Settings.Environment} (off with compare.edge=feng2022)");
+            clauses.Add($"{moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
         return clauses.Count == 0 ? string.Empty : $"Added: {string.Join("; ", clauses)}.";

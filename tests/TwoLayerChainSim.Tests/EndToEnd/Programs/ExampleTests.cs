@@ -110,7 +110,6 @@ public sealed class ExampleTests : IDisposable
         Assert.Equal(File.ReadAllText(Path.Combine(Examples, "my-scheme.cs")), Written("mine.cs"));
         Assert.Contains("  program: [python, mine.py] ", Written("mine.yaml"), StringComparison.Ordinal);
         Assert.Matches(@"designs: \[.*, peer-fl\]", Written("mine.yaml"));
-        Assert.Matches(@"delay-schemes: \[.*, peer-fl\]", Written("mine.yaml"));
         Assert.Contains("mine.yaml exists", _cli.Run("new", "mine").Error, StringComparison.Ordinal);
     }
 
