@@ -92,7 +92,7 @@ internal static class QuestionOptions
             Imply(Shards.Name, hasTasks ? [] : [("load.tasks", "1"), ("load.task-cells", "0")]);
         }
 
-        if (!AreGiven(parsed) || ReadLayout() is not { Settings: { World: var world, Compare: var compare } })
+        if (!AreGiven(parsed) || ReadLayout() is not { Settings: { World: var world, Compare: var compare } } layout)
         {
             return changes;
         }
@@ -106,9 +106,11 @@ internal static class QuestionOptions
         Set(Attackers, "attacks.malicious-fraction", ParseAttackers(parsed, world.DeviceCount));
         if (ListDesigns(parsed) is { } designs)
         {
+            bool IsWritten(string key) => layout[key].Origin.Line > 0 || others.Any(other => other.Key == key);
+            string[] lists = ["compare.accuracy-schemes", "compare.delay-schemes"];
             string[] keys = parsed.CommandResult.Command.Name == "stress" ? [StressSettings.SchemesKey]
-                : compare.IsPlain ? [CompareSettings.DesignsKey]
-                : ["compare.accuracy-schemes", "compare.delay-schemes"];
+                : compare.IsPlain ? [CompareSettings.DesignsKey, .. lists.Where(IsWritten)]
+                : lists;
             Array.ForEach(keys, key => Set(Designs, key, $"[{string.Join(", ", designs)}]"));
             Imply(Designs.Name, (Variant.Key, "{}"));
         }

@@ -106,7 +106,9 @@ internal static class AnswerText
 
         // The further studies precede the last lines, which say where the rest is.
         var further = FormatFurtherStudies(answer.FurtherStudies, GetRoom(closing) - table.Length);
-        closing.InsertRange(closing.Count - (report is null ? 1 : 2), further);
+        var hint = closing.Count - (report is null ? 1 : 2);
+        closing[hint] = FormatHint(answer.Caveats.Count - caveats, further is [] ? answer.FurtherStudies.Count : 0);
+        closing.InsertRange(hint, further);
         return (table.Length > 0 ? [.. verdict, "", .. table, "", .. closing] : [.. verdict, "", .. closing], caveats);
     }
 
@@ -126,10 +128,15 @@ internal static class AnswerText
         List<string> closing =
             [.. answer.Caveats.Take(caveats).SelectMany(caveat => FormatItem(Bullet, caveat.Text, MaxCaveatLines))];
         closing.AddRange(setup);
-        var omitted = answer.Caveats.Count - caveats;
-        var more = omitted > 0 ? $"{Phrases.Count([omitted], "more caveat")} and " : string.Empty;
-        closing.Add($"Add --verbose for {more}the details.");
+        closing.Add(FormatHint(answer.Caveats.Count - caveats, omittedStudies: 0));
         return report is null ? closing : [.. closing, $"Report: {report}"];
+    }
+
+    private static string FormatHint(int omittedCaveats, int omittedStudies)
+    {
+        string[] caveats = omittedCaveats > 0 ? [Phrases.Count([omittedCaveats], "more caveat")] : [];
+        string[] studies = omittedStudies > 0 ? ["further studies"] : [];
+        return $"Add --verbose for {Phrases.Join([.. caveats, .. studies, "the details"])}.";
     }
 
     /// <summary>Drops the last columns and rows of a table until it fits; returns no lines if it cannot.</summary>

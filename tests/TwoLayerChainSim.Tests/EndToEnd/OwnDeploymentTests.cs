@@ -36,6 +36,21 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_what_if_that_changes_nothing_has_the_delay_of_unequal_data()
+    {
+        string[] settings = ["learning.partition=quantity-skew", "devices.cycles-per-operation=10000"];
+        var expected = ResultFolderCheck.Rows(Path.Combine(Execute("run", settings).Folder, "summary.csv"))
+            .Single(row => row["metric"] == "delay" && row["episode"] == "")["mean"];
+
+        var folder = Execute("compare", [.. settings, "compare.what-if={same: {compression.keep: 1}}"]).Folder;
+
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "what-if.csv"))
+            .Where(row => row["scheme"] == "two-layer").ToArray();
+        Assert.Equal(["baseline", "same"], rows.Select(row => row["what_if"]));
+        Assert.All(rows, row => Assert.Equal(Parse(expected), Parse(row["mean"]), 1e-3));
+    }
+
+    [Fact]
     public void A_comparison_of_delays_has_no_malfunction_that_nobody_asked_for() =>
         Assert.Equal(0, Execute("compare", [Timed, "gmuc.shards=2", .. OneDesign]).Result.ExitCode);
 

@@ -45,6 +45,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--designs flchain --variant A:", 2, "keep one")]
     [InlineData("--sites 5 --set network.mec-nodes=6", 2, "keep one")]
     [InlineData($"--sites 4 --devices 10 {Timed}", 0, "rounded up to 12")]
+    [InlineData($"--sites 8 --set compare.delay-mec-nodes=4 {Timed}", 0, "compare.delay-mec-nodes: has no effect")]
     [InlineData("--sites 200 --devices 4000 --designs central", 0, "too many to train")]
     public void An_option_that_cannot_apply_as_given_is_named(string options, int exitCode, string message)
     {
@@ -67,6 +68,19 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Read(Ask($"compare {Timed}", file).Folder));
 
         static string Read(string folder) => File.ReadAllText(Path.Combine(folder, "metrics.csv"));
+    }
+
+    [Fact]
+    public void The_designs_of_the_command_line_replace_every_list_of_a_file()
+    {
+        using var cli = new CliRunner();
+        var file = Path.Combine(cli.Folder, "lists.yaml");
+        File.WriteAllText(file, "episodes: 1\ncompare: {designs: [two-layer], delay-schemes: [blade-fl]}");
+
+        var rows = ResultFolderCheck.Rows(
+            Path.Combine(Ask($"compare --designs flchain {Timed}", file).Folder, "metrics.csv"));
+
+        Assert.Equal(["flchain"], rows.Select(row => row["scheme"]).Distinct());
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -114,10 +115,10 @@ public class SensitivityTests
     [InlineData("round")]
     public void The_former_fidelity_key_is_accepted_with_one_warning(string word)
     {
-        var (scenario, diagnostics) = SchemeRuns.Read($"consensus.fidelity={word}", "network.mec-nodes=4");
+        var (scenario, _) = SchemeRuns.Read($"consensus.fidelity={word}", "network.mec-nodes=4");
 
         Assert.NotNull(scenario);
-        var said = Assert.Single(diagnostics).ToString();
+        var said = Assert.Single(new IgnoredKeys(scenario, [scenario]).ListUnread()).ToString();
         Assert.Equal("--set: warning: consensus.fidelity: has no effect: every message is simulated", said);
     }
 

@@ -20,16 +20,6 @@ internal sealed record ReplicationResult
     /// <remarks>Each access may read them from the journal again.</remarks>
     public IReadOnlyList<Measurement> Measurements => _readMeasurements();
 
-    /// <summary>
-    /// The measurements that reports need: those of the whole run and of its last episodes (see
-    /// <see cref="LastRows{TRow}"/>). They always stay in memory.
-    /// </summary>
-    public IReadOnlyList<Measurement> LastMeasurements
-    {
-        get => field ??= SelectLast(Measurements);
-        private init;
-    }
-
     public RunOutcome Outcome { get; init; }
 
     public bool IsFinished => Outcome.Status == RunStatus.Finished;
@@ -85,16 +75,11 @@ internal sealed record ReplicationResult
     public ReplicationResult KeepMetrics(Func<Metric, bool> isKept)
     {
         Measurement[] kept = [.. Measurements.Where(measurement => isKept(measurement.Metric))];
-        return this with { LastMeasurements = SelectLast(kept), _readMeasurements = () => kept };
+        return this with { _readMeasurements = () => kept };
     }
 
-    /// <summary>
-    /// Returns a copy that keeps only <see cref="LastMeasurements"/> in memory, and reads all others on demand.
-    /// </summary>
-    /// <param name="read">Reads all measurements from the journal.</param>
-    /// <remarks>Assigning <see cref="LastMeasurements"/> to itself computes it while all values are at hand.</remarks>
-    public ReplicationResult OnDisk(Func<IReadOnlyList<Measurement>> read) =>
-        this with { LastMeasurements = LastMeasurements, _readMeasurements = read };
+    /// <summary>Returns a copy that reads its measurements from the journal on demand.</summary>
+    public ReplicationResult OnDisk(Func<IReadOnlyList<Measurement>> read) => this with { _readMeasurements = read };
 
     /// <summary>
     /// Returns the run's rows of metrics.csv. They include <see cref="Metrics.Completed"/>, which is 1 for a finished
@@ -106,15 +91,4 @@ internal sealed record ReplicationResult
         measurements
             .Append(new Measurement(Metrics.Completed, IsFinished ? 1 : 0))
             .Select(measurement => new MetricRow(Run, measurement));
-
-    private static Measurement[] SelectLast(IEnumerable<Measurement> measurements)
-    {
-        var last = new LastRows<Measurement>(getMeasurement: row => row);
-        foreach (var measurement in measurements)
-        {
-            last.Add(measurement);
-        }
-
-        return last.Take();
-    }
 }

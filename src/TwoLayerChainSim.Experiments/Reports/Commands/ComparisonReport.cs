@@ -18,7 +18,7 @@ internal static class ComparisonReport
             TryBuild("the curves of the schemes", () =>
                 new ReportContent([.. curves.SelectMany(labels => labels.Draw(summary))], StudyAnswer.None)),
             TryBuild("the ranking of the schemes", () => Describe([.. rankings])),
-            TryBuild("the time to an accuracy", () => BuildScores(table, legend)),
+            TryBuild("the time to an accuracy", () => BuildScores(SchemeScores.Compute(table, legend), legend)),
             TryBuild("the comparison of incentives", () => BuildIncentives(table, summary, legend)));
     }
 
@@ -31,7 +31,8 @@ internal static class ComparisonReport
 
         var rankings = TryBuild("the ranking of the schemes", () => Describe(
             results.RankTasks(StudyKind.Accuracy, StudyKind.StatedDelay, StudyKind.Delay, StudyKind.City)));
-        var scores = BuildEach("the time to an accuracy", one => BuildScores(one.Table, legend), StudyKind.Accuracy);
+        var scores =
+            BuildEach("the time to an accuracy", _ => BuildScores([.. results.Scores], legend), StudyKind.Accuracy);
         var incentives = BuildEach(
             "the comparison of incentives", result => BuildIncentives(result.Table, result.Summary, legend),
             StudyKind.Accuracy, StudyKind.Incentives);
@@ -58,15 +59,12 @@ internal static class ComparisonReport
         Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
     });
 
-    private static ReportContent BuildScores(MetricTable table, Legend legend)
-    {
-        var scores = SchemeScores.Compute(table, legend);
-        return FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
+    private static ReportContent BuildScores(ImmutableArray<SchemeScore> scores, Legend legend) =>
+        FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
         {
             Figures = [.. SchemeScores.Figures(scores, legend)],
             Tables = SchemeScores.BuildTables(scores),
         };
-    }
 
     private static ReportContent BuildIncentives(MetricTable table, IReadOnlyList<SummaryRow> summary, Legend legend)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -9,6 +10,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed record ComparisonResult(
     Comparison Plan, ImmutableArray<StudyResult> Studies, IReadOnlySet<string> Blockchains, Legend Legend)
 {
+    private readonly ConcurrentDictionary<StudyResult, CurveRanking[]> _rankings = [];
+
+    /// <summary>The time that each trained design needs to reach an accuracy.</summary>
+    public IReadOnlyList<SchemeScore> Scores => field ??= SchemeScores.Compute(Find(StudyKind.Accuracy)!.Table, Legend);
+
     public CompareSettings Settings => Plan.Scenario.Settings.Compare;
 
     /// <summary>The training runs in the scenario's own deployment; null if none finished.</summary>
@@ -30,12 +36,13 @@ internal sealed record ComparisonResult(
 
     /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>
     public CurveRanking[] RankTasks(params StudyKind[] kinds) =>
-    [
-        .. from result in List(kinds)
-           let labels = ComparisonFigures.FindLabels(result.Study)!
-           let hasFocus = labels.XKey == ComparisonFigures.DevicesPerMec && Plan.VerdictKind == StudyKind.Deployment
-           let focus = hasFocus ? Plan.Scenario.Settings.World.DevicesPerMec : (double?)null
-           from ranking in CurveRanking.RankTasks(labels, result.Table, result.Summary, Legend, focus)
-           select ranking,
-    ];
+        [.. List(kinds).SelectMany(result => _rankings.GetOrAdd(result, RankTasks))];
+
+    private CurveRanking[] RankTasks(StudyResult result)
+    {
+        var labels = ComparisonFigures.FindLabels(result.Study)!;
+        var hasFocus = labels.XKey == ComparisonFigures.DevicesPerMec && Plan.VerdictKind == StudyKind.Deployment;
+        double? focus = hasFocus ? Plan.Scenario.Settings.World.DevicesPerMec : null;
+        return [.. CurveRanking.RankTasks(labels, result.Table, result.Summary, Legend, focus)];
+    }
 }

@@ -80,7 +80,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         }
 
         // The scores of the lowest target come first.
-        if (SchemeScores.Compute(results.Find(StudyKind.Accuracy)!.Table, results.Legend) is [var first, ..] scores)
+        if (results.Scores is [var first, ..] scores)
         {
             yield return ($"Time to {CsvNumbers.Text(first.Target)}",
                 id => scores.FirstOrDefault(score => score.Scheme == id) is { } own ? $"{own.Time} s" : null);

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -39,6 +40,11 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
     }
+
+    /// <summary>Says that runs without training ignore the sizes of the user's data.</summary>
+    public static string DescribeEqualData(string results, ScenarioSettings timed) =>
+        $"The {results} assume {timed.World.Learning.SamplesPerDevice} samples per device "
+        + "(learning.samples-per-device), but your data have other sizes.";
 
     private static bool IsFarBehind(string design, PointResult point) =>
         point.FindMean(design, Metrics.Delay) > FarBehindFactor * point.Rank(Metrics.Delay).Designs[0].Mean;
@@ -83,9 +89,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         Phrases.JoinFirst(verdict.Designs.Where(isNamed).Select(run => results.Legend.Label(run.Key.Scheme)));
 
     private string DescribeEqualData() => results.HasUnequalData && results.Find(StudyKind.Delay) is not null
-        ? $"The {(verdict.Designs[0].Trains ? "curves of delay" : "delays")} assume "
-            + $"{verdict.Settings.World.Learning.SamplesPerDevice} samples per device (learning.samples-per-device), "
-            + "but your data have other sizes."
+        ? DescribeEqualData(verdict.Designs[0].Trains ? "curves of delay" : "delays", verdict.Settings)
         : string.Empty;
 
     private string DescribeUnusedD2d()

@@ -22,8 +22,9 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
                select new WhatIfResult(result.Study.Name, result.Study.Metric, point.Rank(result.Study.Metric)),
         ];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
-        var unchanged = onDelay.Length > 0 && results.Find(results.Plan.VerdictKind) is { Points: [_, ..] } timed
-            ? new DelayVerdict(results, timed.Study.Kind, timed.Points)
+        var start = results.Find(results.Plan.TrainsWhatIfs ? StudyKind.Accuracy : results.Plan.VerdictKind);
+        var unchanged = onDelay.Length > 0 && start is { Points: [_, ..] points }
+            ? new DelayVerdict(results, results.Plan.VerdictKind, points)
             : null;
         var accuracies = whatIfs.Except(onDelay)
             .Select(whatIf => $"Accuracy with {whatIf.Name}: {FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");

@@ -38,12 +38,6 @@ internal sealed class CrowdsensingRules(
         {
             WarnIfAllOffersAreDeclined();
         }
-
-        if (IsUsed && !HaveFailed("incentive") && Settings.Incentive != NoIncentive.Entry.Name)
-        {
-            WarnForCrowdsensing(
-                "incentive", "has no effect on crowdsensing, where devices do not learn and are paid for data");
-        }
     }
 
     private void WarnForCrowdsensing(string key, string problem) => Diagnostics.Add(

@@ -30,18 +30,9 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
         }
     }
 
-    /// <summary>
-    /// Warns of a key that no longer has an effect, and of renamed keys inside values such as <c>key=a,b,c</c>.
-    /// </summary>
+    /// <summary>Warns of renamed keys inside values such as <c>key=a,b,c</c>.</summary>
     private void WarnOfOldNames()
     {
-        // This key is still accepted for old files. Every scenario that omits it has the default "auto", so only
-        // another value gets a warning.
-        if (GetYaml("consensus.fidelity") != "auto")
-        {
-            Warn("consensus.fidelity", "has no effect: every message is simulated");
-        }
-
         // The values of these study keys name other keys, which may have been renamed.
         IEnumerable<(string StudyKey, string Text)> texts =
         [

@@ -36,11 +36,7 @@ internal static class CityStudy
         var hasOwnDeployment = scenario.Values
             .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
             .Any(value => IsFromOption(value) && OwnDeploymentKeys.Contains(value.Key.Path));
-
-        // The size of a site is set again, so that no warning calls the file's key ineffective.
-        return isFromFile && hasOwnDeployment
-            ? scenario.Changed(new(SitesKey, "[]"), new(DevicesKey, scenario[DevicesKey].Value.Yaml))
-            : scenario;
+        return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
     }
 
     /// <summary>Creates the study. Its axes are the designs and the sites.</summary>

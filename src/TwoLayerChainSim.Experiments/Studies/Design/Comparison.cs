@@ -9,11 +9,14 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
 
     public ImmutableArray<NamedStudy> Studies => studies;
 
-    /// <summary>The timing study on which the verdict rests, and from which the what-ifs start.</summary>
+    /// <summary>The timing study on which the verdict rests.</summary>
     public StudyKind VerdictKind { get; init; } = StudyKind.Deployment;
 
     /// <summary>True if a design that trains gets its delay in the verdict from its training runs.</summary>
     public bool UsesTrainedDelays { get; init; }
+
+    /// <summary>True if the what-ifs on delay start from the training runs instead of the timing study.</summary>
+    public bool TrainsWhatIfs { get; init; }
 
     /// <summary>The runs of all studies, and the consensus trials. A run that studies share is listed once.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= PlanRuns();

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class ComparisonTerms
 {
     public const string SizesKey = "compare.delay-devices";
+    public const string DelayNodesKey = "compare.delay-mec-nodes";
     public const string DevicesKey = "network.devices-per-mec";
     public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
     public const string EnvironmentKey = "environment";
@@ -47,6 +48,10 @@ internal static class ComparisonTerms
             where origin == ValueOrigin.Default || origin.Source == "--quick"
             select new ScenarioOverride(entry.Key, entry.Value, ValueOrigin.Derived.Source));
     }
+
+    /// <summary>Returns whether <c>compare.delay-mec-nodes</c> has room for the shards, whose size stays.</summary>
+    public static bool CanAddMecNodes(ScenarioSettings settings) =>
+        settings.World is { Load.Tasks: 0 } world && settings.Compare.DelayMecNodes >= world.Shards * world.ShardSize;
 
     /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
     public static ResolvedScenario ApplyPartition(ResolvedScenario scenario)

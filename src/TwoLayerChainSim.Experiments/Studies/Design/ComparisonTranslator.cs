@@ -26,6 +26,10 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     public bool IsAboutCity => CityStudy.IsPlanned(scenario)
         && (!mayAddRuns || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
 
+    /// <summary>True if only training runs can time the deployment. A program reveals its data only later.</summary>
+    private bool TimesByTraining => scenario.Trains && mayAddRuns && !IsAboutCity
+        && (Adapted.Settings.HasUnequalData || !scenario.Settings.World.Learning.Program.IsNone);
+
     /// <summary>The compared scenario before <c>compare.defence</c>, which a what-if may still change.</summary>
     private ResolvedScenario Adapted => field ??= ApplyPartition(MoveToEdge(scenario));
 
@@ -49,15 +53,12 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     /// <summary>Creates the study of delay by devices per MEC node. Only a plain one has malfunctions.</summary>
     public static Study CreateDelayStudy(ResolvedScenario scenario)
     {
-        const string NodesKey = "compare.delay-mec-nodes";
         var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
         List<ScenarioOverride> changes = compare.IsPlain ? [] : [new(MalfunctioningNodes, "0")];
-
-        // The shards keep their size, so the other network must have room for them.
-        if (compare.DelayMecNodes >= world.Shards * world.ShardSize && world.Load.Tasks == 0)
+        if (CanAddMecNodes(scenario.Settings))
         {
-            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", NodesKey));
-            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", NodesKey));
+            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", DelayNodesKey));
+            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", DelayNodesKey));
         }
 
         Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
@@ -106,12 +107,13 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
         return new Comparison(scenario, [.. studies.OfType<NamedStudy>()])
         {
             VerdictKind = IsAboutCity ? StudyKind.City : StudyKind.Deployment,
+            TrainsWhatIfs = TimesByTraining,
             UsesTrainedDelays = scenario.Trains && (!isTimed || (mayAddRuns && !IsAboutCity)),
         };
     }
 
     /// <summary>Returns the point of the verdict before <c>compare.defence</c>, with the ranked designs.</summary>
-    /// <param name="trains">True for the verdict on accuracy, false for that on delay.</param>
+    /// <param name="trains">True for the training runs, false for the runs that only time the verdict.</param>
     /// <param name="isBrief">True to time only <c>compare.delay-episodes</c>, unless faults need more.</param>
     public Study FindVerdictPoint(bool trains, bool isBrief = false)
     {
@@ -168,7 +170,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     {
         var grid = TimeDeployment(Defended, isBrief: false);
         var designs = grid.Axes[0];
-        if (scenario.Trains && mayAddRuns && _compare.WhatIf.IsEmpty)
+        if (scenario.Trains && mayAddRuns && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
             var hasOwnList = !scenario.HasDefault("compare.delay-schemes");
             designs = designs.Only(hasOwnList ? designs.Values.Except(_trained.Values) : []);
@@ -239,7 +241,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
             return null;
         }
 
-        var point = FindVerdictPoint(trains);
+        var point = FindVerdictPoint(trains || TimesByTraining);
         var changed = ApplyDefence(point.Base.WithVariant(change));
         var replications = change.Sets("replications")
             ? changed.Settings.Replications

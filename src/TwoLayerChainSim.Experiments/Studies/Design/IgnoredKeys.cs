@@ -1,5 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -34,6 +37,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
 
+    /// <summary>True if the study has the comparison's curves of delay by devices.</summary>
+    public bool HasDelayCurves { get; init; }
+
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
     private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
         from point in points
@@ -42,8 +48,11 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             && (value.Origin == scenario[value.Key.Path].Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
-    /// <summary>Warns of each key that none of its schemes reads, and names the key that would act.</summary>
-    public IEnumerable<ScenarioDiagnostic> ListUnread() =>
+    /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
+    public IEnumerable<ScenarioDiagnostic> ListUnread() => ListForeign().Concat(ListUnusable());
+
+    /// <summary>Warns of each key of other schemes, and names the key that would act.</summary>
+    private IEnumerable<ScenarioDiagnostic> ListForeign() =>
         from use in Uses
         let key = use.Key.Key
         where !use.Any(point => Reads(point, key))
@@ -56,6 +65,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         from use in Uses
         let condition = ScenarioKeys.Get(use.Key.Key).When
         let readers = use.Where(point => Reads(point, use.Key.Key))
+
+        // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
+        where !(use.Key.Key.StartsWith("compare.", StringComparison.Ordinal) && condition.HoldsIn(scenario))
         where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))
 
         // If each clause holds somewhere, but never all at once, the first is named.
@@ -78,8 +90,36 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             ? "has no effect unless learning.program only aggregates"
             : "has no effect here: learning.program controls its own training";
         return TrainingKeys.Where(key => scenario.IsChosen(scenario[key]))
-            .Select(key => new ScenarioDiagnostic(Severity.Warning, scenario[key].Origin, key, problem));
+            .Select(key => CreateWarning(scenario, key, problem));
     }
+
+    private IEnumerable<ScenarioDiagnostic> ListUnusable()
+    {
+        var (settings, compare) = (scenario.Settings, scenario.Settings.Compare);
+        var isIidReplaced = settings.World.Learning.Partition == PartitionKind.Iid
+            && compare.Partition != PartitionKind.Iid
+            && points.Any(point => point.Settings.World.Learning.Partition == compare.Partition);
+        var paysCrowdsensing = points.Any(point =>
+            point.Settings.Scheme == CrowdsensingFl.Entry.Name && point.Settings.Incentive != NoIncentive.Entry.Name);
+        var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !ComparisonTerms.CanAddMecNodes(settings);
+        (string Key, bool IsUnusable, string Problem)[] rules =
+        [
+            ("consensus.fidelity", !scenario.HasDefault("consensus.fidelity"),
+                "has no effect: every message is simulated"),
+            ("incentive", paysCrowdsensing,
+                "has no effect on crowdsensing, where devices do not learn and are paid for data"),
+            ("learning.partition", isIidReplaced,
+                "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it"),
+            (ComparisonTerms.DelayNodesKey, lacksNodes,
+                "has no effect with load.tasks, or below the MEC nodes of the shards; the curves of delay have "
+                    + $"{settings.World.MecNodes} nodes"),
+        ];
+        return rules.Where(rule => rule.IsUnusable && scenario.IsChosen(scenario[rule.Key]))
+            .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
+    }
+
+    private static ScenarioDiagnostic CreateWarning(ResolvedScenario scenario, string key, string problem) =>
+        new(Severity.Warning, scenario[key].Origin, key, problem);
 
     private static string Advise(string key, SchemeEntry[] schemes)
     {

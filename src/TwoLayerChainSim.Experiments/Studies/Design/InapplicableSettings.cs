@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -20,6 +19,7 @@ internal static class InapplicableSettings
         ResolvedScenario[] points = [.. runs.Select(run => run.Scenario).Distinct()];
         var ignored = new IgnoredKeys(read.Scenario!, points)
         {
+            HasDelayCurves = runs.Any(run => run.Purpose == RunPurpose.Delay),
             TrialPoints = runs.Where(run => run.Trials is not null).Select(run => run.Scenario).ToHashSet(),
         };
 
@@ -37,28 +37,10 @@ internal static class InapplicableSettings
             .. UpdateCountWarnings.Collect(runs.Where(run => run.Trains).Select(run => run.Scenario).Distinct()),
             .. ignored.ListUnread(),
             .. ignored.ListInactive(),
-            .. WarnOfReplacedPartition(read.Scenario!, points),
         ];
     }
 
     /// <summary>Returns whether any run has a committee, to which the bound of Byzantine agreement applies.</summary>
     public static bool HaveCommittees(IEnumerable<PlannedRun> runs) => runs.Any(run =>
         run.Trials is not null || !SchemeCatalog.Find(run.Scenario.Settings.Scheme).Committees.IsEmpty);
-
-    /// <summary>Warns if the user asks for IID data, but the command <c>compare</c> uses another split.</summary>
-    private static IEnumerable<ScenarioDiagnostic> WarnOfReplacedPartition(
-        ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
-    {
-        const string Key = "learning.partition";
-        var settings = scenario.Settings;
-        var asksForIid = scenario.IsChosen(scenario[Key]) && settings.World.Learning.Partition == PartitionKind.Iid;
-        var isReplaced = settings.Compare.Partition != PartitionKind.Iid
-            && points.Any(point => point.Settings.World.Learning.Partition == settings.Compare.Partition);
-        if (asksForIid && isReplaced)
-        {
-            yield return new ScenarioDiagnostic(
-                Severity.Warning, scenario[Key].Origin, Key,
-                "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it");
-        }
-    }
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 
@@ -44,7 +45,7 @@ public class CrowdsensingRulesTests
     {
         var result = ScenarioReader.ReadText($"scheme: {scheme}\nincentive: stackelberg", "study.yaml");
 
-        Assert.Equal(warnings, result.Diagnostics.Count(item => item.Key == "incentive"));
+        Assert.Equal(warnings, new IgnoredKeys(result.Scenario!, [result.Scenario!]).ListUnread().Count());
     }
 
     [Theory]
