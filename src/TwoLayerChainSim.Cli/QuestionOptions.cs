@@ -31,7 +31,7 @@ internal static class QuestionOptions
         "--attackers", "Malicious devices: a share such as 20%, or their number", "share|n");
 
     public static Option<long?> Shards { get; } =
-        SharedOptions.CreateIntegerOption("--shards", "Shards into which two-layer divides the sites", 1, 100);
+        SharedOptions.CreateIntegerOption("--shards", "Shards of the sites in two-layer and FLchain", 1, 100);
 
     public static Option<string?> Designs { get; } = SharedOptions.CreateTextOption(
         "--designs", "Schemes to compare, such as two-layer,flchain,blockfl,central; see list", "a,b");
@@ -147,20 +147,24 @@ internal static class QuestionOptions
     }
 
     /// <summary>Returns the share that <c>--attackers</c> gives as <c>20%</c>, <c>0.2</c> or a count.</summary>
-    public static double? ParseAttackers(ParseResult parsed, int devices)
+    public static double? ParseAttackers(ParseResult parsed, int devices) =>
+        ParseShare(parsed, Attackers, devices, "devices");
+
+    /// <summary>Returns the share of a total that an option gives; null without that option.</summary>
+    public static double? ParseShare(ParseResult parsed, Option<string?> option, int total, string items)
     {
-        if (parsed.GetValue(Attackers)?.Trim() is not { } text)
+        if (parsed.GetValue(option)?.Trim() is not { } text)
         {
             return null;
         }
 
         var digits = text.TrimEnd('%').TrimEnd();
-        var whole = text.EndsWith('%') ? 100 : digits.Contains('.', StringComparison.Ordinal) ? 1 : devices;
+        var whole = text.EndsWith('%') ? 100 : digits.Contains('.', StringComparison.Ordinal) ? 1 : total;
         return decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var part)
             && part <= whole
             ? (double)(part / whole)
             : throw new InputException(
-                $"{Attackers.Name}: found '{text}'; allowed: a share such as 20% or 0.2, or up to {devices} devices");
+                $"{option.Name}: found '{text}'; allowed: a share such as 20% or 0.2, or up to {total} {items}");
     }
 
     /// <summary>Parses a number of parameters, such as <c>25000</c>, <c>25k</c> or <c>1.6M</c>.</summary>

@@ -79,7 +79,9 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     {
         var session = new PlanSession(Study, clock);
         Show(new PlanAnswer(Study, session.Beforehand).Known.Select(Vocabulary.Reword), null);
-        _state = session.Run(CreateProgressCallback(Study, runner.Progress));
+        _state = session.Run(
+            CreateProgressCallback(Study, runner.Progress),
+            surveyed => Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Tables.Rounded)));
         return !_state.IsInterrupted;
     }
 
@@ -120,6 +122,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             nextForecast = elapsed + ForecastInterval;
             var state = getState();
             var answer = new PlanAnswer(study, state);
+            var isSurveying = study.SurveysShards && state.Candidates.All(candidate => candidate.Trial is null);
             var limitSeconds = TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue;
             var totalSeconds = Math.Min(elapsed.TotalSeconds + getSecondsLeft(), limitSeconds);
 
@@ -132,7 +135,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
                 Show([Vocabulary.Reword($"{likely} {Continuation}")], null);
             }
 
-            if (elapsed >= nextTable)
+            if (elapsed >= nextTable && !isSurveying)
             {
                 nextTable = elapsed + TableInterval;
                 Show([], Vocabulary.Reword(answer.Tables.Rounded) with { Title = $"After {answer.SoFar}" });

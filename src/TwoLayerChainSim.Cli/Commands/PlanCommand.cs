@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -13,7 +14,7 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </remarks>
 internal sealed class PlanCommand(Terminal terminal, Interruption interruption) : ICliCommand
 {
-    private const string Example = "plan --devices 200 --sites 8 --deadline 10s --outages 1";
+    private const string Example = "plan --sites 64 --devices 1500 --tasks 12 --compromised 10%";
     private const string ModelSizeKey = "plan.model-size";
     private const string RateKey = "backbone.rate";
     private const string VaryKey = "plan.vary";
@@ -45,6 +46,9 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         "--backhaul", $"Rate between sites, such as 100Mbit/s (key {RateKey}); '{Least}' finds the least that suffices",
         "rate");
 
+    private static readonly Option<string?> Compromised = SharedOptions.CreateTextOption(
+        "--compromised", "Sites that an attacker may hold: a share such as 10%, or their number", "share|n");
+
     private static readonly Option<bool> Quick = new(SharedOptions.Quick.Name)
     {
         Description = "Gives the likely answer from a few runs, unconfirmed and with exit code 4 (key plan.confirm)",
@@ -64,10 +68,11 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var file = SharedOptions.CreateFileArgument(
             "Scenario file with a plan section; not needed with --devices", isRequired: false);
         var command = new CommandWithExample(
-            "plan", "Finds the cheapest configuration that meets your targets, with 95 % confidence", Example, file,
+            "plan", "Finds the number of shards, or the cheapest configuration that meets your targets",
+            Example, file,
             [
-                .. KeyOptions.Select(entry => entry.Option), Parameters, Attackers, Shards, Tasks, Backhaul,
-                Quick, Time,
+                .. KeyOptions.Select(entry => entry.Option), Parameters, Attackers, Compromised, Shards, Tasks,
+                Backhaul, Quick, Time,
                 SharedOptions.Set, SharedOptions.Seed, SharedOptions.Format, SharedOptions.Verbose,
                 SharedOptions.Threads, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume,
                 SharedOptions.Progress,
@@ -145,6 +150,55 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         return scenario.With(new(Key, $"{shards}", Shards.Name), ScenarioOverride.OfList(VaryKey, axes, Shards.Name));
     }
 
+    /// <summary>Applies <c>--compromised</c>. A share is rounded down to whole sites, but not to none.</summary>
+    private static ScenarioReadResult SetCompromised(ScenarioReadResult read, ParseResult parsed)
+    {
+        if (read.Scenario is not { } scenario || parsed.GetValue(Compromised) is not { } text)
+        {
+            return read;
+        }
+
+        int[] sites = [.. PlanStudy.ListCandidates(scenario).Select(one => one.Settings.World.MecNodes).Distinct()];
+        var share = ParseShare(parsed, Compromised, sites.Max(), "sites")!.Value;
+        if (sites.Length > 1 && !text.All(char.IsAsciiDigit))
+        {
+            throw new InputException($"{Compromised.Name}: {VaryKey} varies the sites, so give a number, not a share");
+        }
+
+        if (SharedOptions.GetOverrides(parsed).Any(change => change.Key == CompromisedSites.Key))
+        {
+            throw new InputException($"{Compromised.Name} and --set {CompromisedSites.Key} set the same key; keep one");
+        }
+
+        var count = share == 0 ? 0 : Math.Max(1, Rounding.Down(share * sites.Max()));
+        var targets = scenario.Settings.Plan.Targets;
+        return scenario.With(
+            new(CompromisedSites.Key, $"{count}", Compromised.Name),
+            ScenarioOverride.OfList(
+                "plan.targets", count > 0 ? CompromisedSites.LimitRisk(targets) : targets, Compromised.Name));
+    }
+
+    /// <summary>Returns the question's number of MEC nodes for a scenario that is invalid without it.</summary>
+    private static ScenarioOverride[] FindSites(
+        List<ScenarioOverride> overrides, bool hasFile, Func<List<ScenarioOverride>, ScenarioReadResult> read)
+    {
+        const string Key = "network.mec-nodes";
+        ScenarioOverride[] largest = [new(Key, $"{OperatorQuestion.MaxSites}"), new("learning.mode", "timing-only")];
+        if (overrides.Any(change => change.Key == Key))
+        {
+            return [];
+        }
+
+        var scenario = read([.. overrides.Where(change => change.Key != largest[1].Key), .. largest]).Scenario;
+        var sites = scenario?.Settings switch
+        {
+            { Plan.Sites: > 0 and var asked } => asked,
+            { World.BackboneFile: not null } when !hasFile => OperatorQuestion.CountSitesOfFile(scenario),
+            _ => 0,
+        };
+        return sites > 0 ? [new(Key, $"{sites}", "--sites")] : [];
+    }
+
     /// <summary>Rejects options that contradict the expanded scenario.</summary>
     private static void CheckOptions(ResolvedScenario scenario, ParseResult parsed)
     {
@@ -176,6 +230,12 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
 
         var overrides = ListOverrides(parsed);
         var read = Read(overrides);
+        if (read.Scenario is null && FindSites(overrides, file is not null, Read) is [var sites])
+        {
+            overrides.Add(sites);
+            read = Read(overrides);
+        }
+
         if (parsed.GetValue(Tasks) is { } tasks && read.Scenario is { } withoutTasks)
         {
             var change = new ScenarioOverride(TasksKey, $"{tasks}", Tasks.Name);
@@ -188,8 +248,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         {
             throw new InputException(scenario.Settings.World.BackboneFile is null
                 ? $"plan needs a scenario file or a question, such as: twolayerchain {Example}"
-                : "plan also needs the number of devices and a deadline: add, for example, --devices 8000 "
-                    + "--deadline 10s");
+                : "plan also needs the number of devices: add, for example, --devices 8000");
         }
 
         if (read.Scenario is { Settings: var settings } peaceful && ParseAttackers(
@@ -228,7 +287,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var limit = ParseTimeLimit(parsed.GetValue(Time));
         stop.CancelAfter(limit);
         var written = ReadScenario(file, parsed);
-        var read = FixShards(OperatorQuestion.Expand(written), parsed);
+        var read = SetCompromised(FixShards(OperatorQuestion.Expand(written), parsed), parsed);
         ScenarioSource.PrintDiagnostics(read.Diagnostics);
         if (read.Scenario is not { } scenario)
         {

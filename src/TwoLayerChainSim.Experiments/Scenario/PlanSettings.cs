@@ -18,7 +18,8 @@ internal sealed record PlanSettings
         "[P]", 0, 1000, Before = "0")]
     public int Sites { get; init; }
 
-    [Setting("Time within which 95 % of their episodes must finish", "[P]", "0 s", "1000 h", Before = "0 s")]
+    [Setting("Time within which 95 % of their episodes must finish; 0 only compares numbers of shards", "[P]",
+        "0 s", "1000 h", Before = "0 s")]
     public SimDuration Deadline { get; init; }
 
     [Setting("Sites that may be down at once: every shard must survive that, and the answer gives the delay then",
@@ -43,7 +44,8 @@ internal sealed record PlanSettings
     public ImmutableArray<string> Targets { get; init; } = [];
 
     // The target "capture" limits the probability that a shard gets more Byzantine validators than it tolerates.
-    [Setting("Number of randomly placed Byzantine MEC nodes that the capture target assumes", "[P]", 0, 1000)]
+    [Setting("Compromised sites, placed at random, for which plan gives the risk that a shard breaks", "[P]",
+        0, 1000)]
     public int ByzantineMecNodes { get; init; } = 1;
 
     [Setting("Maximum number of runs; what is still uncertain then is reported as inconclusive", "[P]", 1, 1_000_000)]

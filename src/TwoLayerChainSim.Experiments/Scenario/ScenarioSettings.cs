@@ -5,6 +5,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -104,6 +105,10 @@ internal sealed record ScenarioSettings
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference;
+
+    /// <summary>True if the scheme can divide a task by area.</summary>
+    internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
+        && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);
 
     /// <summary>True if the data decide how many samples a device has, which runs without training ignore.</summary>
     internal bool HasUnequalData => World.Learning

@@ -75,15 +75,14 @@ public static class LoadMetrics
     /// There are four metrics, for 1 to 4 Byzantine nodes among all MEC nodes.
     /// </summary>
     /// <remarks>
-    /// With disjoint shards, it is the probability that at least one shard is captured. With chains that share nodes,
-    /// it is the probability that the smallest chain is captured.
+    /// It is the probability that at least one chain is captured, or an upper bound if very many chains overlap.
     /// </remarks>
     public static ImmutableArray<Metric<LoadReport>> Captures { get; } =
     [
         .. Enumerable.Range(1, 4).Select(byzantine => new Metric<LoadReport>(
             $"capture_probability_{byzantine}", "1",
-            $"With {byzantine} Byzantine MEC nodes some shard (where chains share nodes: a given chain) has more than "
-            + "it tolerates with this probability.",
+            $"With {byzantine} Byzantine MEC nodes some chain has more than its protocol tolerates with this "
+            + "probability (an upper bound if very many chains overlap).",
             report => report.CaptureProbabilities[byzantine - 1])),
     ];
 
@@ -129,7 +128,7 @@ public static class LoadMetrics
         new("parts_per_block", "1", "Tasks whose models share a block.",
             report => (double)report.Chains.Parts / report.Chains.Blocks),
         PartsPerEpisode,
-        new("bytes_between_shards", "B", "Bytes that a task sends between shards per episode.",
+        new("bytes_between_shards", "B", "Bytes of models that a task sends between shards per episode.",
             report => report.CrossingBits / 8.0 / report.Delays.Length),
         .. Busy,
         ChainsAtWork,

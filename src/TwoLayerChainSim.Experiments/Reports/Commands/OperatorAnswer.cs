@@ -17,6 +17,13 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     /// <summary>The first target of an operator's question is its deadline.</summary>
     private readonly PlanTarget _deadline = study.Targets[0];
 
+    public static StudyFinding AssumedModel { get; } = new(
+        "assumed-model", Importance.Caveat,
+        "The assumed model is very small. Give the size of yours, for example with --parameters 1.6M.");
+
+    /// <summary>True if the table of options has rows that the sentences cannot replace.</summary>
+    public bool HasRemedies => Recommended.Length > 0;
+
     public OperatorVerdict Verdict { get; } = new(study, state, chosen);
 
     /// <summary>The sentences that follow the headline in the short answer.</summary>
@@ -43,9 +50,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
         {
             if (OperatorQuestion.HasAssumedModel(study.Scenario))
             {
-                yield return new StudyFinding(
-                    "assumed-model", Importance.Caveat,
-                    "The assumed model is very small. Give the size of yours, for example with --parameters 1.6M.");
+                yield return AssumedModel;
             }
 
             var design = new PlanDesign(study.ScenarioOf(chosen));
@@ -55,7 +60,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
                 yield return new StudyFinding(
                     "unchecked-updates", Importance.Caveat,
                     $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates"
-                        + (other.HasShards ? "." : "; --set aggregation.check=reference adds one."));
+                        + (other.Reads("aggregation.check") ? "; --set aggregation.check=reference adds one." : "."));
             }
 
             if (!study.Scenario.Trains && Recommended.Any(remedy => remedy.Lever.AffectsLearning))

@@ -53,7 +53,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
         }
     }
 
-    private bool HasOtherTargets => study.Scenario.Settings.Plan.Targets.Length > 1;
+    private bool HasOtherTargets => study.Targets.Length > 1;
 
     private string DescribeDesign()
     {
@@ -91,6 +91,9 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
         var tried = state.Candidates.Any(candidate => candidate is { Verdict: PlanVerdict.Open, Samples.Count: 0 })
             ? " that was tried"
             : string.Empty;
+        tried = tried.Length == 0 && state.Candidates.Any(candidate => candidate.Reason == PlanCandidate.TooRisky)
+            ? " that is safe"
+            : tried;
         var miss = chosen switch
         {
             _ when IsDesignVaried => $"every candidate{tried} misses {targets}",

@@ -24,11 +24,13 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
     /// <summary>The parts of the report that are specific to an operator's question; null for other plans.</summary>
     private readonly OperatorAnswer? _operator =
-        OperatorQuestion.IsAsked(study.Scenario) && (state.Varied ?? state.Best) is { } chosen
+        OperatorQuestion.IsAsked(study.Scenario) && !study.IsEstimate && (state.Varied ?? state.Best) is { } chosen
             ? new(study, state, chosen)
             : null;
 
-    public PlanTables Tables { get; } = new(study.Targets, state);
+    private readonly ShardAnswer? _shards = study.SurveysShards ? new(study, state) : null;
+
+    public PlanTables Tables { get; } = new(study.Targets, state) { ShowsRisk = study.HasAttackers };
 
     /// <summary>The machine-readable verdicts on the targets and, if one was simulated, on the outage.</summary>
     public IEnumerable<Verdict> Verdicts =>
@@ -46,7 +48,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         _answer is null ? "" : string.Join(", ", _answer.Key.Swept));
 
     /// <summary>A short progress text with the best candidate so far.</summary>
-    public string SoFar => $"run {state.Runs}, best so far: {(state.Best is { } best ? Names(best) : "none")}";
+    public string SoFar => $"run {state.Runs}"
+        + (study.IsEstimate ? "" : $", best so far: {(state.Best is { } best ? Names(best) : "none")}");
 
     /// <summary>The verdict on an operator's question while it is likely but not confirmed; otherwise null.</summary>
     public string? LikelyAnswer => _operator is { Verdict.IsLikelyMet: true } ? _operator.Verdict.Text : null;
@@ -57,19 +60,33 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// </summary>
     public ImmutableArray<string> Known =>
     [
-        .. ChainCapacity,
+        .. study.IsEstimate ? [] : ChainCapacity,
         .. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.LeftOut)
+            .Where(candidate => _shards is null || candidate.Reason != PlanCandidate.TooRisky)
             .GroupBy(candidate => candidate.Reason)
             .Select(same => $"Left out without a run: {Names([.. same])} ({same.Key})."),
         .. study.Remarks,
     ];
 
+    /// <summary>The safety of the best candidate, as a caveat if its attackers can break a shard.</summary>
+    private StudyFinding[] Safety => (state.Best ?? state.Varied)?.Safety is not { } safety ? [] :
+    [
+        new("capture", study.HasAttackers && safety.Risk.Probability > 0 ? Importance.Caveat : Importance.Detail,
+            DescribeSafety(safety, study.HasAttackers)),
+    ];
+
+    private ImmutableArray<StudyFinding> SurveyFindings =>
+    [
+        .. Safety,
+        .. StudyFinding.From("ledgers", Importance.Caveat, _answer is null ? "" : DescribeLedgerProblems(_answer)),
+        .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
+        new StudyFinding("run-count", Importance.Setup, RunCount),
+    ];
+
     private ImmutableArray<StudyFinding> Findings =>
     [
         .. state.Best is { } best ? DescribeBestCandidate(best) : [],
-        .. StudyFinding.From(
-            "capture", study.HasAttackers ? Importance.Caveat : Importance.Detail,
-            (state.Best ?? state.Varied)?.Safety is { } safety ? Safety(safety) : string.Empty),
+        .. Safety,
         .. _operator?.Findings ?? [],
         .. StudyFinding.From("unconfirmed", Importance.Caveat, DescribeMissingConfirmation()),
         .. _operator?.Caveats ?? [],
@@ -108,11 +125,12 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         {
             if (_operator is not null)
             {
+                var shards = _operator.HasRemedies ? null : _shards;
                 var setup = OperatorSetup.DescribeBriefly(study.Scenario);
-                return new StudyAnswer(Recommendation, _operator.OptionTable)
+                return new StudyAnswer(Recommendation, shards?.Tables.Rounded ?? _operator.OptionTable)
                 {
                     Explanation = [.. _operator.Summary.Where(sentence => sentence.Length > 0)],
-                    FigureId = DeadlineFigure.Id,
+                    FigureId = shards?.Draw()?.Id ?? DeadlineFigure.Id,
                     Findings = [new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)],
                 };
             }
@@ -123,7 +141,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    private string RunCount => Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}") + state switch
+    private string RunCount => (study.AcceptedRisk is { } risk ? $"Accepted risk: {FormatLimit(risk)}. " : "")
+        + Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}") + state switch
     {
         { IsOutOfRuns: true } => " so far, the limit of plan.runs.",
         { IsInterrupted: true } => " so far.",
@@ -137,6 +156,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             + "that meets every target (95 % confidence).",
         (_, { } best) => $"Best so far, not confirmed: {FullName(best)}.",
         _ when _open.Length > 0 => "No candidate meets all targets so far.",
+        _ when state.Runs == 0 => $"No candidate meets all targets ({state.Candidates[0].Reason}).",
         _ => "No candidate meets all targets (95 % confidence).",
     };
 
@@ -224,7 +244,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             table.Rows.Where(row => row.Run.GetSweptValue(PlanVariation.Column).Length == 0));
         var figures = sections.TryBuild(
             "the figures",
-            () => PlanFigures.Build(searchRuns, study.Axes, study.Targets, state.Candidates),
+            () => study.IsEstimate ? [] : PlanFigures.Build(searchRuns, study, state.Candidates),
             fallback: []);
         if (_operator?.Options is [_, ..] options)
         {
@@ -232,9 +252,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
 
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        return new(figures, Decision.With(Findings))
+        var answer = _shards is { HasVerdict: true } ? _shards.Build().With(SurveyFindings) : Decision.With(Findings);
+        var tables = study.IsEstimate ? Tables.All with { Rounded = [] } : Tables.All;
+        return new(_shards?.Draw() is { } chart ? [.. figures, chart] : figures, answer)
         {
-            Tables = Tables.All,
+            Tables = _shards is null ? tables : tables.Append(_shards.Tables.Exact, _shards.Tables.Rounded),
             Map = sections.TryBuild(
                 "the map",
                 () => WorldMap.Create(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!),

@@ -19,6 +19,15 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
+    /// <summary>Whether the displayed table has the two measures of safety.</summary>
+    public bool ShowsRisk { get; init; }
+
+    private Column<PlanCandidate>[] RiskColumns => !ShowsRisk ? [] :
+    [
+        new("risk", candidate => candidate.Safety is { } safety ? FormatRisk(safety.Risk) : ""),
+        new("sites to break one", candidate => candidate.Safety?.Capture.NodesToBreakOne),
+    ];
+
     /// <summary>The tables of candidates, and of assumptions and changes if there are any.</summary>
     public OutcomeTables All =>
         new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Rounded: [Rounded])
@@ -50,6 +59,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                     : ""),
             ]),
 
+            .. RiskColumns,
             new("busiest", candidate => candidate.Busiest is { } busy
                 ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}"
                 : ""),
@@ -80,6 +90,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
                 new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", candidate =>
                     Interval(target, candidate)?.High),
             ]),
+            .. ShardTables.SafetyColumns,
         ],
         state.Candidates) with
     { KeyColumns = _keys.Length }; // The varied keys identify a row.
@@ -123,7 +134,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         [
             new("settings", result => ListSettings(result)),
             new("status", result => KeyChoice.Word($"{result.Status}")),
-            new(targets[0].Name, result => $"{Number(targets[0].Measure(result.Samples))} s"),
+            new("delay p95", result => $"{Number(targets[0].Measure(result.Samples))} s"),
             new("updates", result => Number(Math.Round(result.Samples.Average(run => run.Updates)))),
             new("runs", result => result.Samples.Length),
         ],

@@ -54,26 +54,28 @@ internal static class PlanWords
         ? Invariant($"{target.Least:0.# %} of episodes finish within {Measured(target, candidate)}")
         : $"the {(target.IsMean ? "mean delay" : target.Name)} is {Measured(target, candidate)}";
 
-    /// <summary>Describes how many Byzantine validators a shard tolerates, and the risk of capture.</summary>
-    public static string Safety(ChainSafety safety)
+    /// <summary>Says how many chosen sites break a shard and, with attackers, how likely random ones do.</summary>
+    public static string DescribeSafety(ChainSafety safety, bool hasAttackers)
     {
-        var tolerance = safety.Byzantine switch
-        {
-            0 => "A shard tolerates no Byzantine validator.",
-            1 => "A shard tolerates 1 Byzantine validator.",
-            _ => $"A shard tolerates up to {safety.Byzantine} Byzantine validators.",
-        };
-
-        // For example: "2 % with 2 Byzantine MEC nodes, 9 % with 3". If several numbers of nodes have one probability,
-        // such as 100 %, only the smallest is listed. The cast to float hides differences from rounding errors.
-        var risks = safety.Risks.DistinctBy(risk => (float)risk.Probability).Select((risk, index) =>
-        {
-            var percent = risk.Probability < 1e-4 ? "below 0.01" : Number(100 * risk.Probability);
-            var noun = risk.Nodes == 1 ? " Byzantine MEC node" : " Byzantine MEC nodes";
-            return $"{percent} % with {risk.Nodes}{(index == 0 ? noun : "")}";
-        });
-        return $"{tolerance} Risk of capture: {string.Join(", ", risks)}.";
+        var needed = safety.Capture.NodesToBreakOne;
+        var chosen = $"An attacker who chooses the sites needs {needed} to break a shard.";
+        var sites = Phrases.Count([safety.Compromised], "compromised site");
+        return !hasAttackers ? chosen
+            : safety.Risk.Probability == 0 ? $"{sites} cannot break a shard; that takes {needed}."
+            : $"With {sites} at random places, the risk that a shard breaks is {FormatRisk(safety.Risk)}. {chosen}";
     }
+
+    /// <summary>Formats a risk with two significant digits. Only a certain capture reads as 100 %.</summary>
+    public static string FormatRisk(Risk risk) => risk.Probability switch
+    {
+        0 => "0",
+        < 1e-9 => "below 0.0000001 %",
+        >= 0.995 and < 1 - 1e-12 when !risk.IsUpperBound => "over 99 %",
+        var share => $"{(risk.IsUpperBound ? "at most " : "")}{EstimateText.Significant(100 * share, digits: 2)} %",
+    };
+
+    /// <summary>Formats the accepted risk with the digits that the user gave.</summary>
+    public static string FormatLimit(double risk) => Invariant($"{100 * risk:0.################} %");
 
     /// <summary>Names a kind of shared resource in the plural.</summary>
     public static string Stations(StationKind kind) => kind switch

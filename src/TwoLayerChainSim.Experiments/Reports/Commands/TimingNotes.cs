@@ -78,7 +78,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
     /// <summary>Names the designs whose chain the shards divide, if there are others.</summary>
     private string DescribeShards()
     {
-        static bool HasShards(PlannedRun run) => SchemeCatalog.Find(run.Scenario.Settings.Scheme).Reads("gmuc.chains");
+        static bool HasShards(PlannedRun run) => run.Scenario.Settings.HasAreaShards;
         var sharded = NameDesigns(HasShards);
         return verdict.Settings.World is { Load.Tasks: > 0, Shards: > 1 } && !verdict.Designs.All(HasShards)
             ? $"The shards apply {(sharded.Length > 0 ? $"only to {sharded}" : "to none of these designs")}."

@@ -141,7 +141,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
     {
         foreach (var (at, exchange) in log.List<ModelsExchanged>())
         {
-            var others = Phrases.Count([exchange.Shards - 1], "other shard");
+            var others = Phrases.Count([exchange.OtherShards], "other shard");
             var text = $"{NameShardOf(Episode.Task.Cells[0])} averages its model with {others}.";
             narration.Say(at, WorkflowStep.GlobalUpdate, text);
         }

@@ -20,6 +20,9 @@ internal static class PlainNames
         ["bytes_between_shards"] = "traffic between shards",
         ["ledger_bytes"] = "ledger growth",
         ["updates_lost_handover"] = "updates lost in handovers",
+        ["transaction_throughput"] = "transaction throughput per chain",
+        ["transactions_dropped"] = "dropped transactions per chain",
+        ["transactions.rate"] = "transaction rate per chain",
         ["lost"] = "lost blocks",
         ["captured"] = "captured blocks",
     };

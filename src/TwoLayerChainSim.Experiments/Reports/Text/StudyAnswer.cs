@@ -29,7 +29,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
-        BackdoorId, "tolerance", // Safety.
+        BackdoorId, "tolerance", "capture", // Safety.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", // Unequal terms.
         "equal-data", BoundaryId, // Assumptions.
     ];

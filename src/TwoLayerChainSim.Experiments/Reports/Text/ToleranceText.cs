@@ -41,7 +41,7 @@ internal static class ToleranceText
         var faulty = Math.Min(
             members,
             maliciousNodes + (malfunctioning ? attacks.MalfunctioningMecNodes : 0) + CountVictims(faults, members));
-        var byzantineBound = entry.FaultModel == FaultModel.Byzantine ? protocol.Faults(members) : 0;
+        var byzantineBound = entry.CountToleratedByzantine(members);
         var areByzantine = maliciousNodes > 0 || faults.Any(fault => fault.Kind.Lies);
         var bound = areByzantine ? byzantineBound : protocol.Faults(members);
         var noun = ofNodes ? "MEC node" : "validator";

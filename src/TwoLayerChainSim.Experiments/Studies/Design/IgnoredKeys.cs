@@ -101,6 +101,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             && points.Any(point => point.Settings.World.Learning.Partition == compare.Partition);
         var paysCrowdsensing = points.Any(point =>
             point.Settings.Scheme == CrowdsensingFl.Entry.Name && point.Settings.Incentive != NoIncentive.Entry.Name);
+        var keepsOneQueue = points.Any(point => Reads(point, "gmuc.chains") && point.Settings
+            is { HasAreaShards: false, World: { Load.Tasks: > 0, Shards: > 1, Gmuc.Chains: ChainMembers.Area } });
         var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !ComparisonTerms.CanAddMecNodes(settings);
         (string Key, bool IsUnusable, string Problem)[] rules =
         [
@@ -108,6 +110,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 "has no effect: every message is simulated"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
+            ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),
             ("learning.partition", isIidReplaced,
                 "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it"),
             (ComparisonTerms.DelayNodesKey, lacksNodes,

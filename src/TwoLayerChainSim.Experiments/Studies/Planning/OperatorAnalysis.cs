@@ -21,13 +21,15 @@ internal sealed class OperatorAnalysis(
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
     {
         var adviceRuns = PlanAdvisor.ExpectRuns(scenario, hasAnswer);
-        return OperatorQuestion.IsAsked(scenario) ? adviceRuns + PlanSensitivity.ExpectedRuns(scenario) : 0;
+        var hasDeadline = scenario.Settings.Plan.Deadline > SimDuration.Zero;
+        return hasDeadline ? adviceRuns + PlanSensitivity.ExpectedRuns(scenario) : 0;
     }
 
     /// <summary>Adds the analysis to the result of the search. Other kinds of plan stay unchanged.</summary>
     public PlanState AddTo(PlanState state)
     {
-        PlanCandidate[] ran = [.. state.Candidates.Where(candidate => candidate.Samples.Count > 0)];
+        PlanCandidate[] ran =
+            [.. state.Candidates.Where(one => one is { Samples.Count: > 0, Verdict: not PlanVerdict.LeftOut })];
         if (!OperatorQuestion.IsAsked(study.Scenario) || ran.Length == 0)
         {
             return state;

@@ -8,13 +8,14 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <summary>
 /// Expands a network operator's question into a full scenario. The question (<c>plan --devices --sites --deadline</c>)
 /// asks for the cheapest configuration in which so many devices, on so many sites, finish an episode within the
-/// deadline.
+/// deadline. Without a deadline, it asks for a <see cref="ShardSurvey"/>.
 /// </summary>
 /// <remarks>Keys that the user has not set get assumed values.</remarks>
 internal static class OperatorQuestion
 {
     private const string NodesKey = "network.mec-nodes";
     private const string DevicesPerSiteKey = "network.devices-per-mec";
+    private const string TargetsKey = "plan.targets";
     private const string AssumedOrigin = "assumed by plan";
     private const string ParametersKey = "learning.parameters";
 
@@ -27,7 +28,7 @@ internal static class OperatorQuestion
     private const int MinSites = 4;
 
     /// <summary>The maximum of <c>network.mec-nodes</c>.</summary>
-    private const int MaxSites = 1000;
+    public const int MaxSites = 1000;
 
     /// <summary>The numbers of shards that the plan compares, as far as the sites suffice.</summary>
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
@@ -102,13 +103,11 @@ internal static class OperatorQuestion
         var hasShards = new PlanDesign(scenario).HasShards;
         var shards = ShardCounts.Where(count => count == 1 || (hasShards && sites / count >= minShardSize));
 
-        var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal))
-            .Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}");
         List<ScenarioOverride> values =
         [
             Derive(source: "plan.sites", NodesKey, $"{sites}"),
             Derive(source: "plan.sites", "load.task-cells", $"{cellsPerTask}"),
-            Derive(source: "plan.deadline", "plan.targets", ScenarioOverride.OfList("plan.targets", targets).Value),
+            Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, ListTargets(scenario)).Value),
             .. Assume(scenario, CommonAssumptions),
 
             // In a network file, a router sends on all its links at once: it has a port for each pair of nodes. In a
@@ -155,6 +154,10 @@ internal static class OperatorQuestion
     public static IEnumerable<ScenarioOverride> AssumeTimingOnly(ResolvedScenario scenario) =>
         IsAsked(scenario) ? Assume(scenario, TimingOnly) : [];
 
+    /// <summary>Counts the sites of a scenario's list or network, as an expanded question would.</summary>
+    public static int CountSitesOfFile(ResolvedScenario scenario) => BackboneFile.CountSites(
+        BackboneFile.FindSiteList(scenario) is null ? WithReadableNetwork(scenario) : scenario);
+
     /// <summary>Returns the report title of an expanded question.</summary>
     public static string Title(ResolvedScenario scenario) =>
         Invariant(
@@ -179,6 +182,23 @@ internal static class OperatorQuestion
         { World.BackboneFile: null } => 0,
         _ => BackboneFile.CountSites(scenario),
     };
+
+    /// <summary>Lists the deadline first, then the user's own targets and the accepted risk.</summary>
+    private static IEnumerable<string> ListTargets(ResolvedScenario scenario)
+    {
+        var plan = scenario.Settings.Plan;
+        var targets = plan.Targets.Where(target => !target.StartsWith(DeadlineQuantity, StringComparison.Ordinal));
+        if (plan.Deadline > SimDuration.Zero)
+        {
+            targets = targets.Prepend($"{DeadlineQuantity} <= {scenario["plan.deadline"].Value.Yaml}");
+        }
+
+        var hasAttackers = CompromisedSites.AreDeclared(scenario.Settings)
+            || (plan.ByzantineMecNodes > 0 && scenario.IsChosen(scenario[CompromisedSites.Key]));
+        return hasAttackers && new PlanDesign(scenario).ConsensusKey is not null
+            ? CompromisedSites.LimitRisk(targets)
+            : targets;
+    }
 
     /// <summary>Takes the number of devices from <c>network.device-file</c>, unless the question gives it.</summary>
     private static ResolvedScenario WithListedDevices(ResolvedScenario scenario) =>
@@ -213,13 +233,17 @@ internal static class OperatorQuestion
         var plan = scenario.Settings.Plan;
         var variesSitesOrDevices = plan.Vary.Any(axis => axis.Contains(NodesKey, StringComparison.Ordinal)
             || axis.Contains(DevicesPerSiteKey, StringComparison.Ordinal));
+        var asksForShards = new PlanDesign(scenario).HasShards
+            && PlanStudy.ParseAxes(scenario) is [] or [{ Key: "gmuc.shards" }]
+            && plan.Targets.All(target => PlanTarget.ParseCaptureLimit(target) is not null);
         var listedDevices = scenario.Settings.World.DeviceList?.Devices.Length;
         (bool IsWrong, string Key, string Problem)[] rules =
         [
             (plan.Devices == 0, "plan.devices", "is missing; give the number of devices, such as --devices 8000"),
             (sites == 0, "plan.sites", "is missing; give the number of sites, such as --sites 120, or --network FILE"),
-            (plan.Deadline == SimDuration.Zero, "plan.deadline",
-                "is missing; say how long an episode may take, such as --deadline 10s"),
+            (plan.Deadline == SimDuration.Zero && !asksForShards, "plan.deadline",
+                "is missing; say how long an episode may take, such as --deadline 10s. Without it, plan only "
+                    + "compares numbers of shards of two-layer or FLchain"),
             (sites is > 0 and < MinSites, "plan.sites",
                 $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one"),
             (sites > MaxSites, "plan.sites",
@@ -231,6 +255,8 @@ internal static class OperatorQuestion
                 $"found {plan.Devices}; each of the {sites} sites needs a device"),
             (sites >= MinSites && 3 * plan.Outages >= sites, "plan.outages",
                 $"found {plan.Outages}; a chain of {sites} sites survives at most {(sites - 1) / 3} outages"),
+            (sites > 0 && plan.ByzantineMecNodes > sites, CompromisedSites.Key,
+                $"found {plan.ByzantineMecNodes}; allowed: at most the {sites} sites"),
             (variesSitesOrDevices, "plan.vary",
                 "plan.devices fixes the sites and their devices; to vary them, ask with plan.targets instead"),
         ];

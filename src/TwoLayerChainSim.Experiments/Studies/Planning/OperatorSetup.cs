@@ -16,13 +16,9 @@ internal static class OperatorSetup
     public static string Describe(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
-        var model = OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning));
-        var devices = Invariant($"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}");
         var parts = JoinFixed(scenario,
         [
-            (devices, ["network.mec-nodes", "network.devices-per-mec", "load.tasks"]),
-            ($"a model of {model}", ["learning.parameters"]),
+            .. ListSize(world),
             .. ListMain(scenario),
             .. DescribeCells(scenario).Select(cells => (cells, (string[])["backbone.file"])),
             .. DescribeValidators(scenario).Select(validators => (validators, (string[])[CommitteeKey])),
@@ -35,9 +31,25 @@ internal static class OperatorSetup
     public static string DescribeBriefly(ResolvedScenario scenario) =>
         $"Assumed: {JoinFixed(scenario, ListMain(scenario))}.";
 
+    /// <summary>Describes the design, its size and the assumptions that matter most.</summary>
+    public static string DescribeWithSize(ResolvedScenario scenario) => $"Assumed: {new PlanDesign(scenario).Name}; "
+        + $"{JoinFixed(scenario, [.. ListSize(scenario.Settings.World), .. ListMain(scenario)])}.";
+
     /// <summary>Returns whether the plan chooses the value of a key, which is then no assumption.</summary>
     public static bool IsVaried(ResolvedScenario scenario, string key) =>
         PlanStudy.ParseAxes(scenario).Any(axis => axis.Keys.Contains(key));
+
+    private static (string Text, string[] Keys)[] ListSize(WorldOptions world)
+    {
+        var tasks = world.Tasks == 1 ? "one task" : $"{world.Tasks} tasks";
+        var model = OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning));
+        var devices = Invariant($"{world.DeviceCount:N0} devices on {world.MecNodes} sites in {tasks}");
+        return
+        [
+            (devices, ["network.mec-nodes", "network.devices-per-mec", "load.tasks"]),
+            ($"a model of {model}", ["learning.parameters"]),
+        ];
+    }
 
     private static (string Text, string[] Keys)[] ListMain(ResolvedScenario scenario) =>
     [
@@ -83,7 +95,9 @@ internal static class OperatorSetup
 
     private static string DescribeAttackers(ResolvedScenario scenario) =>
         scenario.Settings.World.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
-            ? "no attackers"
+            ? scenario.Settings.Plan.Targets.Any(text => PlanTarget.ParseCaptureLimit(text) is not null)
+                ? "delays without an attack"
+                : "no attackers"
             : "the scenario's attackers";
 
     /// <summary>Says where the cells of a network file with links lie; nothing for other scenarios.</summary>

@@ -22,7 +22,7 @@ internal enum PlanVerdict
     /// </summary>
     Dearer,
 
-    /// <summary>The candidate was excluded without a run, for example because its chains are unsafe.</summary>
+    /// <summary>The candidate was excluded from the search, for example because its chains are unsafe.</summary>
     LeftOut,
 }
 
@@ -45,6 +45,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// candidate misses a target by far without being overloaded.
     /// </summary>
     public const string Impossible = "impossible";
+
+    public const string TooRisky = "unsafe-committee: capture probability";
 
     public required PlanVerdict Verdict { get; init; }
 
@@ -131,6 +133,10 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>
     public PlanCandidate Reject(string missed) =>
         this with { Verdict = PlanVerdict.Refused, Reason = FindFundamentalReason() ?? missed };
+
+    /// <summary>Returns a copy that is left out, unless the reason is empty.</summary>
+    public PlanCandidate LeaveOutFor(string reason) =>
+        reason.Length == 0 ? this : this with { Verdict = PlanVerdict.LeftOut, Reason = reason };
 
     private string? FindFundamentalReason()
     {

@@ -31,12 +31,14 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
         .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
         .FirstOrDefault(committee => committee.Members.Contains(FaultTarget.MecNodes))?.Consensus;
 
-    /// <summary>Whether <c>gmuc.shards</c> divides the design's chain. FLchain has one channel per task.</summary>
-    public bool HasShards => ConsensusKey is not (null or "flchain.consensus");
+    /// <summary>Whether <c>gmuc.shards</c> divides the design's chain by area.</summary>
+    public bool HasShards => ConsensusKey is not null && scenario.Settings.HasAreaShards;
 
     /// <summary>Whether the design has an update check, which rejects poisoned updates.</summary>
     public bool ChecksUpdates =>
         _entry.Check(scenario.Settings.World, scenario.Settings.Schemes) != QualityCheck.None;
+
+    public bool Reads(string key) => _entry.Reads(key);
 
     private bool TrustsSingleNode => scenario.Settings.Trust?.IncludesSingleNode ?? true;
 

@@ -26,6 +26,12 @@ internal sealed class PlanForecast(
     private readonly SortedList<int, ImmutableArray<double>>[] _scores =
         [.. work.Select(_ => new SortedList<int, ImmutableArray<double>>())];
 
+    /// <summary>The number of candidates in the search, which come first.</summary>
+    public int Searched { get; init; } = work.Length;
+
+    /// <summary>The runs that a survey of shards gives to each candidate.</summary>
+    public int[] SurveyRuns { get; init; } = new int[work.Length];
+
     public void Add(int candidate, PlanSample run) => _scores[candidate][run.Replication] =
         [.. targets.Select(target => target.Score(run))];
 
@@ -52,19 +58,23 @@ internal sealed class PlanForecast(
     /// </param>
     public int[] Runs(Func<bool, int> countLaterRuns)
     {
-        var counts = new int[work.Length];
+        if (targets.IsEmpty)
+        {
+            return SurveyRuns;
+        }
 
-        var search = new PlanSearch(work.Length, [.. targets.Select(target => target.Demand)], Replay, budget);
+        var counts = new int[work.Length];
+        var search = new PlanSearch(Searched, [.. targets.Select(target => target.Demand)], Replay, budget);
         var best = isQuick ? search.FindLikely() : Confirm();
 
         // The later runs are counted for the answer or, if there is none, for the cheapest candidate (index 0).
         counts[best ?? 0] += countLaterRuns(best is not null);
-        return counts;
+        return [.. counts.Zip(SurveyRuns, Math.Max)];
 
         int? Confirm()
         {
             search.Run();
-            for (var k = 0; k < counts.Length; k++)
+            for (var k = 0; k < Searched; k++)
             {
                 counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
             }

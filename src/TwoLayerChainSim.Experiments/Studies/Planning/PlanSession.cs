@@ -20,11 +20,12 @@ internal sealed class PlanSession
     private readonly ImmutableArray<PlanCandidate> _candidates;
 
     /// <summary>
-    /// The indexes in <see cref="_candidates"/> of the candidates that get runs. The others were left out beforehand,
-    /// as unsafe or far too slow.
+    /// The indexes in <see cref="_candidates"/> of the candidates that get runs: those of the search, then
+    /// the risky ones, which a survey of shards shows too.
     /// </summary>
     /// <remarks>The search, the forecast and the runs identify a candidate by its position k in this array.</remarks>
     private readonly int[] _tried;
+    private readonly int _searched;
     private readonly Dictionary<string, int> _positions;
     private readonly PlanBudget _budget;
     private readonly PlanForecast _forecast;
@@ -40,13 +41,25 @@ internal sealed class PlanSession
         _study = study;
         _clock = clock;
         _candidates = study.Candidates();
-        _tried =
-            [.. Enumerable.Range(0, _candidates.Length).Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
+        var indexes = Enumerable.Range(0, _candidates.Length);
+        _tried = [.. indexes.Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
+        _searched = _tried.Length;
+
+        // Simulated attackers could stall a risky shard, whose delay would then say nothing.
+        if (study.SurveysShards && _searched > 0 && study.Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
+        {
+            _tried = [.. _tried, .. indexes.Where(i => _candidates[i].Reason == PlanCandidate.TooRisky)];
+        }
+
         _positions = _tried.Index().ToDictionary(tried => _candidates[tried.Item].Key.Point, tried => tried.Index);
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
-            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved, study.IsQuick);
+            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved, study.IsQuick)
+        {
+            Searched = _searched,
+            SurveyRuns = [.. _tried.Select(_ => study.SurveysShards ? ShardSurvey.CountFirstRuns(study) : 0)],
+        };
     }
 
     /// <summary>The state before any run.</summary>
@@ -89,7 +102,8 @@ internal sealed class PlanSession
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
     /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
-    public PlanState Run(Action<Func<PlanState>, Func<double>> onRun)
+    /// <param name="onSurvey">Called when a survey of shards has ended and the search begins.</param>
+    public PlanState Run(Action<Func<PlanState>, Func<double>> onRun, Action<PlanState>? onSurvey = null)
     {
         if (_tried.Length == 0)
         {
@@ -98,12 +112,23 @@ internal sealed class PlanSession
 
         var runs = new PlanRuns([.. _tried.Select(i => _study.Points[i])], _study.Runner, MeasureTimed, _budget);
         var search = new PlanSearch(
-            _tried.Length, [.. _study.Targets.Select(target => target.Demand)],
+            _searched, [.. _study.Targets.Select(target => target.Demand)],
             (k, first) => runs.EnumerateFrom(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             _budget.Runs - _reserved);
         runs.Sampled += _forecast.Add;
         runs.Sampled += (_, _) => ReportProgress();
+        if (_study.SurveysShards)
+        {
+            var surveyed = Survey(runs, search);
+            if (_study.IsEstimate)
+            {
+                return Conclude(Recommend(surveyed));
+            }
+
+            onSurvey?.Invoke(surveyed);
+        }
+
         if (_study.IsQuick)
         {
             // The snapshot recognises the likely answer by its runs.
@@ -121,23 +146,64 @@ internal sealed class PlanSession
 
             EnsureRuns(candidates: FirstLook, minimum: 1);
             search.Run();
-            EnsureRuns(candidates: _tried.Length, minimum: PlanForecast.RunsToShow);
+            EnsureRuns(candidates: _searched, minimum: PlanForecast.RunsToShow);
         }
 
         var analysis = new OperatorAnalysis(
             _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
-        var state = analysis.AddTo(Snapshot(runs, search));
-        return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
+        return Conclude(analysis.AddTo(Snapshot(runs, search)));
 
         void EnsureRuns(int candidates, int minimum)
         {
-            for (var k = 0; k < Math.Min(candidates, _tried.Length); k++)
+            for (var k = 0; k < Math.Min(candidates, _searched); k++)
             {
                 runs.Ensure(k, minimum);
             }
         }
 
         void ReportProgress() => onRun(() => Snapshot(runs, search), () => EstimateSecondsLeft(runs));
+    }
+
+    private PlanState Conclude(PlanState state) =>
+        state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
+
+    /// <summary>Runs all candidates in turns. An estimate adds runs while its recommendation is in doubt.</summary>
+    private PlanState Survey(PlanRuns runs, PlanSearch search)
+    {
+        var (wanted, fewestShards, end) = (ShardSurvey.CountFirstRuns(_study), 0, _tried.Length);
+        for (var count = 1; count <= wanted; count++)
+        {
+            int[] contenders = [.. Enumerable.Range(0, end)
+                .Where(k => ShardSurvey.CountShards(_candidates[_tried[k]]) >= fewestShards)];
+            Array.ForEach(contenders, k => _forecast.SurveyRuns[k] = wanted);
+            Array.ForEach(contenders, k => runs.Ensure(k, count));
+            if (_study.IsEstimate && count == wanted && count < ShardSurvey.MaxRuns
+                && new ShardSurvey(_study, Snapshot(runs, search).Candidates).CloseCall is { } close)
+            {
+                // Fewer shards are clearly too slow, and risky ones cannot win.
+                (wanted, fewestShards, end) = (wanted + ShardSurvey.Batch, ShardSurvey.CountShards(close), _searched);
+            }
+        }
+
+        return Snapshot(runs, search);
+    }
+
+    /// <summary>Gives the safe candidates of an estimate their verdicts, if all have run.</summary>
+    private PlanState Recommend(PlanState state)
+    {
+        if (new ShardSurvey(_study, state.Candidates) is not { IsComplete: true, Recommended: { } best })
+        {
+            return state;
+        }
+
+        PlanCandidate Judge(PlanCandidate one) => (ShardSurvey.CountShards(one) - ShardSurvey.CountShards(best)) switch
+        {
+            _ when one.Verdict == PlanVerdict.LeftOut => one,
+            < 0 => one with { Verdict = PlanVerdict.Refused, Reason = "too-slow" },
+            0 => one with { Verdict = PlanVerdict.Answer },
+            _ => one with { Verdict = PlanVerdict.Dearer },
+        };
+        return state with { Candidates = [.. state.Candidates.Select(Judge)] };
     }
 
     private double EstimateSecondsLeft(PlanRuns runs)
@@ -212,12 +278,13 @@ internal sealed class PlanSession
                 Samples = samples,
                 Trial = search.Trials.ElementAtOrDefault(k),
                 HasFailed = runs.HasFailed(k),
-                LooksGood =
-                    samples.Count > 0 && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
+                LooksGood = samples.Count > 0 && !_study.IsEstimate
+                    && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
             };
 
             candidates[index] = candidate switch
             {
+                { Verdict: PlanVerdict.LeftOut } => candidate,
                 _ when k == search.Best => candidate with { Verdict = PlanVerdict.Answer },
                 { Trial: { Meets: false } trial } => candidate.Reject(_study.Targets[trial.Worst].Reason),
                 _ => candidate with { Verdict = search.Best < k ? PlanVerdict.Dearer : PlanVerdict.Open },

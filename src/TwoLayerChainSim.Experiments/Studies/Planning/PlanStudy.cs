@@ -24,9 +24,6 @@ internal sealed class PlanStudy
 
     private readonly ImmutableArray<(string Key, double Each)> _prices;
 
-    /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
-    private readonly double? _maxCapture;
-
     /// <param name="runner">The runner that prepares the candidates; null if the caller only checks them.</param>
     /// <exception cref="InputException">
     /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
@@ -38,18 +35,13 @@ internal sealed class PlanStudy
         Axes = ParseAxes(scenario);
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
-        _maxCapture = captures.Length > 0 ? captures.Min() : null;
+        AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
         Targets = [.. _settings.Targets.Where(text => PlanTarget.ParseCaptureLimit(text) is null).Select(ParseTarget)];
-        if (Axes.IsEmpty || Targets.IsEmpty)
+        if (Axes.IsEmpty || (Targets.IsEmpty && !SurveysShards))
         {
             throw Axes.IsEmpty
                 ? CreateError("plan.vary", "nothing varies", "key=a,b,c; or ask with --devices, --sites and --deadline")
                 : CreateError("plan.targets", "nothing is asked of a run", PlanTarget.Forms);
-        }
-
-        if (_maxCapture is not null && scenario.Settings.World.Load.Tasks == 0)
-        {
-            throw CreateError("plan.targets", "capture is about chains that tasks share, and load.tasks is 0");
         }
 
         // The sort is stable, so candidates with equal prices keep their order.
@@ -77,11 +69,19 @@ internal sealed class PlanStudy
     /// <summary>True if the plan ends with the likely answer, and confirms nothing.</summary>
     public bool IsQuick => !_settings.Confirm;
 
-    /// <summary>True if the scenario or a target is about attackers, so that the risk of capture matters.</summary>
-    public bool HasAttackers => _maxCapture is not null
-        || _settings.ByzantineMecNodes != new PlanSettings().ByzantineMecNodes
-        || Points.Any(point =>
-            point.Scenario.Settings.World.Attacks is { MaliciousFraction: > 0 } or { MaliciousMecNodes: > 0 });
+    /// <summary>The maximum probability of a captured chain; null if no target limits it.</summary>
+    public double? AcceptedRisk { get; }
+
+    /// <summary>True if the scenario or a target is about Byzantine MEC nodes, so that their risk matters.</summary>
+    public bool HasAttackers =>
+        AcceptedRisk is not null || Points.Any(point => CompromisedSites.AreDeclared(point.Scenario.Settings));
+
+    /// <summary>True for an operator's question without a deadline, which only has a survey of shards.</summary>
+    public bool IsEstimate => Targets.IsEmpty;
+
+    /// <summary>True if the plan begins with a <see cref="ShardSurvey"/>.</summary>
+    public bool SurveysShards => OperatorQuestion.IsAsked(Scenario)
+        && Axes is [{ Key: "gmuc.shards" }] && (IsEstimate || HasAttackers || Points.Length > 1);
 
     /// <summary>Notes on properties of the scenario that the user may not expect.</summary>
     public IEnumerable<string> Remarks
@@ -158,42 +158,39 @@ internal sealed class PlanStudy
     {
         var factory = Prepared.Factories[point.Scenario];
         var tasks = point.Scenario.Settings.World.Load.Tasks;
-        var asked = Targets.Max(target => target.EpisodesPerSecond(tasks));
+        var asked = Targets.Select(target => target.EpisodesPerSecond(tasks)).DefaultIfEmpty().Max();
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => (key, point.Scenario[key].Value.Yaml))],
-
-            // This assumes that each task has its own chain. If tasks share chains, it is computed again below.
-            Safety = ChainSafety.Compute(point.Scenario, shared: []),
-            LimitSeconds = Targets.Min(target => target.LimitSeconds),
+            LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };
         if (factory.OverloadReason is { } overload)
         {
-            return candidate with { Verdict = PlanVerdict.LeftOut, Reason = $"{PlanCandidate.Overloaded}: {overload}" };
+            return candidate.LeaveOutFor($"{PlanCandidate.Overloaded}: {overload}");
         }
 
-        // The remaining checks apply only if the tasks share chains. Building a run, without executing it, shows them.
-        if (factory.Create(replication: 0).World.Shared is not { SmallestChain: > 0 } shared)
+        // Building a run, without executing it, shows its chains.
+        var world = factory.Create(replication: 0).World;
+        var safety = ChainSafety.Compute(point.Scenario.Settings, world);
+        var riskReason = AcceptedRisk is null || safety?.Risk.Probability <= AcceptedRisk ? string.Empty
+            : safety is null ? "unsafe-committee: its sites do not vote, so its risk of capture is unknown"
+            : PlanCandidate.TooRisky;
+        candidate = candidate with { Safety = safety };
+        if (world.Shared is not { SmallestChain: > 0 } shared)
         {
-            return candidate;
+            return candidate.LeaveOutFor(riskReason);
         }
 
         // A block carries at most one model of each task, so the sum is the capacity in episodes per second.
         var groups = shared.Bounds();
         var capacity = groups.Sum(
             group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
-        var safety = ChainSafety.Compute(
-            point.Scenario, [.. groups.SelectMany(group => Enumerable.Repeat(group.Members, group.Chains))]);
-
-        // The negated comparison also rejects a probability that is NaN.
-        var isCaptureTooLikely =
-            _maxCapture is { } allowed && !(shared.CaptureProbabilityOf(_settings.ByzantineMecNodes) <= allowed);
         var reason = shared.SmallestChain switch
         {
             < SafeCommittee => $"unsafe-committee: less than {SafeCommittee} members",
-            _ when isCaptureTooLikely => "unsafe-committee: capture probability",
+            _ when riskReason.Length > 0 => riskReason,
             _ when safety?.Outages < _settings.Outages => "unsafe-committee: the outages could stop a shard",
             _ when capacity == 0 =>
                 $"{PlanCandidate.Impossible}: its chains reach no decision; raise consensus.view-timeout",
@@ -201,11 +198,8 @@ internal sealed class PlanStudy
                 $"{PlanCandidate.Overloaded}: its chains carry at most {capacity:G2} episodes/s, {asked:G2} are asked"),
             _ => string.Empty,
         };
-        return candidate with
+        return candidate.LeaveOutFor(reason) with
         {
-            Verdict = reason.Length > 0 ? PlanVerdict.LeftOut : PlanVerdict.Open,
-            Reason = reason,
-            Safety = safety,
             Bound = groups.MinBy(group => group.Bound.BlocksPerSecond),
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };

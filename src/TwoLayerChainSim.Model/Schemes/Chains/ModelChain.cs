@@ -12,9 +12,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </remarks>
 internal sealed class ModelChain : Chain, ISharedChain
 {
-    private static readonly Dictionary<int, LocalUpdate> NoUpdates = [];
-
-    private readonly string _protocol;
     private readonly ImmutableArray<int> _backboneNodes;
     private readonly BackboneTransport _transport;
     private readonly BlockCutter _cutter;
@@ -52,7 +49,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         : base(world, name, nodes)
     {
         Nodes = nodes;
-        _protocol = protocol;
+        Protocol = protocol;
         _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
         // Pipelining is used only if tasks share MEC nodes, as a single task never has two blocks ready. A chained
@@ -76,10 +73,18 @@ internal sealed class ModelChain : Chain, ISharedChain
         var sendsToNextLeaderFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
         _transport = ChainTransports.CreateBackbone(world, nodes, sendsToNextLeaderFirst);
         world.Shared?.Add(this);
+        world.MecChains.Add(this);
     }
 
     /// <summary>The MEC nodes of the committee, by replica index.</summary>
     public ImmutableArray<int> Nodes { get; }
+
+    /// <inheritdoc/>
+    public string Protocol { get; }
+
+    /// <summary>The size of a block's header and certificate, which prove a decision to other shards.</summary>
+    public long ProofBits => World.Options.Chain.BlockHeaderBits
+        + (ConsensusCatalog.FindCommittee(Protocol).Quorum(Nodes.Length) * World.Options.Chain.SignatureSizeBits);
 
     /// <summary>The MEC node that is the first leader of the next block.</summary>
     public int Leader => Nodes[GetLeaderIndex(_turn)];
@@ -287,7 +292,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             FaultlessTransport = ChainTransports.CreateWithoutQueues(World, Nodes, turn, options),
             Client = CreateClient(turn),
             Poisoned = strength => CreateProposal(
-                leader, part => part.RegisterAlternative(PoisonModel(part, strength), isPoisoned: true)),
+                leader, part => part.RegisterAlternative(part.Poison(strength), isPoisoned: true)),
             Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
             StoredAt = Nodes,
         };
@@ -328,23 +333,6 @@ internal sealed class ModelChain : Chain, ISharedChain
         .Select(slice => slice.Part.Content.FurtherCheck?.Invoke(block with { Transactions = slice.Entries }))
         .FirstOrDefault(problem => problem is not null);
 
-    /// <summary>
-    /// Returns the model that colluding malicious members propose: the current model plus the aggregate update
-    /// multiplied by -<paramref name="strength"/>.
-    /// </summary>
-    private GlobalModel PoisonModel(ModelPart part, double strength)
-    {
-        // The coalition acts like a malfunctioning MEC node with a number that no real node has.
-        var coalition = new MalfunctioningForwarding(
-            LearningAttacks.ReversedUpdate.Name,
-            strength,
-            NoUpdates,
-            World.Streams,
-            mec: World.Options.MecNodes,
-            part.Episode.Number);
-        return coalition.Publish(part.Before, part.Next);
-    }
-
     /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
     private CommitteeOptions CreateOptions(int turn, long proposalBits)
     {
@@ -352,10 +340,10 @@ internal sealed class ModelChain : Chain, ISharedChain
         var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, EstimateConcurrentBlocks());
         var leader = GetLeaderIndex(turn);
         var load = new DecisionLoad(
-            Messages: decisions * ConsensusCatalog.FindCommittee(_protocol).MaxMessagesReceived(Nodes.Length),
+            Messages: decisions * ConsensusCatalog.FindCommittee(Protocol).MaxMessagesReceived(Nodes.Length),
             ProposalBits: decisions * proposalBits,
             RateBitsPerSecond: World.Backbone.BroadcastRate(_backboneNodes[leader], _backboneNodes));
-        return World.Options.Chain.Committee(_protocol, World.Options.TimeUnit, load) with
+        return World.Options.Chain.Committee(Protocol, World.Options.TimeUnit, load) with
         {
             FirstLeader = leader,
             Seed = World.Streams.Key("gmuc-consensus", Nodes[0], turn),
@@ -392,7 +380,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         var clientNode = World.Topology.Backbone.Find(chain.Client)!.Value;
         var delays = World.Streams.Stream("client", Nodes[0], turn);
         return new ChainClient(
-            chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(_protocol).Faults(Nodes.Length) + 1,
+            chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(Protocol).Faults(Nodes.Length) + 1,
             member => World.Backbone.SampleTime(_backboneNodes[member], clientNode, chain.VoteBits, delays));
     }
 }

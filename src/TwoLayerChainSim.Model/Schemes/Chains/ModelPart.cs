@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -50,6 +51,23 @@ internal sealed record ModelPart(
     /// </summary>
     /// <param name="node">The index of the MEC node.</param>
     public GlobalModel ComputeModelAt(int node) => Episode.Forwarding[node].Publish(Before, Next);
+
+    /// <summary>
+    /// Returns the model that colluding malicious members propose: the current model plus the aggregate update
+    /// multiplied by -<paramref name="strength"/>.
+    /// </summary>
+    public GlobalModel Poison(double strength)
+    {
+        // The coalition acts like a malfunctioning MEC node with a number that no real node has.
+        var coalition = new MalfunctioningForwarding(
+            LearningAttacks.ReversedUpdate.Name,
+            strength,
+            new Dictionary<int, LocalUpdate>(),
+            Episode.World.Streams,
+            mec: Episode.World.Options.MecNodes,
+            Episode.Number);
+        return coalition.Publish(Before, Next);
+    }
 
     /// <summary>Remembers a wrong model that a node proposes, because the block records only its digest.</summary>
     /// <param name="isPoisoned">

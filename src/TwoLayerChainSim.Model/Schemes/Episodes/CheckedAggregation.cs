@@ -29,16 +29,20 @@ public static class CheckedAggregation
     /// <summary>Validates and aggregates the updates, and waits until the MEC nodes have done so.</summary>
     /// <param name="aggregators">The MEC nodes that hold all updates, verify them and aggregate them.</param>
     /// <param name="judge">The MEC node that validates all updates; null if each validates its own devices'.</param>
+    /// <param name="shard">The selected devices of one shard of the task; null for the whole task.</param>
     internal static async Task<AggregatedModel> AggregateAt(
         this Episode episode,
         IReadOnlyList<int> aggregators,
         GlobalModel model,
         IReadOnlyList<LocalUpdate> updates,
-        int? judge = null)
+        int? judge = null,
+        IReadOnlySet<int>? shard = null)
     {
-        updates = episode.Minimum.DiscardIfTooFew(updates);
-        var accepted = episode.Validate(model, updates, judge, holders: aggregators);
-        await episode.Processing.WaitFor(episode.MecNodesUp);
+        updates = episode.Minimum.DiscardIfTooFew(updates, shard?.Count);
+        var accepted = shard is null
+            ? episode.Validate(model, updates, judge, holders: aggregators)
+            : episode.ValidateMore(model, updates, judge, holders: aggregators);
+        await episode.Processing.WaitFor(shard is null ? episode.MecNodesUp : aggregators);
         episode.Processing.Aggregate(aggregators, updates);
         await episode.Processing.WaitFor(aggregators);
         return ComputeModel(episode, model, accepted);
@@ -88,15 +92,20 @@ public static class CheckedAggregation
 
     /// <summary>Aggregates the cells' means without a check, and waits until the MEC nodes have done so.</summary>
     internal static async Task<AggregatedModel> AggregateMeansAt(
-        this Episode episode, IReadOnlyList<int> aggregators, GlobalModel model, IReadOnlyList<LocalUpdate> means)
+        this Episode episode, IReadOnlyList<int> aggregators, GlobalModel model, IReadOnlyList<LocalUpdate> means,
+        IReadOnlySet<int>? shard = null)
     {
         // An update that its MEC node rejected has arrived too.
-        var arrived = LocalUpdate.GetContributors(means).Length + episode.Work.Refused.Count;
-        means = episode.Minimum.Test(arrived, episode.Minimum.SelectedUpdates) ? means : [];
+        var arrived = LocalUpdate.GetContributors(means).Length + episode.ListRefused(shard).Count;
+        means = episode.Minimum.Test(arrived, shard?.Count ?? episode.Minimum.SelectedUpdates) ? means : [];
         episode.Processing.Aggregate(aggregators, means);
         await episode.Processing.WaitFor(aggregators);
         return ComputeModel(episode, model, means);
     }
+
+    /// <summary>Returns the rejected devices of a shard, or of the whole task if the shard is null.</summary>
+    internal static IReadOnlyList<int> ListRefused(this Episode episode, IReadOnlySet<int>? shard) =>
+        shard is null ? episode.Work.Refused : [.. episode.Work.Refused.Where(shard.Contains)];
 
     /// <summary>
     /// Applies the aggregation rule. An update may be the mean of a cell's updates; the result then lists the devices
@@ -140,7 +149,7 @@ public static class CheckedAggregation
 
     /// <summary>Validates like <see cref="Validate"/>, but keeps the episode's earlier rejections.</summary>
     private static IReadOnlyList<LocalUpdate> ValidateMore(
-        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int judge,
+        this Episode episode, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int? judge,
         IReadOnlyList<int>? holders)
     {
         var refusedEarlier = episode.Work.Refused;

@@ -61,6 +61,9 @@ public sealed class Episode
     /// <summary>MEC nodes of the task that are up in this episode, in order.</summary>
     public ImmutableArray<int> MecNodesUp => Handovers.MecNodesUp;
 
+    /// <summary>Returns whether a MEC node of any task runs in this episode.</summary>
+    internal bool IsUp(int mecNode) => !World.Faults.IsDown(mecNode, Number, StartedAt);
+
     /// <summary>The clock that divides the episode's duration into stages.</summary>
     public EpisodeClock Clock { get; }
 

@@ -26,7 +26,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel
 
     /// <summary>Creates the scheme for one task.</summary>
     public AsynchronousFlChain(SimulatedWorld world, FederatedTask task, FlChainOptions options)
-        : base(world, task, options.Consensus)
+        : base(world, task, ChannelLayout.Create(world, task, options))
     {
         _options = options;
 
@@ -64,7 +64,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel
             .Where(group => episode.MecNodesUp.Contains(group.Key));
         await World.ForEach(groupsAtRunningNodes, async group =>
         {
-            var atLeader = await Forward(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader);
+            var atLeader =
+                await ForwardInChannel(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader);
             collected.AddRange(atLeader);
         });
 

@@ -7,26 +7,25 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// The base class of FLchain (Majeed and Hong 2019) and its variants. In an episode the MEC nodes collect the updates,
 /// agree on a block of them and distribute the new model. A variant overrides single steps.
 /// </summary>
-/// <remarks>A channel is the paper's term for the ledger of one task. All MEC nodes are its members.</remarks>
+/// <remarks>
+/// A channel is the paper's term for the ledger of one task. In a variant, all MEC nodes are its members.
+/// </remarks>
 public abstract class FlChainChannel : IScheme
 {
-    private readonly ImmutableArray<int> _mecNodes;
-    private readonly ModelChain _channel;
+    private readonly ImmutableArray<ShardPart> _channels;
 
     /// <summary>Creates the channel of one task.</summary>
     /// <param name="consensus">Name of the committee protocol by which the MEC nodes order blocks.</param>
     protected FlChainChannel(SimulatedWorld world, FederatedTask task, string consensus)
+        : this(world, task, [ChannelLayout.CreateUndivided(world, task, consensus)])
+    {
+    }
+
+    private protected FlChainChannel(SimulatedWorld world, FederatedTask task, ImmutableArray<ShardPart> channels)
     {
         World = world;
         Task = task;
-        var nodeCount = world.Options.MecNodes;
-
-        // If tasks share the MEC nodes, the task's own nodes come first. The tasks thus have different leaders, whose
-        // proposals leave through different network ports.
-        _mecNodes = world.Shared is null
-            ? [.. Enumerable.Range(0, nodeCount)]
-            : task.WithNeighbours(least: nodeCount, nodes: nodeCount);
-        _channel = new ModelChain(world, _mecNodes, consensus, $"flchain-channel-{task.Index}");
+        _channels = channels;
         Model = task.Learning.InitialModel;
     }
 
@@ -46,6 +45,9 @@ public abstract class FlChainChannel : IScheme
     /// <summary>True if each MEC node forwards only the mean of its cell's accepted updates.</summary>
     internal bool AveragesAtEdge { get; init; }
 
+    /// <summary>The exchange with the other shards of the task; null if it is isolated.</summary>
+    internal ShardCooperation? Cooperation { get; init; }
+
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World { get; }
 
@@ -53,23 +55,29 @@ public abstract class FlChainChannel : IScheme
     protected FederatedTask Task { get; }
 
     /// <inheritdoc/>
-    public IReadOnlyList<CertifiedChain> Chains => [_channel.Certified];
+    public IReadOnlyList<CertifiedChain> Chains => [.. _channels.Select(channel => channel.Chain.Certified)];
 
     /// <summary>
     /// Announces the task, registers the devices of its cells on the channel and sends them the initial model.
     /// </summary>
-    public Task SetUp(Episode episode) => episode.Register(Model, (_channel, Task.Cells));
+    public Task SetUp(Episode episode) =>
+        episode.Register(Model, _channels.Select(channel => (channel.Chain, channel.Cells)));
 
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
         var previousModel = Model;
-        var leader = _channel.Leader;
-        var collected = await Collect(episode, leader);
-        var isRecorded = await Record(episode, collected);
-        if (isRecorded && Transfer == GlobalTransfer.Separate)
+        ChannelResult[] results = [.. (await RunChannels(episode)).OfType<ChannelResult>()];
+        ShardModel[] decided = [.. results.Select(result => result.Decided)];
+        if (decided.Length > 0)
         {
-            await TransferToAllMecNodes(episode, leader);
+            Model = _channels.Length == 1 ? decided[0].Model : await episode.MergeShards(decided);
+            episode.Aggregated([.. results.SelectMany(result => result.Used)]);
+        }
+
+        if (Cooperation is not null)
+        {
+            Model = await Cooperation.Synchronise(episode, Task, Model, decided.FirstOrDefault());
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
@@ -78,29 +86,60 @@ public abstract class FlChainChannel : IScheme
         episode.Handovers.Rejoin();
         await episode.DistributeRecorded(
             previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
-        Ended(isRecorded);
+        Ended(isRecorded: decided.Length > 0);
     }
 
     /// <summary>Lets devices train and upload, and gathers the updates for the next block at its leader.</summary>
     /// <param name="leader">The MEC node that proposes the next block.</param>
-    protected virtual async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
+    protected virtual Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader) =>
+        Gather(episode, StartUploads(episode), _channels[0], leader);
+
+    /// <summary>Takes the updates through the task's channels, which run concurrently.</summary>
+    private async Task<ChannelResult?[]> RunChannels(Episode episode)
+    {
+        if (_channels is [{ Chain.Leader: var onlyLeader } only])
+        {
+            return [await Record(episode, only, onlyLeader, await Collect(episode, onlyLeader), selected: null)];
+        }
+
+        var uploads = StartUploads(episode);
+        var updatesByCell = episode.Work.Updates.ToLookup(World.CellOf, update => update.Device);
+        var results = new ChannelResult?[_channels.Length];
+        await World.ForEach(_channels.Index(), async entry =>
+        {
+            var (channel, leader) = (entry.Item, entry.Item.Chain.Leader);
+            var collected = await Gather(episode, uploads, channel, leader);
+            var selected = channel.Cells.SelectMany(cell => updatesByCell[cell]).ToHashSet();
+            results[entry.Index] = await Record(episode, channel, leader, collected, selected);
+        });
+        return results;
+    }
+
+    private Uploads StartUploads(Episode episode)
     {
         episode.ComputeUpdates(Model, SelectDevices(episode));
         var collection = episode.Collect();
 
         // A MEC node that combines updates cannot send anything before its collection ends.
-        var broadcasts = World.Options.Chain.EarlyBroadcast && ForwardsEveryUpdate
-            ? episode.MecNodesUp.ToDictionary(cell => cell, cell => new UpdateBroadcast(episode, cell, _mecNodes))
-            : null;
-        collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
+        var broadcasts = (
+            from channel in World.Options.Chain.EarlyBroadcast && ForwardsEveryUpdate ? _channels : []
+            from cell in episode.MecNodesUp.Intersect(channel.Cells)
+            select (cell, new UpdateBroadcast(episode, cell, channel.Chain.Nodes))).ToDictionary();
+        collection.Arrived = cell => broadcasts.GetValueOrDefault(cell)?.Offer(episode.UpdateBits);
+        return new Uploads(collection, broadcasts);
+    }
+
+    private async Task<IReadOnlyList<LocalUpdate>> Gather(
+        Episode episode, Uploads uploads, ShardPart channel, int leader)
+    {
         var collected = new List<LocalUpdate>();
-        await World.ForEach(episode.MecNodesUp, async cell =>
+        await World.ForEach(episode.MecNodesUp.Intersect(channel.Cells), async cell =>
         {
-            var uploaded = await collection.At(cell);
+            var uploaded = await uploads.Collection.At(cell);
             var updates = AveragesAtEdge ? await Average(episode, cell, uploaded) : Combine(cell, [.. uploaded]);
-            collected.AddRange(await (broadcasts is null
-                ? Forward(episode, cell, updates, leader)
-                : Spread(episode, cell, updates, broadcasts[cell])));
+            collected.AddRange(await (uploads.Broadcasts.TryGetValue(cell, out var broadcast)
+                ? Spread(episode, cell, updates, broadcast)
+                : ForwardInChannel(episode, cell, updates, leader)));
         });
         return collected;
     }
@@ -125,15 +164,19 @@ public abstract class FlChainChannel : IScheme
     }
 
     /// <summary>Lets the MEC nodes aggregate the updates and agree on a block that records them.</summary>
-    /// <returns>False if they reached no decision; the model then stays unchanged.</returns>
-    private async Task<bool> Record(Episode episode, IReadOnlyList<LocalUpdate> collected)
+    /// <param name="selected">The channel's devices in this episode; null for those of the whole task.</param>
+    /// <returns>Null if they reached no decision, or if it did not reach the task's other channels.</returns>
+    private async Task<ChannelResult?> Record(
+        Episode episode, ShardPart channel, int leader, IReadOnlyList<LocalUpdate> collected, HashSet<int>? selected)
     {
         // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
-        int[] members = [.. _mecNodes.Where(node => !World.Faults.IsDown(node, episode.Number, episode.StartedAt))];
-        var (next, used) = AveragesAtEdge
-            ? await episode.AggregateMeansAt(members, Model, collected)
-            : await episode.AggregateAt(members, Model, collected);
-        var payments = episode.Participation.Payments(episode.Work with { Used = used });
+        var chain = channel.Chain;
+        int[] members = [.. chain.Nodes.Where(episode.IsUp)];
+        var aggregate = AveragesAtEdge
+            ? await episode.AggregateMeansAt(members, Model, collected, selected)
+            : await episode.AggregateAt(members, Model, collected, judge: null, selected);
+        var payments = episode.Participation.Payments(
+            episode.Work with { Used = aggregate.Used, Refused = episode.ListRefused(selected) });
 
         // If all updates were broadcast to all members, the proposal needs only their digests.
         var updateBits = collected.Sum(episode.SizeOf);
@@ -142,18 +185,21 @@ public abstract class FlChainChannel : IScheme
             + payments.Sum(payment => payment.PayloadBits);
 
         var content = new ModelBlock(
-            Entries: [.. _channel.CreateUpdateEntries(collected, episode), .. payments],
+            Entries: [.. chain.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
-            Submitted: _channel.ListSubmitted(collected));
-        var decided = await _channel.Decide(episode, Model, next, content);
-        if (decided is null)
+            Submitted: chain.ListSubmitted(collected));
+        if (await chain.Decide(episode, Model, aggregate.Model, content) is not { } model)
         {
-            return false;
+            return null;
         }
 
-        Model = decided;
-        episode.Aggregated(used);
-        return true;
+        if (Transfer == GlobalTransfer.Separate)
+        {
+            await TransferToMembers(episode, leader, members);
+        }
+
+        var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits);
+        return await episode.SendToOtherAreas(decided, channel) ? new ChannelResult(decided, aggregate.Used) : null;
     }
 
     /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>
@@ -165,14 +211,21 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Sends a MEC node's updates to the leader of the next block.</summary>
     /// <remarks>With an early broadcast they go to all MEC nodes, so that the leader need not resend them.</remarks>
     /// <returns>The updates as they arrive; a malfunctioning MEC node corrupts them.</returns>
-    protected static async Task<ImmutableArray<LocalUpdate>> Forward(
-        Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader)
+    protected static Task<ImmutableArray<LocalUpdate>> Forward(
+        Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader) =>
+        Forward(episode, cell, updates, leader, Enumerable.Range(0, episode.World.Options.MecNodes));
+
+    /// <summary>Forwards a MEC node's updates to the members of its own channel only.</summary>
+    private protected Task<ImmutableArray<LocalUpdate>> ForwardInChannel(
+        Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader) =>
+        Forward(episode, cell, updates, leader, _channels.First(one => one.Cells.Contains(cell)).Chain.Nodes.Order());
+
+    private static async Task<ImmutableArray<LocalUpdate>> Forward(
+        Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader, IEnumerable<int> members)
     {
-        var options = episode.World.Options;
-        if (options.Chain.EarlyBroadcast)
+        if (episode.World.Options.Chain.EarlyBroadcast)
         {
-            var broadcast = new UpdateBroadcast(episode, cell, Enumerable.Range(0, options.MecNodes));
-            return await Spread(episode, cell, updates, broadcast);
+            return await Spread(episode, cell, updates, new UpdateBroadcast(episode, cell, members));
         }
 
         await episode.SendBetweenMecNodes(cell, leader, updates.Sum(episode.SizeOf));
@@ -191,12 +244,16 @@ public abstract class FlChainChannel : IScheme
         return episode.Forwarding[cell].Forward(updates);
     }
 
-    /// <summary>Sends the new global model from the leader to every running MEC node, which stores it.</summary>
-    private Task TransferToAllMecNodes(Episode episode, int leader) => World.ForEach(
-        _mecNodes.Where(node => !World.Faults.IsDown(node, episode.Number, episode.StartedAt)),
-        async node =>
-        {
-            await episode.SendBetweenMecNodes(leader, node, episode.ModelBits);
-            await episode.Store(node);
-        });
+    /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>
+    private Task TransferToMembers(Episode episode, int leader, int[] members) => World.ForEach(members, async node =>
+    {
+        await episode.SendBetweenMecNodes(leader, node, episode.ModelBits);
+        await episode.Store(node);
+    });
+
+    /// <param name="Broadcasts">The early broadcast of each cell that forwards updates as they arrive.</param>
+    private sealed record Uploads(UpdateCollection Collection, Dictionary<int, UpdateBroadcast> Broadcasts);
+
+    /// <param name="Used">The devices whose updates are in the model.</param>
+    private sealed record ChannelResult(ShardModel Decided, IReadOnlyList<int> Used);
 }

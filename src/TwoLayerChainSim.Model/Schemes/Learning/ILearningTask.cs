@@ -105,6 +105,14 @@ public interface ILearningTask
 /// <param name="Used">The senders whose updates were used, ascending: devices, or MEC nodes if those train.</param>
 public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<int> Used)
 {
+    /// <summary>Counts the samples of the used updates. Means must have been expanded.</summary>
+    internal long CountSamples(IEnumerable<LocalUpdate> updates)
+    {
+        var used = Used.ToHashSet();
+        return updates.Where(update => used.Contains(update.MeanOf.IsDefaultOrEmpty ? update.Device : update.MeanOf[0]))
+            .Sum(update => (long)update.Samples);
+    }
+
     /// <summary>
     /// Returns a copy in which <see cref="Used"/> lists, instead of the sender of a cell's mean update, the devices
     /// that contributed to that mean.

@@ -46,12 +46,9 @@ internal sealed class DeviceSelector
     public CellSelection Select(Episode running, int cell, int episodeNumber, DeviceSample sample)
     {
         var devices = _world.DevicesIn(cell, _task);
-        if (!_world.DevicePositions.AreFixed)
-        {
-            // A device that has moved here brings its reputation along.
-            _reputations.Follow(devices, cell);
-        }
 
+        // A device brings its reputation along, whether it has moved or its MEC node is down.
+        _reputations.Follow(devices, cell);
         var present = RenewIdentities(cell, devices, episodeNumber);
         var selection = CellSelection.SelectByReputation(
             cell, sample.Filter(present), _reputations, _options, _probation, episodeNumber, DrawLot, _newcomers);

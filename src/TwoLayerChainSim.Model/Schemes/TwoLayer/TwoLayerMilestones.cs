@@ -27,6 +27,3 @@ internal sealed record BlockRelayed(int Cell, int Sender, int? Device, bool IsCo
 /// <summary>A negative opinion of a device that the global chain has recorded.</summary>
 /// <param name="Cell">The MEC node that reported the opinion.</param>
 internal sealed record ReputationLowered(int Cell, int Device) : Milestone;
-
-/// <summary>The end of a shard's part in an exchange of models among cooperating shards.</summary>
-internal sealed record ModelsExchanged(int Shards) : Milestone;

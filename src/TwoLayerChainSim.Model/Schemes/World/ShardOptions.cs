@@ -97,7 +97,9 @@ public sealed record ShardOptions
     [Setting(
         "Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first "
             + "sends every copy",
-        "[P] all hold the certified model", When = "load.tasks!=0 and gmuc.chains=area", Before = "false")]
+        "[P] all hold the certified model",
+        When = "load.tasks!=0 or gmuc.strategy=cooperation and gmuc.chains=area or gmuc.strategy=cooperation",
+        Before = "false")]
     public bool SharedSending { get; init; }
 
     [Setting(

@@ -22,6 +22,10 @@ internal static class SharedKeys
         "gmuc.block-limit", "gmuc.batch-time", "gmuc.batch-count",
     ];
 
+    /// <summary>Several shards that work on one task.</summary>
+    public static ImmutableArray<string> Shards { get; } =
+        ["gmuc.strategy", "gmuc.exchange-interval", "gmuc.chains", "gmuc.shared-sending"];
+
     public static ImmutableArray<string> Broadcast { get; } = ["consensus.early-broadcast", "gmuc.block-content"];
 
     /// <summary>Attackers that return after they were excluded.</summary>

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -44,9 +43,6 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
                 .Select(group => (group.Count(), group.Key, group.First().Bound())),
         ];
 
-    /// <summary>True when no two chains have a node in common.</summary>
-    internal bool AreChainsDisjoint => Array.TrueForAll(_memberships, chains => chains <= 1);
-
     /// <summary>Returns the maximum number of chains that any of the given nodes belongs to.</summary>
     public int MostChainsOf(ImmutableArray<int> members) => members.Max(node => _memberships[node]);
 
@@ -55,7 +51,7 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
 
     /// <summary>
     /// Returns the probability that some chain is captured, that is, has more Byzantine members than it tolerates. If
-    /// chains overlap, returns the probability for the smallest chain alone.
+    /// very many chains overlap, returns an upper bound.
     /// </summary>
     /// <param name="byzantine">The number of Byzantine MEC nodes, drawn uniformly among all nodes.</param>
     /// <returns>NaN if there is no chain or <paramref name="byzantine"/> exceeds the number of nodes.</returns>
@@ -66,9 +62,8 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
             return double.NaN;
         }
 
-        // The formula needs disjoint committees.
-        var sizes = AreChainsDisjoint ? _chains.Select(chain => chain.Nodes.Length) : [SmallestChain];
-        return HypergeometricLaw.SomeHasMore(nodes, byzantine, sizes.Select(size => (size, BftQuorum.Faults(size))));
+        var chains = _chains.Select(chain => (chain.Nodes, chain.Protocol));
+        return new CaptureRisk(nodes, chains).Compute(byzantine).Probability;
     }
 
     /// <summary>Creates one queue per node; <paramref name="name"/> labels a node's delays in explanations.</summary>
@@ -81,6 +76,9 @@ internal interface ISharedChain
 {
     /// <summary>The MEC nodes of the committee, by replica index.</summary>
     ImmutableArray<int> Nodes { get; }
+
+    /// <summary>The name of the consensus protocol.</summary>
+    string Protocol { get; }
 
     /// <summary>The chain's counts of blocks and waiting time so far.</summary>
     ChainUse Use { get; }

@@ -159,6 +159,9 @@ public sealed class SimulatedWorld
         return Faults.UnplannedOutages.Begin(mec, Simulator);
     }
 
+    /// <summary>The chains whose members are MEC nodes.</summary>
+    internal List<ISharedChain> MecChains { get; } = [];
+
     /// <summary>Runs one simulated process per item concurrently; completes when all have ended.</summary>
     public Task ForEach<T>(IEnumerable<T> items, Func<T, Task> process) =>
         Simulator.WhenAll([.. items.Select(item => Simulator.Spawn(() => process(item)))]);

@@ -84,6 +84,9 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// </summary>
     internal double? LinearLimit { get; init; }
 
+    /// <summary>Whether a vertical axis reaches 0, so that small differences look small.</summary>
+    internal bool IncludesZero { get; init; }
+
     /// <summary>Whether the tick labels carry the unit with a prefix, as in <c>20 Mbit/s</c>.</summary>
     internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit";
 

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>
-/// The renderer of a figure with <see cref="Figure.Subplots"/>: line charts in a grid, with one legend.
+/// The renderer of a figure with <see cref="Figure.Subplots"/>: line charts in a grid, under one legend or title.
 /// </summary>
 /// <remarks>All lengths are in typographic points (1/72 inch).</remarks>
 internal static class GridDrawing
@@ -19,6 +19,10 @@ internal static class GridDrawing
         var rows = (figure.Subplots.Length + Columns - 1) / Columns;
         canvas.Begin(figure.WidthPoints, legend.Height + (rows * RowHeight));
         legend.Draw(canvas);
+        if (figure.Curves.Count == 0)
+        {
+            canvas.Text(figure.WidthPoints / 2, 1.2 * FigureText.Size, figure.Title, TextAnchor.Middle);
+        }
 
         var width = figure.WidthPoints / Columns;
         foreach (var (index, subplot) in figure.Subplots.Index())

@@ -73,6 +73,7 @@ internal static class GridSource
             subplot.X.IsLogarithmic ? "xmode=log" : $"xtick={{{Pgfplots.WriteNumbers(x.Major)}}}",
             subplot.Y.IsLogarithmic ? "ymode=log" : "ymode=normal",
             .. Pgfplots.GetSymmetricLogarithmicOptions(subplot),
+            .. Pgfplots.GetVerticalMarkOptions(subplot),
             $"mark repeat={Pgfplots.GetMarkerStep(subplot)}",
         ];
     }

@@ -226,13 +226,7 @@ internal static class Pgfplots
         }
 
         options.AddRange(GetSymmetricLogarithmicOptions(figure));
-
-        if (figure.Mark is { } mark)
-        {
-            options.Add($"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}");
-            options.Add("extra x tick style={grid=major,major grid style={black,dashed},"
-                + "tick label style={anchor=south,yshift=1.5ex}}");
-        }
+        options.AddRange(GetVerticalMarkOptions(figure));
 
         if (figure.Form != FigureForm.Lines)
         {
@@ -370,4 +364,10 @@ internal static class Pgfplots
     }
 
     internal static string Escape(string text) => LatexText.Escape(text);
+
+    public static string[] GetVerticalMarkOptions(Figure figure) => figure.Mark is not { } mark ? [] :
+    [
+        $"extra x ticks={{{CsvNumbers.Text(mark.X)}}},extra x tick labels={{{Escape(mark.Name)}}}",
+        "extra x tick style={grid=major,major grid style={black,dashed},tick label style={anchor=south,yshift=1.5ex}}",
+    ];
 }

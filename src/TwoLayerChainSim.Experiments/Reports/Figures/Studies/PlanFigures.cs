@@ -11,19 +11,17 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class PlanFigures
 {
-    /// <summary>Maximum ratio of the delay at the knee, where it levels off, to the minimum delay.</summary>
-    private const double KneeRatio = 1.1;
+    private const string CaptureTitle = "Probability that Byzantine MEC nodes capture a chain";
+
+    private static readonly Metric AskedRisk = new("capture_risk", "1", "The risk for the plan's compromised sites.");
 
     /// <summary>Builds the figures, the most important first.</summary>
     /// <param name="table">The metrics of all runs.</param>
-    /// <param name="axes">The searched keys; the one with the most values is the x axis.</param>
-    /// <param name="targets">
-    /// The user's targets, whose metrics are drawn first. The 95th percentile of the delay is always drawn.
-    /// </param>
+    /// <remarks>The key with the most values is the x axis. The metrics of the targets are drawn first.</remarks>
     public static ImmutableArray<Figure> Build(
-        MetricTable table, ImmutableArray<Axis> axes, ImmutableArray<PlanTarget> targets,
-        ImmutableArray<PlanCandidate> candidates)
+        MetricTable table, PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {
+        var (axes, targets) = (study.Axes, study.Targets);
         string[] keys = [.. axes.OrderByDescending(axis => axis.Values.Length).Select(axis => axis.Key)];
 
         Metric[] targetMetrics = [.. targets.Select(target => target.Shown).OfType<Metric>().Distinct()];
@@ -40,7 +38,7 @@ internal static class PlanFigures
         // The planner leaves out some candidates without a run, but a formula still gives their capture probabilities.
         var leftOutCaptures =
             from candidate in candidates
-            where candidate.Verdict == PlanVerdict.LeftOut
+            where candidate is { Verdict: PlanVerdict.LeftOut, Samples.Count: 0 }
             from capture in candidate.Captures.Zip(
                 LoadMetrics.Captures, (value, metric) => new Measurement(metric, value))
             select new MetricRow(candidate.Key, capture);
@@ -50,9 +48,9 @@ internal static class PlanFigures
                 id: "busy", title: "How busy the busiest station of each kind is", yTitle: "Busy share",
                 DrawSweep(table.Rows, LoadMetrics.Busy), getLabel: index => Enum.GetName((StationKind)index)!),
             .. Merge(
-                id: "capture", title: "Probability that Byzantine MEC nodes capture a chain", yTitle: "Probability",
+                id: "capture", CaptureTitle, yTitle: "Probability",
                 DrawSweep(table.Rows.Concat(leftOutCaptures), LoadMetrics.Captures),
-                getLabel: index => $"{index + 1} Byzantine"),
+                getLabel: index => $"{index + 1} Byzantine").Select(DrawAskedRisk),
         ];
         if (FindKnee(speedFigures[0]) is not { } knee)
         {
@@ -67,6 +65,22 @@ internal static class PlanFigures
                 Description = figure.Description + " From the knee on, no more than a tenth of the delay is gained.",
             }),
         ];
+
+        // The CSV file keeps its columns for 1 to 4 nodes.
+        Figure DrawAskedRisk(Figure fewNodes)
+        {
+            PlanCandidate[] known = [.. candidates.Where(one => study.HasAttackers && one.Safety is not null)];
+            var rows = known.Select(one => new MetricRow(one.Key, new(AskedRisk, one.Safety!.Risk.Probability)));
+            if (known.Length == 0)
+            {
+                return fewNodes;
+            }
+
+            var label = Phrases.Count(known.Select(one => one.Safety!.Compromised), "compromised site");
+            var yTitle = known.Any(one => one.Safety!.Risk.IsUpperBound) ? "Probability, at most" : "Probability";
+            var asked = Merge("risk", CaptureTitle, yTitle, DrawSweep(rows, [AskedRisk]), _ => label).First();
+            return asked with { Id = fewNodes.Id, Companion = fewNodes };
+        }
 
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
         {
@@ -168,7 +182,7 @@ internal static class PlanFigures
         }
 
         var minimum = points.Min(point => point.Y);
-        var knee = points.First(point => point.Y <= KneeRatio * minimum);
+        var knee = points.First(point => point.Y <= ShardSurvey.SimilarDelayRatio * minimum);
         return knee == points[^1] ? null : new FigureMark(knee.X, "knee");
     }
 }

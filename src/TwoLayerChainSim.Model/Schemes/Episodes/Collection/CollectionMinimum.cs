@@ -25,10 +25,11 @@ internal sealed class CollectionMinimum(double minimumShare)
         return isEnough;
     }
 
-    /// <summary>Returns the updates if they are enough for the whole task, and otherwise none.</summary>
-    public IReadOnlyList<LocalUpdate> DiscardIfTooFew(IReadOnlyList<LocalUpdate> updates)
+    /// <summary>Returns the updates if they are enough, and otherwise none.</summary>
+    /// <param name="selected">The updates that were asked for; null for those of the whole task.</param>
+    public IReadOnlyList<LocalUpdate> DiscardIfTooFew(IReadOnlyList<LocalUpdate> updates, int? selected = null)
     {
         var arrived = updates.Sum(update => update.MeanOf.IsDefault ? 1 : update.MeanOf.Length);
-        return Test(arrived, SelectedUpdates) ? updates : [];
+        return Test(arrived, selected ?? SelectedUpdates) ? updates : [];
     }
 }

@@ -125,7 +125,7 @@ internal sealed record LoadCase
             Gmuc = new()
             {
                 Shards = Shards,
-                Chains = Design == "task" ? ChainMembers.Task : ChainMembers.Area,
+                Chains = Design == "area" ? ChainMembers.Area : ChainMembers.Task,
                 Members = Committee,
                 BlockLimitBits = BlockLimitBits,
                 Window = 1, // as the independent simulation decides

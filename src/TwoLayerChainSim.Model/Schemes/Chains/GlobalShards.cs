@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
+namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A shard of the global chain, and the cells of one task that use this shard.</summary>
 internal sealed record ShardPart(ModelChain Chain, ImmutableArray<int> Cells);
@@ -23,7 +23,7 @@ internal sealed class GlobalShards
 
         if (world.Shared is not null && options.Chains == ChainMembers.Area)
         {
-            var areas = Enumerable.Range(0, world.Options.MecNodes).GroupBy(GetArea);
+            var areas = ListAreas(options.Shards, world.Options.MecNodes);
             _areaChains = [.. areas.Select(area => CreateChain(area.Key, [.. area]))];
         }
     }
@@ -46,6 +46,10 @@ internal sealed class GlobalShards
             : task.WithNeighbours(_options.Members, _world.Options.MecNodes);
         return [new ShardPart(CreateChain(task.Index, members), task.Cells)];
     }
+
+    /// <summary>Returns the MEC nodes of each area.</summary>
+    public static IEnumerable<IGrouping<int, int>> ListAreas(int shards, int mecNodes) =>
+        Enumerable.Range(0, mecNodes).GroupBy(node => GetArea(node, shards, mecNodes));
 
     /// <summary>Returns the smallest number of cells that a task has in one of its shards.</summary>
     public static int CountFewestCells(WorldOptions world)

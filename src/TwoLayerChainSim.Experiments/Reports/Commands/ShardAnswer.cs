@@ -1,0 +1,115 @@
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The report of a <see cref="ShardSurvey"/>: how many shards to use, what they gain and risk.</summary>
+internal sealed class ShardAnswer(PlanStudy study, PlanState state)
+{
+    /// <summary>The utilisation from which a shared resource is named as the bottleneck.</summary>
+    private const double BusyShare = 0.8;
+
+    private readonly ShardSurvey _survey = new(study, state.Candidates);
+
+    /// <summary>The marked candidate. While a deadline awaits its confirmation, there is none.</summary>
+    private PlanCandidate? Chosen => state.Best?.Verdict == PlanVerdict.Answer ? state.Best : null;
+
+    public ShardTables Tables => new(study, _survey, Chosen);
+
+    /// <summary>True if the survey is the whole answer: there is no deadline, or no safe candidate for it.</summary>
+    public bool HasVerdict => study.IsEstimate || IsNoneSafe;
+
+    private bool IsNoneSafe => _survey.Safe.IsEmpty && _survey.Rows[0].Reason == PlanCandidate.TooRisky;
+
+    public Figure? Draw() => ShardFigure.Build(study, _survey, Chosen);
+
+    public StudyAnswer Build()
+    {
+        var scenario = study.Scenario;
+        var outages = scenario.Settings.Plan.Outages > 0
+            ? "The delays are with all sites up. With --deadline, the outages are simulated too."
+            : string.Empty;
+        var isModelAssumed = OperatorQuestion.HasAssumedModel(scenario) && _survey.Runs > 0;
+        return new StudyAnswer(DescribeVerdict(), Tables.Rounded)
+        {
+            Explanation = Chosen is null ? [] : [DescribeMoreShards(Chosen)],
+            FigureId = ShardFigure.Id,
+            Findings =
+            [
+                .. StudyFinding.From("close-call", Importance.Caveat, DescribeDoubt()),
+                .. isModelAssumed ? [OperatorAnswer.AssumedModel] : (StudyFinding[])[],
+                .. StudyFinding.From("outages", Importance.Caveat, outages),
+                new(StudyAnswer.SetupId, Importance.Setup, OperatorSetup.DescribeWithSize(scenario)),
+            ],
+        };
+    }
+
+    private string DescribeVerdict()
+    {
+        var fewest = _survey.Rows[0];
+        if (IsNoneSafe)
+        {
+            var safest = _survey.Rows.Where(row => row.Safety is not null).MinBy(row => row.Safety!.Risk.Probability)!;
+            return $"No number of shards{(ShardSurvey.CountShards(fewest) == 1 ? "" : " that was tried")} is safe, "
+                + $"not even {ShardSurvey.CountShards(safest)}. "
+                + DescribeSafety(safest.Safety!, hasAttackers: true);
+        }
+
+        if (Chosen is not { } best)
+        {
+            return _survey.Safe.IsEmpty
+                ? $"No number of shards works ({fewest.Reason})."
+                : "No recommendation: not every safe number of shards has a finished run.";
+        }
+
+        var instead = best != fewest && _survey.EstimateDelay(fewest).Mean is not null
+            ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
+            : string.Empty;
+        var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0, Compromised: var sites }
+            ? $", and {Phrases.Count([sites], "compromised site")} cannot break a shard"
+            : string.Empty;
+        return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{instead}{safety}.";
+    }
+
+    private string DescribeMoreShards(PlanCandidate best)
+    {
+        var fastest = _survey.Rows.Where(row => _survey.EstimateDelay(row).Mean is not null)
+            .MinBy(row => _survey.ComputeRatio(row, best))!;
+        var saved = 1 - _survey.ComputeRatio(fastest, best);
+        if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > ShardSurvey.SimilarDelayRatio)
+        {
+            return $"{Names(fastest)} would save {Percent(saved)}, but are too risky.";
+        }
+
+        var more = _survey.Rows.SkipWhile(row => row != best).Skip(1).ToArray();
+        var saving = saved < 0.01 ? "less than 1 %" : $"at most {Percent(saved)}";
+        var gain = more.Length == 0 ? "More shards were not tried."
+            : more.All(row => row.Samples.Count == 0) ? "More shards are not safe."
+            : more.Any(row => row.Samples.Count == 0) ? $"More shards save {saving}, or are not safe."
+            : $"More shards save {saving}.";
+        return best == _survey.Rows[0] ? $"{gain} {DescribeBottleneck(best)}" : gain;
+    }
+
+    private static string DescribeBottleneck(PlanCandidate candidate)
+    {
+        var (stage, seconds) = candidate.LongestStage;
+        var share = seconds / candidate.Samples.Average(run => run.Stages.Sum(one => one.Seconds));
+        var resource = candidate.Busiest is { Share: >= BusyShare } busy
+            ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
+            : string.Empty;
+        return $"The bottleneck is the stage '{stage.ToLowerInvariant()}' ({Percent(share)} of an episode){resource}.";
+    }
+
+    private string DescribeDoubt() => _survey switch
+    {
+        _ when Chosen is null => string.Empty,
+        { Runs: 1 } => "Each delay rests on one run" + (study.IsQuick ? "; leave out --quick for intervals." : "."),
+        { CloseCall: { } close, Fastest: { } fastest } =>
+            $"A close call: an episode with {Names(close)} takes about a tenth longer than with {Names(fastest)}, "
+                + "so another seed may change the advice.",
+        _ => string.Empty,
+    };
+
+    private string FormatDelay(PlanCandidate row) => $"{EstimateText.FormatMean(_survey.EstimateDelay(row))} s";
+}

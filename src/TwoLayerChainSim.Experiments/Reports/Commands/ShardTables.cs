@@ -1,0 +1,90 @@
+using System.Globalization;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The table of a <see cref="ShardSurvey"/>: shards.csv and its displayed form.</summary>
+internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandidate? chosen)
+{
+    private const string Name = "shards";
+
+    /// <summary>The columns on safety that shards.csv and plan.csv share.</summary>
+    public static Column<PlanCandidate>[] SafetyColumns { get; } =
+    [
+        new("compromised_sites", "integer", "The Byzantine MEC nodes that the risk assumes.",
+            row => row.Safety?.Compromised),
+        new("capture_risk", "number", "Probability that they break some chain if they lie at random.",
+            row => row.Safety?.Risk.Probability),
+        new("capture_risk_kind", "string", "exact, or upper-bound if too many chains overlap.",
+            row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
+        new("sites_to_break_one", "integer", "The fewest chosen MEC nodes that break a chain.",
+            row => row.Safety?.Capture.NodesToBreakOne),
+    ];
+
+    public ResultTable Exact => ResultTable.Of(
+        Name, "Delay, throughput and safety by number of shards",
+        [
+            new("shards", "integer", "The number of shards.", row => ShardSurvey.CountShards(row)),
+            new("advice", "string", "use, too risky, left out, or empty.", row => Judge(row)),
+            new("runs", "integer", "The runs behind the means.", row => survey.EstimateDelay(row).Count),
+            .. CreateColumns("delay_s", "Mean duration of an episode.", survey.EstimateDelay),
+            .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
+            .. SafetyColumns,
+        ],
+        survey.Rows);
+
+    public ResultTable Rounded
+    {
+        get
+        {
+            Column<PlanCandidate>[] speed =
+            [
+                new("Episode (s)", row => survey.EstimateDelay(row) is { Mean: not null } delay
+                    ? EstimateText.FormatForTable(delay)
+                    : null),
+                new("Episodes/h", row => survey.EstimateEpisodesPerHour(row).Mean is { } episodes
+                    ? PlanWords.Number(RoundToThreeDigits(episodes))
+                    : null),
+            ];
+            var sites = Phrases.Count([CompromisedSites.Count(study.Scenario.Settings)], "random site");
+            Column<PlanCandidate>[] risk =
+                [new("Risk", row => row.Safety is { } own ? PlanWords.FormatRisk(own.Risk) : null)];
+            string?[] title =
+            [
+                survey.Runs > 1 ? "means ± 95 % intervals" : null,
+                survey.Runs > 0 ? "episodes/h in total" : null,
+                study.HasAttackers ? $"risk with {sites}" : null,
+            ];
+            return ResultTable.Of(
+                Name, Phrases.Capitalise(string.Join("; ", title.OfType<string>().DefaultIfEmpty("shards"))),
+                [
+                    new("Shards", row => ShardSurvey.CountShards(row)),
+                    .. survey.Runs > 0 ? speed : [],
+                    .. study.HasAttackers ? risk : [],
+                    new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),
+                    new("Advice", row => Judge(row)),
+                ],
+                survey.Rows);
+        }
+    }
+
+    private static Column<PlanCandidate>[] CreateColumns(
+        string name, string meaning, Func<PlanCandidate, Estimate> estimate) =>
+    [
+        new(name, "number", meaning, row => estimate(row).Mean),
+        new($"{name}_ci95_low", "number", "Lower end of its 95 % interval.", row => estimate(row).Low),
+        new($"{name}_ci95_high", "number", "Upper end of that interval.", row => estimate(row).High),
+    ];
+
+    private static double RoundToThreeDigits(double value) =>
+        double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+
+    private string Judge(PlanCandidate row) => row switch
+    {
+        _ when row == chosen => "use",
+        { Reason: PlanCandidate.TooRisky } => "too risky",
+        { Verdict: PlanVerdict.LeftOut } => "left out",
+        _ => string.Empty,
+    };
+}

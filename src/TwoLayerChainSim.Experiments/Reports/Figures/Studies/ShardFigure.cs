@@ -1,0 +1,66 @@
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The chart of a <see cref="ShardSurvey"/>: delay and risk against the number of shards.</summary>
+internal static class ShardFigure
+{
+    public const string Id = "shards";
+
+    private static readonly FigureAxis Shards = new("shards", "Number of shards", Unit: "1");
+
+    /// <summary>Builds the chart; null without a delay, or with fewer than two numbers of shards.</summary>
+    /// <remarks>Without attackers, the second panel shows the sites that break a shard.</remarks>
+    public static Figure? Build(PlanStudy study, ShardSurvey survey, PlanCandidate? chosen)
+    {
+        PlanCandidate[] rows = [.. survey.Rows.Where(row => row.Safety is not null)];
+        if (rows.Length < 2 || survey.Fastest is null)
+        {
+            return null;
+        }
+
+        var delays = rows.Select(row => (X: (double)ShardSurvey.CountShards(row), Y: survey.EstimateDelay(row)));
+        var delay = CreatePanel(
+            "(a) Time of one round of learning", new FigureAxis("delay", "Episode", "s") { Lowest = 0 },
+            CurveChart.Curve("Delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null)));
+        var mark = chosen is null
+            ? null
+            : new FigureMark(ShardSurvey.CountShards(chosen), $"use {PlanWords.Names(chosen)}");
+        Figure[] panels = [delay, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
+        return delay with
+        {
+            Title = $"{OperatorQuestion.Title(study.Scenario)}: delay and safety by number of shards",
+            Description = "The mean time of an episode with its 95 % interval, and the computed safety of the shards. "
+                + "A risk is for sites that are compromised at random.",
+            Curves = [],
+            Subplots = [.. panels.Select(panel => panel with { Mark = mark })],
+            HasSummaryTable = false,
+        };
+    }
+
+    private static Figure DrawRisk(PlanCandidate[] rows, double limit)
+    {
+        var sites = Phrases.Count([rows[0].Safety!.Compromised], "compromised site");
+        var title = rows.Any(row => row.Safety!.Risk.IsUpperBound) ? "Upper bound of the risk" : "Risk";
+
+        // The axis shows 0, the limit and 100 % at once.
+        var axis = new FigureAxis("risk_percent", title, Unit: "%")
+        {
+            LinearLimit = Math.Pow(10, Math.Floor(Math.Log10(100 * limit)) - 1),
+        };
+        var curve = CreateCurve("Risk", rows, safety => 100 * safety.Risk.Probability);
+        return CreatePanel($"(b) Risk that a shard breaks, with {sites}", axis, curve) with { Targets = [100 * limit] };
+    }
+
+    private static Figure DrawSitesToBreak(PlanCandidate[] rows) => CreatePanel(
+        "(b) Sites that an attacker needs to break a shard", new FigureAxis("sites_to_break_one", "Sites", Unit: "1"),
+        CreateCurve("Sites to break one", rows, safety => safety.Capture.NodesToBreakOne));
+
+    private static Curve CreateCurve(string label, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>
+        CurveChart.Curve(
+            label, color: 1, CurveLine.Solid,
+            rows.Select(row => ((double)ShardSurvey.CountShards(row), measure(row.Safety!))));
+
+    private static Figure CreatePanel(string title, FigureAxis y, Curve curve) =>
+        CurveChart.Create(Id, title, description: string.Empty, Shards, y with { IncludesZero = true }, curve);
+}

@@ -1,0 +1,77 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The estimated delay for each number of shards, and the number that it recommends.</summary>
+/// <remarks>Candidates are compared in the replications that both have, because those share their radio.</remarks>
+internal sealed class ShardSurvey
+{
+    /// <summary>The ratio to the best delay up to which fewer shards are preferred.</summary>
+    public const double SimilarDelayRatio = 1.1;
+
+    /// <summary>The runs of each candidate that are added at a time, and their maximum.</summary>
+    public const int Batch = 4, MaxRuns = 12;
+
+    /// <summary>The replications that count. A search adds later ones to some candidates only.</summary>
+    private readonly int _maxRuns;
+
+    public ShardSurvey(PlanStudy study, IEnumerable<PlanCandidate> candidates)
+    {
+        _maxRuns = study.IsEstimate ? MaxRuns : CountFirstRuns(study);
+        Rows = [.. candidates.OrderBy(CountShards)];
+        Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
+        PlanCandidate[] timed = [.. Safe.Where(row => EstimateDelay(row).Mean is not null)];
+        IsComplete = timed.Length == Safe.Length;
+        Fastest = timed.MinBy(row => ComputeRatio(row, timed[^1]));
+        Recommended = timed.FirstOrDefault(row => ComputeRatio(row, Fastest!) <= SimilarDelayRatio);
+    }
+
+    /// <summary>All candidates, by their number of shards.</summary>
+    public ImmutableArray<PlanCandidate> Rows { get; }
+
+    public ImmutableArray<PlanCandidate> Safe { get; }
+
+    /// <summary>The most runs behind a delay.</summary>
+    public int Runs => Rows.Max(row => ListRuns(row).Count());
+
+    /// <summary>True if every safe candidate has a delay.</summary>
+    public bool IsComplete { get; }
+
+    /// <summary>The safe candidate with the lowest delay; null if none has run.</summary>
+    public PlanCandidate? Fastest { get; }
+
+    /// <summary>The fewest shards that are about as fast as <see cref="Fastest"/>.</summary>
+    public PlanCandidate? Recommended { get; }
+
+    /// <summary>A candidate that more runs could move across the limit of a similar delay; null for none.</summary>
+    public PlanCandidate? CloseCall => Recommended is null || !IsComplete
+        ? null
+        : Safe.Take(Safe.IndexOf(Recommended) + 1).FirstOrDefault(row => row != Fastest && IsNearLimit(row));
+
+    public static int CountShards(PlanCandidate candidate) => (int)CsvNumbers.TryParse(candidate.Values[0])!;
+
+    public static int CountFirstRuns(PlanStudy study) => study.IsQuick ? 1 : Batch;
+
+    public Estimate EstimateDelay(PlanCandidate row) => Estimate.OfMean([.. ListDelays(row)]);
+
+    public Estimate EstimateEpisodesPerHour(PlanCandidate row) =>
+        Estimate.OfMean([.. ListRuns(row).Select(run => 3600 * run.EpisodesPerSecond)]);
+
+    /// <summary>Divides the delay of a candidate by that of another. Both must have run.</summary>
+    public double ComputeRatio(PlanCandidate row, PlanCandidate other)
+    {
+        var pairs = ListDelays(row).Zip(ListDelays(other)).ToArray();
+        return pairs.Sum(pair => pair.First) / pairs.Sum(pair => pair.Second);
+    }
+
+    private IEnumerable<PlanSample> ListRuns(PlanCandidate row) =>
+        row.Samples.Where(run => run.Replication < _maxRuns && !run.Delays.IsEmpty);
+
+    private IEnumerable<double> ListDelays(PlanCandidate row) => ListRuns(row).Select(run => run.Delays.Average());
+
+    private bool IsNearLimit(PlanCandidate row)
+    {
+        var excess = ListDelays(row).Zip(ListDelays(Fastest!), (own, best) => own - (SimilarDelayRatio * best));
+        return Estimate.OfMean([.. excess]) is { Low: < 0, High: > 0 };
+    }
+}

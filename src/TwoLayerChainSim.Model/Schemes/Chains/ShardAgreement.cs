@@ -1,0 +1,74 @@
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The steps by which the shards of one task arrive at one model.</summary>
+/// <remarks>
+/// They need no further consensus. Each model is certified, and every receiver tries the same holders until a copy
+/// verifies. So all receivers get the same models and compute the same mean.
+/// </remarks>
+internal static class ShardAgreement
+{
+    /// <summary>Sends a shard's model to the running nodes among some receivers.</summary>
+    /// <param name="cells">The task's cells in the shard, whose MEC nodes send the first copies.</param>
+    /// <param name="members">The shard's MEC nodes, all of which hold the model.</param>
+    /// <returns>False if the shard is silent, or if none of its members sends a copy that verifies.</returns>
+    public static async Task<bool> SendToOtherShards(
+        this Episode episode, ShardModel model, ImmutableArray<int> cells, IEnumerable<int> members,
+        IEnumerable<int> receivers)
+    {
+        int[] holders = [.. cells.Union(members).Where(episode.IsUp)];
+        if (holders.Length == 0)
+        {
+            return false;
+        }
+
+        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUp)) : 1;
+        await episode.World.ForEach(
+            receivers.Where(episode.IsUp), receiver => Deliver(episode, model, holders, receiver % senders, receiver));
+        return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
+    }
+
+    /// <summary>Sends the model of an area to the task's other areas.</summary>
+    /// <returns>False if the others must go on without it.</returns>
+    public static async Task<bool> SendToOtherAreas(this Episode episode, ShardModel model, ShardPart area) =>
+        area.Cells.Length == episode.Task.Cells.Length
+        || await episode.SendToOtherShards(model, area.Cells, area.Chain.Nodes, episode.Task.Cells.Except(area.Cells));
+
+    /// <summary>Lets the task's MEC nodes verify, average and store the models of at least one shard.</summary>
+    public static async Task<GlobalModel> MergeShards(this Episode episode, IReadOnlyList<ShardModel> models)
+    {
+        // A model costs as much to verify and to average as the mean of a cell.
+        LocalUpdate[] means =
+            [.. models.Select(shard => new LocalUpdate(0, 0, shard.Model.Digest, Delta: null) { MeanOf = [] })];
+        episode.Processing.Aggregate(episode.MecNodesUp, means, UpdateProcessing.AveragingRule);
+        await episode.Processing.WaitFor(episode.MecNodesUp);
+        await episode.Store(episode.MecNodesUp);
+        return ShardModel.Average(models, episode.Task.Learning);
+    }
+
+    /// <summary>Sends one copy. While it does not match its certificate, the receiver asks the next holder.</summary>
+    private static async Task Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
+    {
+        var sender = holders[first];
+        await SendCopy();
+        for (var tried = 1; tried < holders.Length && episode.Forwarding[sender].Malfunctions; tried++)
+        {
+            var cause = EpisodeCauses.NotVerified(sender);
+            sender = holders[(first + tried) % holders.Length];
+            await episode.World.Simulator.Because(cause, RequestCopy());
+        }
+
+        Task SendCopy()
+        {
+            episode.Traffic.CrossingBits += episode.ModelBits;
+            return episode.SendBetweenMecNodes(sender, receiver, episode.ModelBits + model.AttachedBits);
+        }
+
+        async Task RequestCopy()
+        {
+            await episode.SendBetweenMecNodes(receiver, sender, episode.World.Options.Chain.VoteBits);
+            await SendCopy();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+namespace TwoLayerChainSim.Model.Schemes.FlChain;
+
+/// <summary>The channels of a task in FLchain: one of all MEC nodes, or one for each shard of the task.</summary>
+internal static class ChannelLayout
+{
+    /// <summary>Returns whether areas divide a task. An asynchronous task has one queue, and so one channel.</summary>
+    public static bool HasAreas(WorldOptions world, FlChainMode mode) => mode == FlChainMode.Synchronous
+        && world is { Load.Tasks: > 0, Gmuc: { Chains: ChainMembers.Area, Shards: > 1 } };
+
+    /// <summary>Returns the number of members of the smallest channel.</summary>
+    public static int CountMembers(WorldOptions world, FlChainMode mode) =>
+        HasAreas(world, mode) || Cooperates(world) ? world.ChainSize : world.MecNodes;
+
+    public static ImmutableArray<ShardPart> Create(SimulatedWorld world, FederatedTask task, FlChainOptions options)
+    {
+        if (!HasAreas(world.Options, options.Mode))
+        {
+            return Cooperates(world.Options)
+                ? [new ShardPart(new ModelChain(world, task.Cells, options.Consensus, GetName(task)), task.Cells)]
+                : [CreateUndivided(world, task, options.Consensus)];
+        }
+
+        // Each task has another first leader in an area, so that their proposals leave through different ports.
+        return
+        [
+            .. from area in GlobalShards.ListAreas(world.Options.Shards, world.Options.MecNodes)
+               let cells = task.Cells.Intersect(area).ToImmutableArray()
+               where !cells.IsEmpty
+               let members = cells.Skip(task.Index % cells.Length).Union(cells).Union(area).ToImmutableArray()
+               let name = $"{GetName(task)}-shard-{area.Key}"
+               select new ShardPart(new ModelChain(world, members, options.Consensus, name), cells),
+        ];
+    }
+
+    /// <summary>Creates the channel of all MEC nodes.</summary>
+    public static ShardPart CreateUndivided(SimulatedWorld world, FederatedTask task, string consensus)
+    {
+        // On shared MEC nodes the task's own come first, so that the tasks have different leaders.
+        var count = world.Options.MecNodes;
+        var members = world.Shared is null ? [.. Enumerable.Range(0, count)] : task.WithNeighbours(count, count);
+        return new ShardPart(new ModelChain(world, members, consensus, GetName(task)), task.Cells);
+    }
+
+    private static bool Cooperates(WorldOptions world) =>
+        world.Gmuc is { Strategy: ShardStrategy.Cooperation, Shards: > 1 };
+
+    private static string GetName(FederatedTask task) => $"flchain-channel-{task.Index}";
+}

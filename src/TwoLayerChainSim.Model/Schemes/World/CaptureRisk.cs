@@ -1,0 +1,120 @@
+using TwoLayerChainSim.Model.Consensus;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>A probability, or an upper bound on it.</summary>
+internal readonly record struct Risk(double Probability, bool IsUpperBound = false);
+
+/// <summary>The risk that some chain has more Byzantine voters than its protocol tolerates.</summary>
+internal sealed class CaptureRisk
+{
+    /// <summary>The most steps for the exact risk of overlapping chains, which take well under a second.</summary>
+    private const long MaxSteps = 10_000_000;
+
+    private readonly int _nodes;
+    private readonly (int[] Voters, int Tolerated)[] _chains;
+
+    /// <param name="nodes">The number of all MEC nodes.</param>
+    /// <param name="chains">At least one chain, with its MEC nodes in replica order.</param>
+    public CaptureRisk(int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains)
+    {
+        // Where only some members vote, they are the first: MEC nodes have equal reputations and falling stakes.
+        var committees =
+            from chain in chains
+            let protocol = ConsensusCatalog.Find(chain.Protocol)
+            let voters = chain.Members.Take(protocol.Committee!.Voters(chain.Members.Length)).Order().ToArray()
+            select (Voters: voters, Tolerated: protocol.CountToleratedByzantine(chain.Members.Length));
+        _nodes = nodes;
+        _chains = [.. committees.DistinctBy(chain => (string.Join(',', chain.Voters), chain.Tolerated))];
+    }
+
+    /// <summary>The fewest MEC nodes that break a chain if the attacker chooses them.</summary>
+    public int NodesToBreakOne => _chains.Min(chain => chain.Tolerated) + 1;
+
+    /// <summary>Computes the risk for Byzantine nodes that are drawn uniformly among all MEC nodes.</summary>
+    public Risk Compute(int byzantine, long maxSteps = MaxSteps)
+    {
+        if (byzantine < NodesToBreakOne)
+        {
+            return new Risk(0);
+        }
+
+        var chainsByNode = _chains.SelectMany((chain, index) => chain.Voters.Select(node => (node, index)))
+            .ToLookup(membership => membership.node, membership => membership.index);
+        var sizes = _chains.Select(chain => (Size: chain.Voters.Length, chain.Tolerated));
+        if (chainsByNode.All(chains => chains.Count() == 1))
+        {
+            return new Risk(HypergeometricLaw.SomeHasMore(_nodes, byzantine, sizes));
+        }
+
+        if (ComputeWithOverlap(byzantine, chainsByNode, maxSteps) is { } exact)
+        {
+            return new Risk(Math.Min(1, exact));
+        }
+
+        var unionBound = sizes.Sum(chain => HypergeometricLaw.SomeHasMore(_nodes, byzantine, [chain]));
+        return new Risk(Math.Min(1, unionBound), IsUpperBound: true);
+    }
+
+    /// <summary>Decides node by node whether it is Byzantine; null if that needs too many steps.</summary>
+    /// <remarks>
+    /// A state has the attackers that are left, and the slack of each chain: how many more it tolerates. The slack is
+    /// capped at the number that can still come, which merges most states. A string gives it equality by value.
+    /// </remarks>
+    private double? ComputeWithOverlap(int byzantine, ILookup<int, int> chainsByNode, long stepsLeft)
+    {
+        int[] votersLeft = [.. _chains.Select(chain => chain.Voters.Length)];
+        var states = new Dictionary<(int Attackers, string Slack), double>
+        {
+            [(byzantine, new string([.. _chains.Select(chain => (char)chain.Tolerated)]))] = 1,
+        };
+        var captured = 0.0;
+        for (var node = 0; node < _nodes; node++)
+        {
+            // Storing a state costs about as much as 50 chains.
+            stepsLeft -= (long)states.Count * (_chains.Length + 50);
+            if (stepsLeft < 0)
+            {
+                return null;
+            }
+
+            int[] own = [.. chainsByNode[node]];
+            Array.ForEach(own, chain => votersLeft[chain]--);
+            var earlier = states;
+            states = [];
+            foreach (var ((attackers, slack), probability) in earlier)
+            {
+                var share = (double)attackers / (_nodes - node);
+                AddState(attackers, slack, hit: [], probability * (1 - share));
+                if (own.Any(chain => slack[chain] == 0))
+                {
+                    captured += probability * share;
+                }
+                else
+                {
+                    AddState(attackers - 1, slack, hit: own, probability * share);
+                }
+            }
+        }
+
+        return captured;
+
+        void AddState(int attackers, string slack, int[] hit, double probability)
+        {
+            if (attackers == 0 || probability == 0)
+            {
+                return;
+            }
+
+            var next = slack.ToCharArray();
+            Array.ForEach(hit, chain => next[chain]--);
+            for (var chain = 0; chain < next.Length; chain++)
+            {
+                next[chain] = (char)Math.Min(next[chain], Math.Min(attackers, votersLeft[chain]));
+            }
+
+            var state = (attackers, new string(next));
+            states[state] = states.GetValueOrDefault(state) + probability;
+        }
+    }
+}

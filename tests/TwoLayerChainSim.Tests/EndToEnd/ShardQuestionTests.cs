@@ -1,0 +1,73 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The command plan says how many shards to use, and never calls a risky choice safe.</summary>
+[Trait("Category", "EndToEnd")]
+public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string SlowChain = "--sites 16 --devices 16 --set consensus.processing=100ms";
+
+    [Theory]
+    [InlineData(SlowChain, 0, "Use 4 shards: .* instead of .* with 1 shard\\.")]
+    [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
+    [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
+    [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
+    [InlineData($"{SlowChain} --set attacks.malicious-mec-nodes=4", 0, "Use 1 shard.*More shards are not safe")]
+    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick", 4, "Sites to break one .* too risky")]
+    [InlineData($"{SlowChain} --set plan.runs=2", 4, "No recommendation")]
+    [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*bottleneck is the stage 'training'")]
+    [InlineData("--sites 8 --devices 8 --compromised 1 --set gmuc.consensus=raft", 4, "No number of shards is safe")]
+    [InlineData("--sites 8 --devices 8 --deadline 1h --set plan.byzantine-mec-nodes=3", 4, "No number of shards is")]
+    [InlineData("--sites 8 --devices 8 --compromised 9", 2, "up to 8 sites")]
+    [InlineData("--sites 8 --devices 8 --backhaul least", 2, "plan.deadline: is missing")]
+    public void The_answer_follows_from_delay_and_risk(string options, int exitCode, string expected)
+    {
+        var (result, _) = Plan(options.Split(' '));
+
+        Assert.Matches(expected, Regex.Replace(result.Out + result.Error, @"\s+", " "));
+        Assert.Equal(exitCode, result.ExitCode);
+    }
+
+    [Fact]
+    public void The_stored_question_gives_the_same_files_with_other_threads()
+    {
+        var first = Plan([.. SlowChain.Split(' '), "--compromised", "1", "--threads", "1"]).Folder;
+
+        var again = Plan(Path.Combine(first, "config.yaml"), "--threads", "3").Folder;
+
+        Assert.Equal(ResultFolderCheck.Hashes(first), ResultFolderCheck.Hashes(again));
+        Assert.Contains("use 4 shards", File.ReadAllText(Path.Combine(first, "figures", "shards.svg")));
+    }
+
+    [Theory]
+    [InlineData("load: {tasks: 10, task-cells: 4}", "gmuc.members=4,5", 4, "0.59")]
+    [InlineData("load: {tasks: 1, task-cells: 0}\ngmuc: {chains: area}", "gmuc.shards=1,4", 8, "0.35")]
+    public void Table_and_figure_have_the_risk_that_was_asked(string layout, string axis, int sites, string risk)
+    {
+        using var cli = new CliRunner();
+        var file = Path.Combine(cli.Folder, "plan.yaml");
+        File.WriteAllText(file, $$"""
+            episodes: 1
+            network: {mec-nodes: 40, devices-per-mec: 1}
+            learning: {mode: timing-only}
+            {{layout}}
+            plan: {vary: ["{{axis}}"], targets: ["delay p80 <= 60 s"], byzantine-mec-nodes: {{sites}}}
+            """);
+
+        var folder = Plan(file, "--quick").Folder;
+
+        var stated = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv")).Last()["capture_risk"];
+        var drawn = ResultFolderCheck.Rows(Directory.GetFiles(Path.Combine(folder, "figures"), "capture*.csv")[0]);
+        Assert.Equal(CsvNumbers.TryParse(risk)!.Value, CsvNumbers.TryParse(stated)!.Value, 0.005);
+        Assert.Contains(stated, drawn.Last().Values);
+    }
+
+    private (CliResult Result, string Folder) Plan(params string[] options)
+    {
+        var folder = scratch.NewFolder();
+        return (InProcessCli.RunAsTyped(["plan", .. options, "--output", folder]), folder);
+    }
+}
