@@ -29,6 +29,7 @@ items:
       - name: Extend
       - href: data-sets.md
       - href: write-your-own.md
+      - href: write-your-own-rules.md
       - href: flower.md
       - href: write-your-own-csharp.md
       - href: write-your-own-consensus.md

@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from . import _pipe, _startup
+from ._rules import Rules
 from ._task import task
 
 FLAG = 1
@@ -54,17 +55,20 @@ class Aggregator:
         return np.ascontiguousarray(model)
 
 
-def serve_rule(pipe: _pipe.Pipe, rule: Any) -> None:
-    """Answers for a program that only aggregates, which it says by reporting a model of 0 parameters."""
-    aggregator = Aggregator(rule)
+def serve_rules(pipe: _pipe.Pipe, aggregate: Any, rules: Rules) -> None:
+    """Answers for a program that has only rules, which it says by reporting a model of 0 parameters."""
+    aggregator = Aggregator(aggregate)
+    flags = (0 if aggregate is None else FLAG) | rules.flags | _startup.FLAG
     parameters = np.empty(0, np.float32)
     while True:
         kind, body = pipe.request()
         if kind == "H":
-            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, FLAG | _startup.FLAG, 0, 0))
+            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, flags, 0, 0))
         elif kind == "P":
             _startup.answer(pipe)
         elif kind == "M":
             parameters = np.frombuffer(body, np.float32)
+        elif kind == "R":
+            rules.answer(pipe, body)
         elif kind == "A":
             pipe.answer("A", aggregator.aggregate(parameters, body))

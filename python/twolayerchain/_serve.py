@@ -17,6 +17,7 @@ from . import _aggregation, _pipe, _startup
 from ._data import DataSet, SampleFormat, Split, number_classes, number_owners, read_images
 from ._models import Model
 from ._operations import count_operations
+from ._rules import Rules
 from ._state import holds_floats, is_array
 from ._task import task
 
@@ -49,10 +50,13 @@ def serve(
     owners: Any = None,
     aggregate: Any = None,
     operations: float = 0,
+    reputation: Any = None,
+    select: Any = None,
+    reward: Any = None,
 ) -> None:
-    """Lets the simulator train and score a model, or aggregate by a rule. Raises SystemExit when the study ends.
+    """Lets the simulator train and score a model, or apply your rules. Raises SystemExit when the study ends.
 
-    With only `aggregate`, the simulator's built-in model trains and scores.
+    With only rules, the simulator's built-in model trains and scores.
 
     net: a PyTorch module, a numpy array of floats, or a list, dictionary or object that holds such values.
     train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
@@ -74,13 +78,17 @@ def serve(
         `__call__` method; each run gets its own instance.
     operations: arithmetic operations of training per sample and episode, which determine the training time.
         By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
+    reputation(devices): returns a reputation from 0 to 1 for each of the `Devices`, after each episode.
+    select(devices): returns the devices that train, as ids or booleans, or a pair of those and the voters.
+    reward(devices): returns the tokens that a block pays to each of the devices.
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.
     omitted = [name for name, value in (("net", net), ("train", train), ("score", score)) if value is _OMITTED]
+    rules = Rules(reputation=reputation, select=select, reward=reward)
     if not omitted:
-        _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run()
-    elif len(omitted) < 3 or aggregate is None:
+        _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run(rules)
+    elif len(omitted) < 3 or (aggregate is None and not rules.flags):
         raise SystemExit(
             f"serve lacks {', '.join(omitted)}: call serve(net, train, score) for a model of your own, "
             "or serve(aggregate=rule) for a rule with the built-in model"
@@ -88,7 +96,7 @@ def serve(
     elif data is not None or owners is not None or operations:
         raise SystemExit("serve: data, owners and operations need a model; remove them, or add net, train and score")
     else:
-        _aggregation.serve_rule(_pipe.Pipe(), aggregate)
+        _aggregation.serve_rules(_pipe.Pipe(), aggregate, rules)
 
 
 class _Server:
@@ -126,9 +134,10 @@ class _Server:
             self._owners = number_owners(owners, len(self._data.train.labels)).tobytes()
         self._parameters = model.read()  # The model that the next request starts from.
 
-    def run(self) -> None:
-        handlers = {
-            "H": self._answer_hello,
+    def run(self, rules: Rules) -> None:
+        handlers: dict[str, Callable[[bytearray], None]] = {
+            "H": lambda _: self._answer_hello(rules.flags),
+            "R": lambda body: rules.answer(self._pipe, body),
             "P": self._answer_startup,
             "D": self._receive_images,
             "M": self._receive_model,
@@ -142,9 +151,9 @@ class _Server:
             kind, body = self._pipe.request()
             handlers[kind](body)
 
-    def _answer_hello(self, body: bytearray) -> None:
+    def _answer_hello(self, rule_flags: int) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG
+        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG | rule_flags
         flags |= _aggregation.FLAG if self._aggregator is not None else 0
         train_labels = test_labels = b""
         if self._has_own_data:

@@ -120,6 +120,14 @@ class Result(_Answer):
         return _read_table(self.folder / "metrics.csv")
 
     @property
+    def devices(self) -> pandas.DataFrame:
+        """Each device's reputation, payment and utility, with one row per run, episode and device."""
+        path = self.folder / "devices.csv"
+        if not path.exists():
+            raise FileNotFoundError(f"{path} was not written; set device-table to always, for up to a million rows")
+        return _read_table(path)
+
+    @property
     def summary(self) -> pandas.DataFrame:
         """Means over the replications with their 95 % confidence intervals."""
         return _read_table(self.folder / "summary.csv")

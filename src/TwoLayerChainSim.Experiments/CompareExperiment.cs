@@ -11,6 +11,16 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     public override bool ExpectsVerdicts => true;
 
+    public override Preparation Prepare(StudyRunner runner)
+    {
+        if (Runs.Any(run => run.Trains && runner.Introduce(run.Scenario).Settings.OwnRules != default))
+        {
+            comparison = comparison.KeepTraining();
+        }
+
+        return base.Prepare(runner);
+    }
+
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var timed = comparison.Studies.Where(study => study.Kind == comparison.VerdictKind && !Scenario.Trains)
@@ -19,6 +29,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         return new StudyAnalysis((table, summary) => BuildContent(results, table, summary))
         {
             HasPlayer = true,
+            ReportsDevices = true,
             IsDescribed = run => timed.Count == 0 || timed.Contains(run.Key),
         };
     }

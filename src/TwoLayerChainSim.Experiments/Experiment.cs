@@ -29,6 +29,19 @@ internal abstract class Experiment(ResolvedScenario scenario)
     /// <summary>The table of <c>--dry-run</c>, with one row for each point.</summary>
     public virtual ResultTable DryRunTable => ListWork(Runs, titlePrefix: string.Empty);
 
+    /// <summary>True if the study is to write devices.csv.</summary>
+    public virtual bool WantsDevices => Scenario.Settings.DeviceTable == DeviceTable.Always;
+
+    /// <summary>Returns the reason why the study cannot write devices.csv; null if it can.</summary>
+    public string? FindObstacleToDevices()
+    {
+        var rows = Runs.Where(run => run.Trials is null)
+            .Sum(run => (long)run.Scenario.Settings.Episodes * run.Scenario.Settings.World.DeviceCount);
+        return IsSearch ? "a search does not know its number of runs; use the command run for one of its points"
+            : rows <= DeviceCsv.MaxRows ? null
+            : FormattableString.Invariant($"it would have {rows:N0} rows, and the limit is {DeviceCsv.MaxRows:N0}");
+    }
+
     /// <summary>Checks the input and loads the data, before anything is written.</summary>
     /// <exception cref="InputException">The input is invalid.</exception>
     public virtual Preparation Prepare(StudyRunner runner) => runner.Prepare(Scenario, Runs);
@@ -107,6 +120,9 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
 
     /// <summary>True if the report shows an animation of an episode.</summary>
     public bool HasPlayer { get; init; }
+
+    /// <summary>True if the report draws reputations and payments by episode.</summary>
+    public bool ReportsDevices { get; init; }
 
     /// <summary>True if the content already reports the success of backdoors.</summary>
     public bool CoversBackdoors { get; init; }

@@ -13,6 +13,8 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override bool ExpectsVerdicts => true;
 
+    public override bool WantsDevices => Scenario.Settings.DeviceTable != DeviceTable.Never;
+
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var schemeMetrics = SchemeCatalog.Find(Scenario.Settings.Scheme).Metrics?.Shown ?? [];
@@ -27,6 +29,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         {
             Means = means,
             HasPlayer = true,
+            ReportsDevices = true,
             BuildTables = _ => BuildTables(means, results.Ledgers),
         };
     }

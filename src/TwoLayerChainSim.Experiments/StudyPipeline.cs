@@ -44,6 +44,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
             return DescribeFinishedFolder(folder.Path, manifest);
         }
 
+        runner.RecordsDevices = experiment.WantsDevices && experiment.FindObstacleToDevices() is null;
         folder.EngineName = settings.Calendar().Name;
         var isComplete = Execute(experiment, prepared, runner, settings);
         if (isComplete is null || (isComplete == false && settings.Share is not null))

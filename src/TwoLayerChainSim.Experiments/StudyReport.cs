@@ -33,7 +33,8 @@ internal sealed class StudyReport(
         {
             NameDesign = experiment.Legend.Name,
         };
-        var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel;
+        var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel
+            && _runs.DistinctBy(run => run.Scenario).All(run => run.Scenario.Settings.OwnRules == default);
         var analysis = experiment.Analyse(new StudyResults(folder, _runs, ledgers, canReplay, threads));
         var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
         StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
@@ -58,6 +59,12 @@ internal sealed class StudyReport(
             quotations: FailedRuns.ListErrors(_ended));
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = vocabulary };
         var content = ReportContent.TryBuild("the figures and the answer", () => BuildContent(analysis, publication));
+        if (analysis.ReportsDevices)
+        {
+            var devices = new DeviceReport(points, _ended, experiment.Legend);
+            content = optional.TryBuild("reputations and payments", () => devices.AddTo(content), content);
+        }
+
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
@@ -105,6 +112,9 @@ internal sealed class StudyReport(
     private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)
     {
         var legend = experiment.Legend;
+        var noDevices = experiment.WantsDevices && experiment.FindObstacleToDevices() is { } obstacle
+            ? $"No {DeviceCsv.FileName}: {obstacle}."
+            : string.Empty;
 
         // The other runs of a search are trials, which may be invalid on purpose.
         var planned = _runs.Select(run => run.Key.Point).ToHashSet();
@@ -119,6 +129,8 @@ internal sealed class StudyReport(
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
             .. StudyFinding.From("data", Importance.Setup, _dataNotes),
+            .. StudyFinding.From("own-rules", Importance.Setup, OwnRuleText.Describe(points)),
+            .. StudyFinding.From("no-devices", Importance.Setup, noDevices),
         ];
     }
 

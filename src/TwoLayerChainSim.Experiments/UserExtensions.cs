@@ -55,7 +55,7 @@ internal static class UserExtensions
         IEnumerable<ICatalogueEntry>[] catalogues =
         [
             SchemeCatalog.Entries, AggregationCatalog.Entries, MisbehaviourCatalog.Attacks, ConsensusCatalog.Entries,
-            MetricCatalog.EpisodeMetrics, OwnEntries.After<IWorldProcess>(),
+            MetricCatalog.EpisodeMetrics, OwnEntries.After<IWorldProcess>(), DeviceRulesEntry.All,
         ];
         var duplicate = catalogues
             .SelectMany(catalogue => catalogue.GroupBy(entry => entry.Name))

@@ -94,7 +94,7 @@ internal sealed class ResolvedScenario
         }
 
         changed = new ResolvedScenario(changed.Values, _program, Stored);
-        return _program is { OnlyAggregates: true } && _program.Command == changed.Settings.World.Learning.Program
+        return _program is { HasOnlyRules: true } && _program.Command == changed.Settings.World.Learning.Program
             ? changed.ResolveAsWithoutProgram()
             : read with { Scenario = changed };
     }

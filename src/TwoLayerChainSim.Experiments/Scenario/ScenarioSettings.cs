@@ -10,6 +10,19 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
+/// <summary>The studies that write devices.csv.</summary>
+internal enum DeviceTable
+{
+    [Choice("Only the command run", "[P]")]
+    Auto,
+
+    [Choice("Also compare, sweep and stress", "[P]")]
+    Always,
+
+    [Choice("None", "[P]")]
+    Never,
+}
+
 /// <summary>Every setting of a scenario, as a tree of records.</summary>
 /// <remarks>
 /// The order of the properties is the order of the keys in lists, documents and config.yaml. A top-level property is a
@@ -56,6 +69,15 @@ internal sealed record ScenarioSettings
     [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
 
+    [DeviceRulesSetting(
+        "Rules for reputation, selection and reward that a C# program has added; Python uses learning.program", "[P]",
+        Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
+    public string DeviceRules { get; init; } = DeviceRulesEntry.BuiltIn;
+
+    [Setting("Which studies write devices.csv, if it has at most a million rows", "[P]", Before = "auto",
+        SinceRevision = 4)]
+    public DeviceTable DeviceTable { get; init; }
+
     // "Below" refers to the generated list of keys, in which the fields of a fault follow.
     [Setting("Faults to inject on top of the attacks section; their fields are listed below", "[P]")]
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
@@ -101,10 +123,18 @@ internal sealed record ScenarioSettings
     /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
 
-    /// <summary>True if the update check or the aggregation rule reads the MEC nodes' clean samples.</summary>
+    /// <summary>True if the update check or a rule may read the MEC nodes' clean samples.</summary>
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
-        || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference;
+        || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference
+        || OwnRules != RuleKinds.None;
+
+    /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
+    internal RuleKinds OwnRules =>
+        DeviceRulesEntry.CreateRules(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
+
+    /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
+    internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;
 
     /// <summary>True if the scheme can divide a task by area.</summary>
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
@@ -116,7 +146,7 @@ internal sealed record ScenarioSettings
 
     /// <summary>True if the data or the values of updates may decide something that takes time.</summary>
     internal bool DelayDependsOnTraining => HasUnequalData
-        || !World.Learning.Program.IsNone
+        || HasOwnCode
         || Incentive != "none"
         || World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
         || SchemeCatalog.Find(Scheme).Check(World, Schemes) != QualityCheck.None

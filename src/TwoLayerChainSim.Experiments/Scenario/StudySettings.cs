@@ -287,3 +287,10 @@ internal sealed class IncentiveSettingAttribute(string meaning, string source) :
     public override ImmutableArray<KeyChoice> Choices { get; } =
         [.. IncentiveCatalog.Entries.Select(entry => new KeyChoice(entry.Name, entry.Description, entry.Source))];
 }
+
+/// <summary>A setting that names a set of rules for devices.</summary>
+internal sealed class DeviceRulesSettingAttribute(string meaning, string source) : SettingAttribute(meaning, source)
+{
+    public override ImmutableArray<KeyChoice> Choices { get; } =
+        [.. DeviceRulesEntry.All.Select(entry => new KeyChoice(entry.Name, entry.Description, "[P]"))];
+}

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
 /// and is paid by both incentives.
 /// </remarks>
-public sealed class CombinedIncentive : IIncentive
+public sealed class CombinedIncentive : IIncentive, IPublisherUtility
 {
     private readonly IIncentive _contract;
     private readonly IIncentive _game;
@@ -43,6 +43,9 @@ public sealed class CombinedIncentive : IIncentive
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => [.. _contract.Settle(work), .. _game.Settle(work)];
 
+    double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid) =>
+        ((IPublisherUtility)_game).ComputeUtility(used, paid);
+
     /// <summary>
     /// Combines the terms of a device that the contract has admitted. The game decides whether it takes part.
     /// </summary>
@@ -59,6 +62,11 @@ public sealed class CombinedIncentive : IIncentive
             // contract's frequency applies.
             TrainingHz = game.TrainingHz > contract.TrainingHz ? game.TrainingHz : contract.TrainingHz,
             Reason = game.Reason.Length > 0 ? game.Reason : contract.Reason,
+            Quote = new Quote(contract.Quote!.Offer + (game.Quote?.Offer ?? default))
+            {
+                ContractType = contract.Quote.ContractType,
+                Prices = game.Quote?.Prices,
+            },
         };
     }
 }

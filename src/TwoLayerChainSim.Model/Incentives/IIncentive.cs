@@ -63,6 +63,11 @@ public sealed record DeviceTerms(int Device)
     /// that exceeds it is late: its update is not used and it leaves the episode.
     /// </summary>
     public double? DeadlineSeconds { get; init; }
+
+    internal Quote? Quote { get; init; }
+
+    /// <summary>True if the device gets no offer because of its reputation.</summary>
+    internal bool IsDistrusted { get; init; }
 }
 
 /// <summary>The work that the devices of a task did in an episode.</summary>

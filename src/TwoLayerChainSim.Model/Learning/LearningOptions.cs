@@ -135,7 +135,7 @@ public sealed record LearningOptions
     public double Operations { get; init; }
 
     [Setting(
-        "Program that trains and scores in place of the built-in model, or only aggregates, such as "
+        "Program that trains and scores in place of the built-in model, or has only rules, such as "
             + "[python, my_model.py]; runs in the scenario's folder",
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
@@ -154,8 +154,8 @@ public sealed record LearningOptions
     /// </summary>
     public ProgramFacts? ProgramFacts { get; init; }
 
-    /// <summary>The facts of a program that replaces the built-in model; null if it only aggregates.</summary>
-    internal ProgramFacts? ProgramModel => ProgramFacts is { OnlyAggregates: false } ? ProgramFacts : null;
+    /// <summary>The facts of a program that replaces the built-in model; null if it has only rules.</summary>
+    internal ProgramFacts? ProgramModel => ProgramFacts is { HasOnlyRules: false } ? ProgramFacts : null;
 
     /// <summary>The trainable parameters. Only the model of a user's program can have others.</summary>
     internal TrainableParameters Trainable => ProgramFacts?.Trainable ?? TrainableParameters.All;

@@ -78,6 +78,9 @@ public sealed record SchemeEntry(
     /// </summary>
     internal ImmutableArray<string> Keys { get; init; }
 
+    /// <summary>Returns whether the scheme calls a user's <see cref="DeviceRules"/>.</summary>
+    internal Func<SchemeOptions, bool> TakesDeviceRules { get; init; } = _ => false;
+
     /// <summary>Describes what each cell sends with <c>consensus.early-broadcast</c>; null for nothing.</summary>
     internal Func<EpisodePlan, (int Receivers, bool IsOneMessage)>? EarlyBroadcast { get; init; }
 }

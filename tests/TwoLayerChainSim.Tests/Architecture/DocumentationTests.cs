@@ -44,7 +44,7 @@ public class DocumentationTests
         var sections = ScenarioKeys.All.Select(key => key.Section).Where(section => section.Length > 0).Distinct();
         var unknown = Regex.Matches(Read(document), $@"(?:`|--set )((?:{string.Join('|', sections)})\.[a-z][a-z0-9-]*)")
             .Select(match => match.Groups[1].Value)
-            .Where(key => key != "plan.csv") // A result file.
+            .Where(key => !key.EndsWith(".csv")) // A result file.
             .Where(key => ScenarioKeys.IndexOf(key) < 0);
         Assert.True(!unknown.Any(), string.Join('\n', unknown));
     }

@@ -35,6 +35,7 @@ public class VersionTests
     [Theory]
     [InlineData("examples/my-scheme.cs")]
     [InlineData("examples/my-process.cs")]
+    [InlineData("examples/my-rules.cs")]
     public void The_examples_ask_for_its_latest_package(string example) => AssertLines(
         example, "^#:package .*\n", $"#:package TwoLayerChainSim@{System.Version.Parse(Version).ToString(2)}.*\n");
 

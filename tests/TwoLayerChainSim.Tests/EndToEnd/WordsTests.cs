@@ -10,6 +10,9 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
+    /// <summary>This command needs Python, and ExampleTests runs it.</summary>
+    private const string RulesExample = "twolayerchain compare examples/my-rules.yaml";
+
     private const string Project = "src/TwoLayerChainSim.Cli";
 
     [Theory]
@@ -62,7 +65,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "Soak")]
     public void The_commands_of_a_page_work(string page, int least)
     {
-        string[] setUp = [.. ToolPackageTests.Commands, "dotnet test ", "pip install "];
+        string[] setUp = [.. ToolPackageTests.Commands, "dotnet test ", "pip install ", RulesExample];
         var commands = Commands(page).Where(command => !setUp.Any(command.StartsWith)).ToList();
 
         Assert.InRange(commands.Count, least, 100);
@@ -96,7 +99,8 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
                 : word == "--all" ? "eyal2014/fig2" // The tests of the papers run the others.
-                : arguments[0] == "plan" && word is "3000" or "40" ? "10"
+                : arguments[0] == "plan" && word is "3000" or "40" or "64" ? "10"
+                : arguments[0] == "plan" && word is "1500" or "12" ? word[..^1]
                 : arguments[0] == "compare" && word == "160" ? "16"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];

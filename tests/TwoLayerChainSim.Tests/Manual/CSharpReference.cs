@@ -33,6 +33,11 @@ internal sealed class CSharpReference
             ],
         ]),
         ("An aggregation rule", [["AggregationEntry"], ["IAggregationRule"], ["ModelUpdate"]]),
+        ("Reputation, selection and reward",
+        [
+            ["DeviceRulesEntry"], ["DeviceRules"], ["IReputationRule"], ["ISelectionRule"], ["IRewardRule"],
+            ["DeviceChoice"], ["RuleInput"], ["DeviceObservation"],
+        ]),
         ("An attack",
         [
             ["LearningAttack", Constructor, "Label", "Update", "InformedUpdate"], ["TrueLabel"], ["HonestUpdate"],

@@ -14,6 +14,7 @@ internal static class MetricReference
         [
             ("Each episode", Metrics.Shown.Concat(Metrics.Others)),
             ("Energy, payments and incentives in each episode", Metrics.ShownOfIncentives),
+            ("Reputation, exclusion and utility in each episode", DeviceMetrics.All),
             .. from entry in SchemeCatalog.Entries
                where entry.Metrics is not null
                select ($"Each episode of {entry.Name}", entry.Metrics!.Shown.Concat<Metric>(entry.Metrics.Others)),

@@ -15,6 +15,8 @@ public class SensitivityTests
         ["consensus.fidelity"] = "is accepted for older scenarios",
         ["learning.data-name"] = "names the data in results",
         ["input-files"] = "records the content of files; see InputFileTests",
+        ["device-table"] = "says whether devices.csv is written; see DeviceTableTests",
+        ["device-rules"] = "has other values only in a C# program; see ExampleTests",
         ["sweep.axes"] = "say what the verb sweep varies; see SweepTests",
         ["sweep.metrics"] = "say what it draws",
         ["map.x"] = "says what the verb map varies; see MapTests",

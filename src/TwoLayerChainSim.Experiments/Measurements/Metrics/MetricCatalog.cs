@@ -14,7 +14,8 @@ internal static class MetricCatalog
 
     static MetricCatalog()
     {
-        var commonMetrics = Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others);
+        var commonMetrics = Metrics.Shown.Concat(Metrics.ShownOfIncentives).Concat(Metrics.Others)
+            .Concat(DeviceMetrics.All);
         var schemeMetrics = SchemeCatalog.Entries.Select(entry => entry.Metrics).OfType<SchemeMetrics>()
             .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
 
@@ -22,7 +23,11 @@ internal static class MetricCatalog
         Metric<EpisodeReport>[] all = [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct()];
 
         // A program for an earlier release may have given one of these names to its own metric, which then stays.
-        Metric[] newer = [Metrics.BytesTotal, Metrics.LedgerBytes, .. ChainUsage.Rows.Shown.Except(commonMetrics)];
+        Metric[] newer =
+        [
+            Metrics.BytesTotal, Metrics.LedgerBytes, .. ChainUsage.Rows.Shown.Except(commonMetrics),
+            .. DeviceMetrics.All,
+        ];
         EpisodeMetrics =
             [.. all.Where(metric => !newer.Contains(metric) || all.Count(other => other.Name == metric.Name) == 1)];
 

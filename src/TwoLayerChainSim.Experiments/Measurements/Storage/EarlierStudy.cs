@@ -65,7 +65,7 @@ internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild?
         ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         {
             using var again = store.Open(journal);
-            return ReplicationJournal.ReadMeasurements(again, start, length);
+            return ReplicationJournal.ReadRun(again, start, length);
         });
     }
 

@@ -37,7 +37,7 @@ internal static class ReplicationJournal
                     measurement.Task, measurement.Episode, measurement.Metric.Name, measurement.Value)),
             ],
             result.Ledgers, result.Captured, result.Outcome.RemarkPrefix + result.Remark, result.Delays,
-            result.Activity));
+            result.Activity, result.ReadDevices?.Invoke()));
     }
 
     /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
@@ -84,13 +84,13 @@ internal static class ReplicationJournal
         return copied;
     }
 
-    /// <summary>Reads the measurements of the run whose line is at the given position.</summary>
-    public static IReadOnlyList<Measurement> ReadMeasurements(Stream journal, long start, int length)
+    /// <summary>Reads the run whose line is at the given position.</summary>
+    public static ReplicationResult ReadRun(Stream journal, long start, int length)
     {
         var line = new byte[length];
         journal.Position = start;
         journal.ReadExactly(line);
-        return ToResult(Decode<JournalLine>(line)).Measurements;
+        return ToResult(Decode<JournalLine>(line));
     }
 
     private static byte[] Encode<T>(T line) =>
@@ -141,6 +141,7 @@ internal static class ReplicationJournal
             Remark = line.Remark[outcome.RemarkPrefix.Length..],
             Delays = line.Delays,
             Activity = line.Activity,
+            ReadDevices = line.Devices is { } devices ? () => devices : null,
         };
     }
 }
@@ -159,7 +160,8 @@ internal sealed record JournalLine(
     string Configuration, string Scenario, string Scheme, IReadOnlyList<SweptValue> Swept, int Replication, ulong Seed,
     string? CensoredBecause, IReadOnlyList<JournalValue> Values,
     IReadOnlyList<ChainVerdict> Ledgers, int Captured, string Remark, ImmutableArray<double> Delays,
-    RunActivity? Activity = null);
+    RunActivity? Activity = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] byte[]? Devices = null);
 
 /// <summary>The stored form of a <c>Measurement</c>. The episode is null for a value of the whole run.</summary>
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);

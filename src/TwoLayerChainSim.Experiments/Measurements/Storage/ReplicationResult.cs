@@ -41,6 +41,9 @@ internal sealed record ReplicationResult
     /// <summary>The attacks and defences that acted; null if the run failed or an earlier release made it.</summary>
     public RunActivity? Activity { get; init; }
 
+    /// <summary>Reads the run's compressed rows of devices.csv; null if it has none.</summary>
+    public Func<byte[]>? ReadDevices { get; init; }
+
     /// <summary>A remark for the user, such as that a mobility trace moved no device; empty if there is none.</summary>
     public string Remark { get; init; } = string.Empty;
 
@@ -78,8 +81,12 @@ internal sealed record ReplicationResult
         return this with { _readMeasurements = () => kept };
     }
 
-    /// <summary>Returns a copy that reads its measurements from the journal on demand.</summary>
-    public ReplicationResult OnDisk(Func<IReadOnlyList<Measurement>> read) => this with { _readMeasurements = read };
+    /// <summary>Returns a copy that reads its measurements and devices from the journal on demand.</summary>
+    public ReplicationResult OnDisk(Func<ReplicationResult> read) => this with
+    {
+        _readMeasurements = () => read().Measurements,
+        ReadDevices = ReadDevices is null ? null : () => read().ReadDevices!(),
+    };
 
     /// <summary>
     /// Returns the run's rows of metrics.csv. They include <see cref="Metrics.Completed"/>, which is 1 for a finished

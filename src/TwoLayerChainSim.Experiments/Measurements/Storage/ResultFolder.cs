@@ -131,7 +131,7 @@ internal sealed class ResultFolder : IDisposable
             Require.That(before is null, $"run {result.Run.RunId} was appended twice");
             AppendToJournal(line);
             _measurementCount += result.Measurements.Count;
-            _results[result.Run] = _measurementCount <= MaximumMeasurementsInMemory
+            _results[result.Run] = _measurementCount <= MaximumMeasurementsInMemory && result.ReadDevices is null
                 ? result
                 : OnDisk(result, start: _journalLength, length: line.Length - 1); // Without the line feed.
             _journalLength += line.Length;
@@ -245,7 +245,7 @@ internal sealed class ResultFolder : IDisposable
     }
 
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
-        Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadMeasurements(journal, start, length)));
+        Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadRun(journal, start, length)));
 
     private void Begin(ResultLocation location, Func<IReadOnlyList<ReplicationResult>, string?> objection)
     {

@@ -94,7 +94,8 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
     private static string DescribeBottleneck(PlanCandidate candidate)
     {
         var (stage, seconds) = candidate.LongestStage;
-        var share = seconds / candidate.Samples.Average(run => run.Stages.Sum(one => one.Seconds));
+        var share = seconds / candidate.Samples.Average(run => run.Stages.Select(one => one.Seconds)
+            .Where(double.IsFinite).Sum());
         var resource = candidate.Busiest is { Share: >= BusyShare } busy
             ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
             : string.Empty;

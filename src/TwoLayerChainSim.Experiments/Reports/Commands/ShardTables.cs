@@ -26,7 +26,7 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
         Name, "Delay, throughput and safety by number of shards",
         [
             new("shards", "integer", "The number of shards.", row => ShardSurvey.CountShards(row)),
-            new("advice", "string", "use, too risky, left out, or empty.", row => Judge(row)),
+            new("advice", "string", "use, unsafe, left out, or empty.", row => Judge(row)),
             new("runs", "integer", "The runs behind the means.", row => survey.EstimateDelay(row).Count),
             .. CreateColumns("delay_s", "Mean duration of an episode.", survey.EstimateDelay),
             .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
@@ -83,7 +83,7 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
     private string Judge(PlanCandidate row) => row switch
     {
         _ when row == chosen => "use",
-        { Reason: PlanCandidate.TooRisky } => "too risky",
+        { Reason: PlanCandidate.TooRisky } => "unsafe",
         { Verdict: PlanVerdict.LeftOut } => "left out",
         _ => string.Empty,
     };

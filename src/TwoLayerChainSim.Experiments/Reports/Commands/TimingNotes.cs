@@ -71,8 +71,10 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
             : string.Empty;
     }
 
-    private string DescribeUntrained() => verdict.Designs[0].Trains && NameDesigns(run => !run.Trains) is [_, ..] names
-        ? $"Timed without training: {names}."
+    private string DescribeUntrained() =>
+        results.Plan.LacksOtherSizes ? "Own rules are timed only in training runs; sweep gives other sizes."
+        : verdict.Designs[0].Trains && NameDesigns(run => !run.Trains) is [_, ..] names
+            ? $"Timed without training: {names}."
         : string.Empty;
 
     /// <summary>Names the designs whose chain the shards divide, if there are others.</summary>

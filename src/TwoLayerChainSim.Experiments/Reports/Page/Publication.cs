@@ -76,7 +76,7 @@ internal sealed class Publication
         return content;
     }
 
-    /// <summary>Writes metrics.csv, summary.csv and verdicts.csv.</summary>
+    /// <summary>Writes metrics.csv, summary.csv, verdicts.csv and any devices.csv.</summary>
     /// <remarks>The first two take one pass over the runs, with only one point of the study in memory.</remarks>
     private static List<TableDescription> WriteTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
     {
@@ -100,6 +100,7 @@ internal sealed class Publication
         });
         var metrics = new TableDescription(
             metricsFile, "one measured number a row", columns, PrimaryKey: ["run_id", "task", "episode", "metric"]);
-        return [metrics, summary!, LedgerCsv.WriteTo(folder, facts.Ledgers)];
+        List<TableDescription> tables = [metrics, summary!, LedgerCsv.WriteTo(folder, facts.Ledgers)];
+        return DeviceCsv.WriteTo(folder) is { } devices ? [.. tables, devices] : tables;
     }
 }

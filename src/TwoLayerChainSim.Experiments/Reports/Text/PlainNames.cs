@@ -23,6 +23,13 @@ internal static class PlainNames
         ["transaction_throughput"] = "transaction throughput per chain",
         ["transactions_dropped"] = "dropped transactions per chain",
         ["transactions.rate"] = "transaction rate per chain",
+        ["reputation_honest"] = "reputation of honest devices",
+        ["reputation_malicious"] = "reputation of attackers",
+        ["excluded_honest"] = "share of honest devices excluded",
+        ["excluded_malicious"] = "share of attackers excluded",
+        ["utility_honest"] = "utility of honest devices",
+        ["utility_malicious"] = "utility of attackers",
+        ["utility_publisher"] = "utility of the publisher",
         ["lost"] = "lost blocks",
         ["captured"] = "captured blocks",
     };

@@ -14,6 +14,7 @@ internal static class FixedSettings
         [
             "name", "description", "input-files", "learning.data-name", "learning.data-sha256",
             "learning.program-sha256", "learning.program-timeout", "consensus.fidelity", "expect.verdicts",
+            "device-table",
         ]),
         ("sets the length and the random numbers of a study",
         [
@@ -41,7 +42,7 @@ internal static class FixedSettings
             "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
-            "network.device-file",
+            "network.device-file", "device-rules",
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

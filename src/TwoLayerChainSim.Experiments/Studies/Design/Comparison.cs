@@ -18,12 +18,24 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
     /// <summary>True if the what-ifs on delay start from the training runs instead of the timing study.</summary>
     public bool TrainsWhatIfs { get; init; }
 
+    /// <summary>True if <see cref="KeepTraining"/> has dropped the curves of delay.</summary>
+    public bool LacksOtherSizes { get; private init; }
+
     /// <summary>The runs of all studies, and the consensus trials. A run that studies share is listed once.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= PlanRuns();
 
     /// <inheritdoc cref="ComparisonTranslator"/>
     public static Comparison Create(ResolvedScenario scenario, bool mayAddRuns = true) =>
         new ComparisonTranslator(ComparisonTerms.DeriveKeys(scenario), mayAddRuns).Translate();
+
+    /// <summary>Drops the built-in studies without training, in which a user's rules would lack the updates.</summary>
+    public Comparison KeepTraining() =>
+        new(scenario, [.. studies.Where(study => study.Grid.Base.Trains || study.Kind == StudyKind.Listed)])
+        {
+            UsesTrainedDelays = true,
+            TrainsWhatIfs = true,
+            LacksOtherSizes = studies.Any(study => study.Kind == StudyKind.Delay),
+        };
 
     private PlannedRun[] PlanRuns()
     {

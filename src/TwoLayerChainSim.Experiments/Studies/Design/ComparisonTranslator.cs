@@ -28,7 +28,8 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
 
     /// <summary>True if only training runs can time the deployment. A program reveals its data only later.</summary>
     private bool TimesByTraining => scenario.Trains && mayAddRuns && !IsAboutCity
-        && (Adapted.Settings.HasUnequalData || !scenario.Settings.World.Learning.Program.IsNone);
+        && _compare.Variants.Select(variant => Adapted.WithVariant(variant)).DefaultIfEmpty(Adapted)
+            .Any(design => design.Settings is { HasUnequalData: true } or { HasOwnCode: true });
 
     /// <summary>The compared scenario before <c>compare.defence</c>, which a what-if may still change.</summary>
     private ResolvedScenario Adapted => field ??= ApplyPartition(MoveToEdge(scenario));

@@ -34,6 +34,10 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         "learning.local-epochs", "learning.proximal",
     ];
 
+    /// <summary>The keys that act through a user's rules in any scheme and without an incentive.</summary>
+    private static readonly string[] KeysOfOwnRules =
+        ["attacks.whitewashing", "attacks.whitewashing-wait", "attacks.strike-reputation", "stackelberg.rho"];
+
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
 
@@ -44,7 +48,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
         from point in points
         from value in point.Values
-        where scenario.IsChosen(value)
+        where scenario.IsChosen(value) && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == scenario[value.Key.Path].Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
@@ -81,13 +85,13 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     public static IEnumerable<ScenarioDiagnostic> ListLeftToProgram(ResolvedScenario scenario)
     {
         var learning = scenario.Settings.World.Learning;
-        if (learning.Program.IsNone || learning.ProgramFacts is { OnlyAggregates: true })
+        if (learning.Program.IsNone || learning.ProgramFacts is { HasOnlyRules: true })
         {
             return [];
         }
 
         var problem = learning.ProgramFacts is null
-            ? "has no effect unless learning.program only aggregates"
+            ? "has no effect unless learning.program has only rules"
             : "has no effect here: learning.program controls its own training";
         return TrainingKeys.Where(key => scenario.IsChosen(scenario[key]))
             .Select(key => CreateWarning(scenario, key, problem));

@@ -40,6 +40,12 @@ internal sealed class Explainer(
 
         // Start the user's learning program, if there is one, to learn the size of its model.
         scenario = programs.Introduce(scenario);
+        if (scenario.Settings.OwnRules != default)
+        {
+            throw new InputException("why cannot replay own rules for reputation, selection or reward; "
+                + "the command run gives the stages of an episode with them, and devices.csv");
+        }
+
         var prepared = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }

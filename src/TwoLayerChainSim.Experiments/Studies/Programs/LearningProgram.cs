@@ -216,7 +216,7 @@ internal sealed class LearningProgram(
     private void CompareStarts()
     {
         var first = _reference;
-        var other = first.Hello.Facts.OnlyAggregates ? first : Restart(seed ^ 1);
+        var other = first.Hello.Facts.HasOnlyRules ? first : Restart(seed ^ 1);
         _reference = Restart(seed);
         _overwrittenFile = first.Files.Intersect(_reference.Files).FirstOrDefault();
         if (!_reference.Matches(first))

@@ -24,7 +24,7 @@ internal sealed class LearningPrograms : IDisposable
     private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
-    private int _aggregatingRuns;
+    private int _runs;
 
     /// <param name="cancellation">Kills all processes at once.</param>
     /// <param name="location">The destination of the results; null if none are written.</param>
@@ -68,7 +68,7 @@ internal sealed class LearningPrograms : IDisposable
         WarnOfIgnoredKeys(introduced);
 
         // Resolving the keys again restores the defaults of the built-in model.
-        return _introduced[scenario] = facts.OnlyAggregates ? introduced.Changed() : introduced;
+        return _introduced[scenario] = facts.HasOnlyRules ? introduced.Changed() : introduced;
     }
 
     /// <summary>
@@ -91,7 +91,7 @@ internal sealed class LearningPrograms : IDisposable
     /// <param name="threads">Number of devices that train in parallel, at least 1.</param>
     public ProgramTrainer? CreateTrainer(ResolvedScenario scenario, SimulatedWorld world, DigitData data, int threads)
     {
-        if (FindEntry(scenario) is not (var program, { OnlyAggregates: false } facts))
+        if (FindEntry(scenario) is not (var program, { HasOnlyRules: false } facts))
         {
             return null;
         }
@@ -105,16 +105,14 @@ internal sealed class LearningPrograms : IDisposable
     /// keeps state, in which case the process from <see cref="CreateSession"/> aggregates.
     /// </summary>
     /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
-    public ProgramAggregation? CreateAggregation(ResolvedScenario scenario, WorldOptions world, DigitData data)
-    {
-        if (FindEntry(scenario) is not (var program, { Aggregates: true, KeepsState: false } facts))
-        {
-            return null;
-        }
+    public static ProgramAggregation? CreateAggregation(ReservedProcess process, WorldOptions world, DigitData data) =>
+        world.Learning.ProgramFacts is { Aggregates: true, KeepsState: false } facts
+            ? new ProgramAggregation(process, new ProgramRequests(facts, data), CanCorruptModel(world))
+            : null;
 
-        var run = Interlocked.Increment(ref _aggregatingRuns);
-        return new ProgramAggregation(program, new ProgramRequests(facts, data), run, CanCorruptModel(world));
-    }
+    /// <summary>Returns the process for the rules of one run; null without a program.</summary>
+    public ReservedProcess? Reserve(ResolvedScenario scenario) =>
+        FindEntry(scenario) is { } entry ? new(entry.Program, Interlocked.Increment(ref _runs)) : null;
 
     /// <summary>Creates the session of one learning task of a run; null unless the program keeps state.</summary>
     public ProgramSession? CreateSession(ResolvedScenario scenario, SimulatedWorld world, DigitData data)

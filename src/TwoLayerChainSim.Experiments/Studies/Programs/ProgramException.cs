@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes;
+
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>
@@ -6,7 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </summary>
 internal sealed class ProgramException(string message) : Exception(message)
 {
-    /// <summary>Returns the program failure that a simulation wrapped; any other exception is returned as is.</summary>
+    /// <summary>Returns the failure of a program or rule that a simulation wrapped, or else the exception.</summary>
     public static Exception Unwrap(Exception failure) =>
-        failure is SimulationException { InnerException: ProgramException reason } ? reason : failure;
+        failure is SimulationException { InnerException: (ProgramException or RuleException) and var reason }
+            ? reason
+            : failure;
 }

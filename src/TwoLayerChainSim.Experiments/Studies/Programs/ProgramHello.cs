@@ -43,6 +43,10 @@ internal sealed record ProgramHello(
     private const int HasStatisticsFlag = 1024;
     private const int ReportsStartupFlag = 2048;
 
+    /// <summary>The position of the three bits of <see cref="RuleKinds"/> among the flags.</summary>
+    private const int RulesShift = 12;
+    private const int RuleFlags = 7 << RulesShift;
+
     /// <summary>Whether the process has no model and answers only the request <c>C</c>.</summary>
     public bool IsTemplate { get; private init; }
 
@@ -73,9 +77,10 @@ internal sealed record ProgramHello(
         var flags = ReadInt(FlagsOffset);
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
-        var onlyAggregates = parameterCount == 0 && (flags & ~(MakesCopiesFlag | ReportsStartupFlag)) == AggregatesFlag;
+        var hasOnlyRules = parameterCount == 0 && (flags & (AggregatesFlag | RuleFlags)) != 0
+            && (flags & ~(MakesCopiesFlag | ReportsStartupFlag | AggregatesFlag | RuleFlags)) == 0;
         var isTemplate = parameterCount == 0 && flags == MakesCopiesFlag;
-        var hasValidCounts = (parameterCount > 0 || onlyAggregates || isTemplate) && trainCount >= 0 && testCount >= 0;
+        var hasValidCounts = (parameterCount > 0 || hasOnlyRules || isTemplate) && trainCount >= 0 && testCount >= 0;
         var extraBytes = answer.Length - expectedBytes;
         var hasValidLength =
             (flags & HasStatisticsFlag) != 0 ? extraBytes >= 0 && extraBytes % (2 * sizeof(int)) == 0 : extraBytes == 0;
@@ -105,6 +110,7 @@ internal sealed record ProgramHello(
                 ? SplitLabels(process, labels, trainCount) with { Owners = owners }
                 : null,
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
+            Rules = (RuleKinds)((flags & RuleFlags) >> RulesShift),
             KeepsState = (flags & KeepsStateFlag) != 0,
             Trainable = ReadStatistics(process, answer.AsSpan((int)expectedBytes), parameterCount),
         };

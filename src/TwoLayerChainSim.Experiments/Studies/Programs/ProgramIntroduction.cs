@@ -22,9 +22,10 @@ internal static class ProgramIntroduction
         var learning = scenario.Settings.World.Learning;
         var facts = hello.Facts;
         var name = $"'{facts.Command}'";
-        if (facts.OnlyAggregates)
+        if (facts.HasOnlyRules)
         {
-            return facts with { Notes = [$"{name} only aggregates; the model is the built-in one"] };
+            var role = facts.Rules == RuleKinds.None ? "only aggregates" : "has only rules";
+            return facts with { Notes = [$"{name} {role}; the model is the built-in one"] };
         }
 
         var data = LoadSamples(scenario, facts);

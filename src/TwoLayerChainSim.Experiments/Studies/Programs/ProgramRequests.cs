@@ -160,7 +160,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     private void SendDataAndModel(ProgramProcess process, float[] parameters, string activity)
     {
-        var needsData = facts is { Data: null, OnlyAggregates: false };
+        var needsData = facts is { Data: null, HasOnlyRules: false };
         if (needsData && process.LastSentData != data)
         {
             var (train, test) = data;

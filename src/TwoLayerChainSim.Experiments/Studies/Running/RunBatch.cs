@@ -39,6 +39,9 @@ internal sealed class RunBatch
         _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
     }
 
+    /// <summary>Whether the runs record their rows of devices.csv.</summary>
+    public bool RecordsDevices { get; init; }
+
     /// <param name="store">Gets each result as soon as its run ends. Several threads call it concurrently.</param>
     /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
     /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
@@ -92,6 +95,7 @@ internal sealed class RunBatch
     {
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun);
         var reports = new List<EpisodeReport>();
+        using var devices = RecordsDevices ? new DeviceCsv(run) : null;
         var verdicts = ImmutableArray<ChainVerdict>.Empty;
         var setUp = Array.Empty<Measurement>();
 
@@ -127,11 +131,14 @@ internal sealed class RunBatch
                     entry.Task.Learning is RealLearning { Trainer: ProgramTrainer { HasLeakedState: true } }),
             },
             Activity = RunActivity.Count(run),
+            ReadDevices = KeepInMemory(devices?.Finish()),
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = DescribeIncentive(planned.Key.Replication, reports) + DescribeMissingMovement(run.World),
         };
     }
+
+    private static Func<byte[]>? KeepInMemory(byte[]? rows) => rows is null ? null : () => rows;
 
     private (List<EpisodeReport> Reports, ImmutableArray<ChainVerdict> Verdicts) RunEpisodes(
         SchemeRun run, PlannedRun planned, CancellationToken cancellation)

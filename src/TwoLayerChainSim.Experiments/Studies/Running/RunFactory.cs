@@ -129,7 +129,10 @@ internal sealed class RunFactory(
 
         var material = trains ? CreateMaterial(world, threads) : null;
 
-        var aggregation = material is null ? null : programs?.CreateAggregation(scenario, options, material.Data);
+        var reserved = isSetUpOnly ? null : programs?.Reserve(scenario);
+        var aggregation = material is null || reserved is null
+            ? null
+            : LearningPrograms.CreateAggregation(reserved, options, material.Data);
         ILearningTask sharedLearning = material is null
             ? CreateTimedLearning(world)
             : CreateRealLearning(material, world, threads);
@@ -162,6 +165,7 @@ internal sealed class RunFactory(
             (cells, index) => new FederatedTask(index, cells, CreateLearning(index))
             {
                 Incentive = CreateIncentive(world, index),
+                Book = CreateBook(reserved, index),
                 Privacy = new(options.Privacy, episodes),
                 Compression = new(options.Compression),
             })];
@@ -171,7 +175,7 @@ internal sealed class RunFactory(
         {
             AtEnd = () =>
             {
-                aggregation?.End();
+                reserved?.Release();
                 sessions.ForEach(session => session.End());
                 (material?.Trainer as ProgramTrainer)?.End();
             },
@@ -202,6 +206,17 @@ internal sealed class RunFactory(
     private IIncentive CreateIncentive(SimulatedWorld world, int task) =>
         IncentiveCatalog.Entries.First(entry => entry.Name == scenario.Settings.Incentive)
             .Create(new(task, scenario.Settings.Incentives, world.Streams));
+
+    private DeviceBook CreateBook(ReservedProcess? reserved, int task)
+    {
+        var rules = DeviceRulesEntry.CreateRules(scenario.Settings.DeviceRules);
+        if (reserved is not null && _world.Learning.ProgramFacts is { } facts)
+        {
+            rules = new ProgramDeviceRules(reserved, task).AddTo(rules, facts.Rules);
+        }
+
+        return new DeviceBook(rules) { EnergyPrice = scenario.Settings.Incentives.Stackelberg.ChipConstant };
+    }
 
     private TimedLearning CreateTimedLearning(SimulatedWorld world) => new(
         data is null ? _world.Learning.SizeOfModel() : _world.Learning.SizeOfModel(data.Train.FeatureCount),

@@ -37,6 +37,9 @@ internal sealed class StudyRunner(
     /// <summary>The share of the study that this process executes.</summary>
     public StudyPart Part => settings.Share?.Part ?? new StudyPart(Number: 1, Count: 1);
 
+    /// <inheritdoc cref="RunBatch.RecordsDevices"/>
+    public bool RecordsDevices { get; set; }
+
     public int Threads => settings.Threads;
 
     public IProgress<ExperimentProgress> Progress => progress;
@@ -145,7 +148,8 @@ internal sealed class StudyRunner(
         var factories = runs.All(run => _factories.ContainsKey(run.Scenario))
             ? _factories
             : Preparation.Create(scenario, runs, settings.Calendar, programs).Factories;
-        new RunBatch(factories, runs, batchProgress, measure).Execute(store, Threads, cancellation);
+        new RunBatch(factories, runs, batchProgress, measure) { RecordsDevices = RecordsDevices }
+            .Execute(store, Threads, cancellation);
     }
 
     private sealed class SilentProgress : IProgress<ExperimentProgress>

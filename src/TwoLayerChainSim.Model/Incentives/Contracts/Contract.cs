@@ -52,8 +52,7 @@ public sealed class Contract
     /// weight, T_max the time limit and l the cost of a unit of reward.
     /// </remarks>
     public double PublisherProfit => SumOverWorkers(n =>
-        (Options.SatisfactionWeight * Math.Log(Options.LongestTime - Options.Time(n, Items[n].Frequency)))
-            - (Options.RewardCost * Items[n].Reward));
+        Options.ComputeSatisfaction(n, Items[n]) - (Options.RewardCost * Items[n].Reward));
 
     /// <summary>Computes the optimal contract and verifies it with <see cref="ContractCheck"/>.</summary>
     /// <exception cref="ArgumentException">

@@ -22,7 +22,8 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// for.
 /// </remarks>
 /// <param name="streams">The run's random streams; "device-types" is used, by task and episode.</param>
-public sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams) : IIncentive
+public sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams)
+    : IIncentive, IPublisherUtility
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
@@ -40,8 +41,8 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     /// <summary>The behaviour of each device in its last <c>Clustering.Rounds</c> episodes.</summary>
     private readonly DeviceRecords _records = new(options.Clustering.Rounds);
 
-    /// <summary>The reward and the expected training time agreed with each device for the current episode.</summary>
-    private readonly Dictionary<int, (Tokens Reward, double Seconds)> _agreed = [];
+    /// <summary>Each device's reward, expected training time and worth to the publisher in this episode.</summary>
+    private readonly Dictionary<int, (Tokens Reward, double Seconds, double Worth)> _agreed = [];
 
     /// <summary>The ledger of all payments so far.</summary>
     public ITokenBooks Books => _payroll.Books;
@@ -102,15 +103,20 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         return _payroll.Pay(Due(work));
     }
 
+    double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid) =>
+        used.Sum(device => _agreed.GetValueOrDefault(device).Worth) - (options.RewardCost * paid);
+
     private static Payment CreatePayment(int device, Tokens amount) =>
         new(new Account(AccountOwner.Device, device), amount);
 
     private static DeviceTerms Exclude(DeviceJob job, string reason) =>
         new(job.Device) { TakesPart = false, Reason = reason };
 
-    private DeviceTerms ExcludeForReputation(DeviceJob job) => Exclude(
-        job,
-        FormattableString.Invariant($"reputation {job.Reputation:g3} is below {options.Clustering.ReputationMin}"));
+    private DeviceTerms ExcludeForReputation(DeviceJob job)
+    {
+        FormattableString reason = $"reputation {job.Reputation:g3} is below {options.Clustering.ReputationMin}";
+        return Exclude(job, FormattableString.Invariant(reason)) with { IsDistrusted = true };
+    }
 
     /// <summary>
     /// Chooses the item with the highest utility for the device's type, among those within its frequency limit.
@@ -120,7 +126,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         if (ToHertz(contract.Items[type]) <= job.FrequencyMaxHz)
         {
             // The contract is incentive compatible: each type prefers its own item, so no search is needed.
-            return Agree(job, contract.Items[type], reason: "");
+            return Agree(job, contract.Options, type, contract.Items[type], reason: "");
         }
 
         var possible = contract.Items.Where(item => ToHertz(item) <= job.FrequencyMaxHz).ToArray();
@@ -134,20 +140,23 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         }
 
         var best = possible.MaxBy(item => contract.Options.WorkerUtility(type, item));
-        return Agree(job, best, FormattableString.Invariant(
+        return Agree(job, contract.Options, type, best, FormattableString.Invariant(
             $"the item of its type needs {ToHertz(contract.Items[type]) / 1e9:g3} GHz, it can do {maxGhz:g3} GHz"));
     }
 
-    private DeviceTerms Agree(DeviceJob job, ContractItem item, string reason)
+    private DeviceTerms Agree(DeviceJob job, ContractOptions problem, int type, ContractItem item, string reason)
     {
         var seconds = job.TrainingCycles / ToHertz(item);
-
-        _agreed[job.Device] = (Tokens.FromTokens(options.RewardUnit * item.Reward), seconds);
+        var reward = Tokens.FromTokens(options.RewardUnit * item.Reward);
+        var cost = options.RewardUnit * (item.Reward - problem.WorkerUtility(type, item));
+        var sendingCost = options.RewardUnit * problem.EnergyCost * problem.CommunicationEnergy;
+        _agreed[job.Device] = (reward, seconds, options.RewardUnit * problem.ComputeSatisfaction(type, item));
         return new DeviceTerms(job.Device)
         {
             TrainingHz = ToHertz(item),
             DeadlineSeconds = options.Patience * (seconds + (job.ConsensusCycles / job.FrequencyMaxHz)),
             Reason = reason,
+            Quote = new Quote(reward) { ContractType = type + 1, Costs = (cost - sendingCost, sendingCost) },
         };
     }
 

@@ -109,6 +109,10 @@ public sealed record ContractOptions
     public double WorkerUtility(int type, ContractItem item) => item.Reward
         - (EnergyCost * (CommunicationEnergy + (Iterations(type) * IterationEnergy(item.Frequency))));
 
+    /// <summary>Returns the publisher's satisfaction with a worker that trains at an item's frequency.</summary>
+    internal double ComputeSatisfaction(int type, ContractItem item) =>
+        SatisfactionWeight * Math.Log(LongestTime - Time(type, item.Frequency));
+
     /// <summary>Returns the energy of one local iteration at the given frequency.</summary>
     public double IterationEnergy(double frequency) => EnergyCoefficient * IterationCycles * frequency * frequency;
 

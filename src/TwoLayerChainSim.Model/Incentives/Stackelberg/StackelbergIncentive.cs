@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The run's random streams. The game splits the budget by the devices' Shapley values, and may have to sample them.
 /// </param>
 public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
-    : IIncentive
+    : IIncentive, IPublisherUtility
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
@@ -23,10 +23,11 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, Dash: "7 2", Marker.Square, IsOpen: false),
     };
 
-    private const double CyclesPerGhzMinute = 60e9;
+    internal const double CyclesPerGhzMinute = 60e9;
 
     private readonly Payroll _payroll = new(task);
-    private readonly Dictionary<int, Tokens> _promised = [];
+    private readonly Dictionary<int, ClientOutcome> _promised = [];
+    private StackelbergOptions? _game;
 
     /// <summary>The ledger of all payments so far.</summary>
     public ITokenBooks Books => _payroll.Books;
@@ -53,7 +54,8 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             ChipConstant = options.ChipConstant,
             FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
         }).ToArray();
-        var game = new StackelbergGame(CreateGameOptions(clients), clients);
+        _game = CreateGameOptions(clients);
+        var game = new StackelbergGame(_game, clients);
         var round = game.Play(streams.Stream("shapley-orders", task, episode));
         var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], round.Clients[i]))
             .ToDictionary(agreed => agreed.Device);
@@ -62,10 +64,21 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Due(EpisodeWork work) => [.. work.Used.Order().Where(_promised.ContainsKey).Select(
-        device => new Payment(new Account(AccountOwner.Device, device), _promised[device]))];
+        device => new Payment(new Account(AccountOwner.Device, device), GetOffer(device)))];
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => _payroll.Pay(Due(work));
+
+    /// <summary>Computes Eq. (2) of the paper for the updates that were used.</summary>
+    double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid)
+    {
+        ClientOutcome[] clients = [.. used.Select(_promised.GetValueOrDefault).OfType<ClientOutcome>()];
+        var minutes = clients.Sum(client => client.Reply.TrainingMinutes + client.Reply.MiningMinutes);
+        var worth = clients.Length == 0 ? 0 : _game!.Worth(clients.Sum(client => client.Work.TrainingGhzMinutes));
+        return worth - (options.TimeAndMoneyWeight * (minutes + paid));
+    }
+
+    private Tokens GetOffer(int device) => Tokens.FromTokens(_promised[device].Reply.Payment);
 
     private static double TotalCycles(DeviceJob job) => job.TrainingCycles + job.ConsensusCycles;
 
@@ -77,7 +90,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         }
 
         var reply = outcome.Reply;
-        _promised[device] = Tokens.FromTokens(reply.Payment);
+        _promised[device] = outcome;
         return new DeviceTerms(device)
         {
             Reason = outcome.Reason,
@@ -86,6 +99,10 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             TrainingShare =
                 offered.TrainingGhzMinutes > 0 ? outcome.Work.TrainingGhzMinutes / offered.TrainingGhzMinutes : 1,
             DeadlineSeconds = offered.DeadlineMinutes * 60,
+            Quote = new Quote(GetOffer(device))
+            {
+                Prices = outcome.Prices is { } prices ? (prices.TrainingPerMinute, prices.MiningPerMinute) : null,
+            },
         };
     }
 

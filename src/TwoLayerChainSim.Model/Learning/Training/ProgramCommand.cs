@@ -22,6 +22,16 @@ public sealed record ProgramCommand(ImmutableArray<string> Words, string Folder)
     public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);
 }
 
+/// <summary>The rules for devices that a user has replaced.</summary>
+[Flags]
+internal enum RuleKinds
+{
+    None = 0,
+    Reputation = 1,
+    Selection = 2,
+    Reward = 4,
+}
+
 /// <summary>The properties of a user's learning program, as it reports them before a study.</summary>
 /// <param name="Command">The command that starts the program.</param>
 /// <param name="ParameterCount">Number of model parameters that are transmitted.</param>
@@ -52,7 +62,9 @@ public sealed record ProgramFacts(
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
     /// <summary>True if the program has no model, so that the built-in model trains.</summary>
-    internal bool OnlyAggregates => Aggregates && ParameterCount == 0;
+    internal bool HasOnlyRules => (Aggregates || Rules != RuleKinds.None) && ParameterCount == 0;
+
+    internal RuleKinds Rules { get; init; }
 
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>
     internal bool ReadsMaliciousFlag { get; init; }

@@ -34,7 +34,7 @@ internal sealed class TaskContract
         _world = world;
         _task = task;
         _options = options;
-        _whitewashing = new Whitewashing(world);
+        _whitewashing = new Whitewashing(world.Options.Attacks, world.IsMalicious);
         _stake = Tokens.FromTokens(options.Stake);
 
         var publisher = new Account(AccountOwner.Requestor, task.Index);

@@ -247,8 +247,9 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         episode.Traffic.AddMessages(request.Layer, outcome.Messages);
 
         // The processing time is divided between devices and MEC nodes by their shares of the committee.
-        var deviceCount = wiring.Members.Count(member => member.Node >= world.Options.MecNodes);
-        var deviceShare = deviceCount / (double)wiring.Members.Count;
+        int[] devices = [.. wiring.Members.Select(member => member.Node - world.Options.MecNodes).Where(id => id >= 0)];
+        episode.Log.Voters.AddRange(devices);
+        var deviceShare = devices.Length / (double)wiring.Members.Count;
         var processingSeconds = outcome.Messages * world.Units(world.Options.Chain.ProcessingUnits).TotalSeconds;
         episode.Energy.Process(
             deviceSeconds: processingSeconds * deviceShare * world.Options.Chain.DeviceProcessing,

@@ -12,6 +12,9 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <summary>Energy used by the devices' processors so far.</summary>
     public double DeviceJoules { get; private set; }
 
+    /// <summary>Each device's energy for training and for checking updates; null if nobody reads it.</summary>
+    public Dictionary<int, double>? JoulesByDevice { get; set; }
+
     /// <summary>Energy used by the MEC nodes' processors so far.</summary>
     public double MecJoules { get; private set; }
 
@@ -31,9 +34,14 @@ internal sealed class EnergyMeter(WorldOptions options)
 
     /// <summary>Adds the energy of a computation on a device.</summary>
     /// <param name="fullSpeedHz">The device's own speed. Below it, power falls with the cube of the frequency.</param>
-    public void Compute(double cycles, double frequencyHz, double fullSpeedHz) => DeviceJoules += UsesMeasuredPower
-        ? ComputingWatts * Math.Pow(Math.Min(1, frequencyHz / fullSpeedHz), 3) * cycles / frequencyHz
-        : _coefficient * cycles * frequencyHz * frequencyHz;
+    public void Compute(int device, double cycles, double frequencyHz, double fullSpeedHz)
+    {
+        var joules = UsesMeasuredPower
+            ? ComputingWatts * Math.Pow(Math.Min(1, frequencyHz / fullSpeedHz), 3) * cycles / frequencyHz
+            : _coefficient * cycles * frequencyHz * frequencyHz;
+        DeviceJoules += joules;
+        JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
+    }
 
     /// <summary>Adds the energy of a computation on a MEC node.</summary>
     public void ComputeAtMec(double cycles, double frequencyHz) => MecJoules += UsesMeasuredPower

@@ -38,6 +38,7 @@ public sealed class Episode
         Attacks = new DeviceAttacks(world, number, previous, activity);
         Energy = new EnergyMeter(world.Options);
         Processing = new UpdateProcessing(world, task.Learning, Participation, Energy, SizeOf);
+        Log = new DeviceLog(timesArrivals: task.Book.HasOwnRules);
         Work = new EpisodeWork(number, [], []);
         Forwarding = CountedMalfunction.Wrap(world.Forwarding(number, previous), activity);
         ModelBits = ChainOptions.ModelBits(task.Learning.ParameterCount);
@@ -103,6 +104,8 @@ public sealed class Episode
     /// <summary>The devices whose updates have reached their MEC node, in order of arrival.</summary>
     internal List<int> Arrivals { get; } = [];
 
+    internal DeviceLog Log { get; }
+
     /// <summary>Size of the global model in bits.</summary>
     public long ModelBits { get; }
 
@@ -157,6 +160,8 @@ public sealed class Episode
         Func<int, double>? reputation = null,
         QualityCheck? check = null)
     {
+        Log.Model = model;
+        reputation ??= Task.Book.ReputationRule is null ? null : device => Task.Book[device].Reputation;
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere)];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
 
@@ -304,7 +309,7 @@ public sealed class Episode
         var remainingCycles = CountTrainingAndSigningCycles(device) - (elapsed.TotalSeconds * frequencyHz);
         if (remainingCycles > 0 && Attacks.GetCopyWait(device) is null)
         {
-            Energy.Compute(-remainingCycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
+            Energy.Compute(device, -remainingCycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         }
     }
 
@@ -336,7 +341,7 @@ public sealed class Episode
     /// <summary>Counts the energy of a computation on a device and returns its duration.</summary>
     private SimDuration Compute(int device, double cycles, double frequencyHz)
     {
-        Energy.Compute(cycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
+        Energy.Compute(device, cycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         return SimDuration.FromSeconds(cycles / frequencyHz);
     }
 

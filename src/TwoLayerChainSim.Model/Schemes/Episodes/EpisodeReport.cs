@@ -53,6 +53,9 @@ public sealed record EpisodeReport
     /// <summary>The effects of <c>CollectionOptions</c>; null if all these settings have their defaults.</summary>
     internal CollectionReport? Collection { get; init; }
 
+    /// <summary>The effects of reputations and payments; null without both.</summary>
+    internal DeviceSummary? Devices { get; init; }
+
     /// <summary>
     /// The differential-privacy loss ε so far: maximum and mean over the devices. Null if they add no noise.
     /// </summary>

@@ -58,6 +58,17 @@ public sealed class Participation
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;
 
+    /// <summary>The payments of the episode, once it is settled.</summary>
+    internal IReadOnlyList<Payment> Paid { get; private set; } = [];
+
+    /// <summary>The work of each candidate.</summary>
+    internal IReadOnlyList<DeviceJob> Jobs { get; private set; } = [];
+
+    private bool HasOwnReward => _task.Book.Own.Reward is not null;
+
+    /// <summary>Returns the terms of a candidate; null for any other device.</summary>
+    internal DeviceTerms? FindTerms(int device) => _terms.GetValueOrDefault(device);
+
     /// <summary>Gets each candidate's terms from the task's incentive and determines which will be late.</summary>
     /// <param name="consensusCycles">
     /// Returns the processor cycles that a device is expected to spend on consensus.
@@ -73,6 +84,7 @@ public sealed class Participation
                 device, GetFullTrainingCycles(device), consensusCycles(device), _world.FrequencyHz(device));
             return reputation is null ? job : job with { Reputation = reputation(device) };
         }).ToArray();
+        Jobs = jobs;
         _agreed = _task.Incentive.Offer(_episode, jobs);
         _terms.EnsureCapacity(jobs.Length);
         for (var i = 0; i < jobs.Length; i++)
@@ -192,10 +204,15 @@ public sealed class Participation
     /// Returns the payment entries for a block. A smart contract pays for work in the block that records it.
     /// </summary>
     /// <param name="work">The devices' contributions that the block would record.</param>
-    public ImmutableArray<Transaction> Payments(EpisodeWork work)
+    public ImmutableArray<Transaction> Payments(EpisodeWork work) => Payments(work, ownRewards: []);
+
+    /// <summary>Returns the incentive's payments for some work; none if a user's rule pays instead.</summary>
+    internal IReadOnlyList<Payment> ListDue(EpisodeWork work) => HasOwnReward ? [] : _task.Incentive.Due(work);
+
+    internal ImmutableArray<Transaction> Payments(EpisodeWork work, IEnumerable<Payment> ownRewards)
     {
         var payer = new Account(AccountOwner.Requestor, _task.Index);
-        var transfers = _task.Incentive.Due(work)
+        var transfers = ListDue(work).Concat(ownRewards)
             .Where(due => due.Amount != Tokens.Zero)
             .Select(due => new LedgerEntry(payer, due.Payee, due.Amount));
         return [.. transfers.Select(transfer => _world.CreatePaymentEntry(transfer, _episode))];
@@ -214,7 +231,10 @@ public sealed class Participation
             TrainingSeconds =
                 [.. work.Updates.Select(update => CyclesTrained(update.Device) / TrainingHz(update.Device))],
         };
-        IReadOnlyList<Payment> payments = [.. _task.Incentive.Settle(completeWork), .. rewards];
+
+        // An incentive also updates its records of the devices when it settles.
+        var settled = _task.Incentive.Settle(completeWork);
+        var payments = Paid = [.. HasOwnReward ? [] : settled, .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
 

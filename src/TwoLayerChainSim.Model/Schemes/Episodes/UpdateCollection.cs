@@ -243,6 +243,7 @@ public sealed class UpdateCollection : IEventHandler
     private void OnArrivedAtMecNode(int index, int device, int cell)
     {
         _episode.Arrivals.Add(device);
+        _episode.Log.NoteArrival(device, _episode.World.Simulator.Now);
         Arrived?.Invoke(cell);
         _episode.Clock.Finish(Stage.Upload);
         if (_server is not { } server)

@@ -126,7 +126,7 @@ internal sealed class UpdateProcessing(
         foreach (var device in devices)
         {
             var frequencyHz = participation.ConsensusHz(device);
-            energy.Compute(cycles, frequencyHz, world.FrequencyHz(device));
+            energy.Compute(device, cycles, frequencyHz, world.FrequencyHz(device));
             var time = SimDuration.FromSeconds(cycles / frequencyHz);
             slowest = time > slowest.Time ? (device, time) : slowest;
         }

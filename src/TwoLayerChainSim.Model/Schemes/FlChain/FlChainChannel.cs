@@ -67,6 +67,7 @@ public abstract class FlChainChannel : IScheme
     public async Task Run(Episode episode)
     {
         var previousModel = Model;
+        episode.SelectByOwnRule(episode.Number);
         ChannelResult[] results = [.. (await RunChannels(episode)).OfType<ChannelResult>()];
         ShardModel[] decided = [.. results.Select(result => result.Decided)];
         if (decided.Length > 0)
@@ -84,6 +85,7 @@ public abstract class FlChainChannel : IScheme
 
         // Attach the devices that come back online for the next episode, so that they can receive the new model.
         episode.Handovers.Rejoin();
+        episode.RateAndSelectByOwnRules(device => results.Any(result => result.Selected?.Contains(device) ?? true));
         await episode.DistributeRecorded(
             previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
         Ended(isRecorded: decided.Length > 0);
@@ -175,8 +177,9 @@ public abstract class FlChainChannel : IScheme
         var aggregate = AveragesAtEdge
             ? await episode.AggregateMeansAt(members, Model, collected, selected)
             : await episode.AggregateAt(members, Model, collected, judge: null, selected);
-        var payments = episode.Participation.Payments(
-            episode.Work with { Used = aggregate.Used, Refused = episode.ListRefused(selected) });
+        var work = episode.Work with { Used = aggregate.Used, Refused = episode.ListRefused(selected) };
+        var rewards = episode.ComputeOwnRewards(work, selected);
+        var payments = episode.Participation.Payments(work, rewards);
 
         // If all updates were broadcast to all members, the proposal needs only their digests.
         var updateBits = collected.Sum(episode.SizeOf);
@@ -193,13 +196,14 @@ public abstract class FlChainChannel : IScheme
             return null;
         }
 
+        episode.Rewards.AddRange(rewards);
         if (Transfer == GlobalTransfer.Separate)
         {
             await TransferToMembers(episode, leader, members);
         }
 
         var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits);
-        return await episode.SendToOtherAreas(decided, channel) ? new ChannelResult(decided, aggregate.Used) : null;
+        return await episode.SendToOtherAreas(decided, channel) ? new(decided, aggregate.Used, selected) : null;
     }
 
     /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>
@@ -255,5 +259,5 @@ public abstract class FlChainChannel : IScheme
     private sealed record Uploads(UpdateCollection Collection, Dictionary<int, UpdateBroadcast> Broadcasts);
 
     /// <param name="Used">The devices whose updates are in the model.</param>
-    private sealed record ChannelResult(ShardModel Decided, IReadOnlyList<int> Used);
+    private sealed record ChannelResult(ShardModel Decided, IReadOnlyList<int> Used, HashSet<int>? Selected);
 }

@@ -53,11 +53,12 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
     public async Task<IReadOnlyList<int>> CollectScores(IReadOnlyList<LocalUpdate> updates)
     {
         int[] scorers = system.Options.Scorers is null
-            ? [.. updates.Select(update => update.Device)]
+            ? [.. updates.Select(one => one.Device).Where(device => system.Scoring.Appointed?.Contains(device) ?? true)]
             : [.. system.Scoring.Committee.Where(_committeeDownloads.ContainsKey)];
         var window = new WaitingWindow(_world, scorers, episode.AbortUploads);
         var scored = await RunPhase(window, scorers, (scorer, timeline) => Score(scorer, updates, window, timeline));
-        episode.Minimum.Test(scored.Count, selected: system.Options.Scorers ?? scorers.Length);
+        episode.Minimum.Test(scored.Count, selected: Math.Max(system.Scoring.Committee.Length, scorers.Length));
+        episode.Log.Voters.AddRange(scored);
         return scored;
     }
 
@@ -132,7 +133,13 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
         await system.Store.PutFromDevice(episode, device, episode.UpdateBits);
         var payloadBits = _world.Options.Compression.SizeBits(episode.Task.Learning.ParameterCount);
         var call = ContractCall.CreateSubmit(system.Options.Payload, payloadBits);
-        return await CallAsDevice(device, call, update.Digest, window, timeline);
+        var hasArrived = await CallAsDevice(device, call, update.Digest, window, timeline);
+        if (!window.HasClosedEarly)
+        {
+            episode.Log.NoteArrival(device, _world.Simulator.Now);
+        }
+
+        return hasArrived;
     }
 
     private async Task<bool> Score(

@@ -11,12 +11,24 @@ internal sealed class PeerScoring(SimulatedWorld world, FederatedTask task, Smar
         ? []
         : [.. world.DevicesOf(task).OrderBy(device => DrawLot(world, device, episode: 0)).Take(options.CommitteeSize)];
 
+    /// <summary>The scorers that a user's rule has named for this episode; null for none.</summary>
+    public HashSet<int>? Appointed { get; private set; }
+
+    /// <summary>Lets a rule's scorers replace the committee or, where trainers score, limit those.</summary>
+    public void Appoint(HashSet<int>? scorers)
+    {
+        Appointed = scorers;
+        Committee = scorers is not null && options.CommitteeSize > 0 ? [.. scorers.Order()] : Committee;
+    }
+
     /// <summary>Returns true if more than half of the scorers favour the attackers.</summary>
     public bool IsCaptured(IReadOnlyList<int> scorers) => 2 * scorers.Count(Lies) > scorers.Count;
 
     /// <summary>Orders updates from the best median score to the worst. Without scores, the order is random.</summary>
+    /// <param name="medians">Receives the median score of each device. Optional.</param>
     public LocalUpdate[] Rank(
-        IReadOnlyList<LocalUpdate> updates, IReadOnlyList<int> scorers, GlobalModel model, int episode)
+        IReadOnlyList<LocalUpdate> updates, IReadOnlyList<int> scorers, GlobalModel model, int episode,
+        Dictionary<int, double>? medians = null)
     {
         int[] honest = [.. scorers.Where(scorer => !Lies(scorer))];
         double ComputeMedian(LocalUpdate update)
@@ -27,7 +39,9 @@ internal sealed class PeerScoring(SimulatedWorld world, FederatedTask task, Smar
             }
 
             var lie = world.IsMalicious[update.Device] ? 1.0 : 0;
-            return scores.Concat(Enumerable.Repeat(lie, scorers.Count - honest.Length)).Median();
+            var median = scores.Concat(Enumerable.Repeat(lie, scorers.Count - honest.Length)).Median();
+            medians?[update.Device] = median;
+            return median;
         }
 
         return [.. updates.OrderByDescending(ComputeMedian).ThenBy(update => DrawLot(world, update.Device, episode))];

@@ -23,6 +23,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         FindConflict = ContractPlan.FindConflict,
         Majorities = ContractPlan.GetMajorities,
         Metrics = ChainUsage.Rows,
+        TakesDeviceRules = _ => true,
         Trust = ContractPlan.GetTrust,
     };
 
@@ -42,6 +43,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         var usage = new ChainUsage(episode);
         var phases = new ContractEpisode(system, episode, usage);
         episode.Attacks.ValidatingCell = ValidatingCell;
+        system.Scoring.Appoint(episode.SelectByOwnRule(episode.Number)?.Voters);
 
         await phases.CallAsRequestor(ContractCall.Start, Model.Digest);
         var submitted = await phases.CollectUpdates(Model);
@@ -70,8 +72,17 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
             Model = decided;
             isCaptured |= decided.Digest != aggregate.Model.Digest;
             episode.Aggregated(aggregate.Used);
+            episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
         }
 
+        if (task.Book.Own.Selection is not null)
+        {
+            // The rule chooses among the devices that will be online in the next episode.
+            episode.Handovers.Rejoin();
+        }
+
+        // The verdicts are on the chain even if the servers did not agree on a model.
+        episode.RateAndSelectByOwnRules(isRecorded: _ => true);
         episode.Own = usage.Summarise();
         episode.Counts = episode.Counts with
         {
@@ -104,7 +115,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     /// <returns>The other updates, in order of arrival.</returns>
     private LocalUpdate[] KeepBest(Episode episode, IReadOnlyList<LocalUpdate> updates, IReadOnlyList<int> scorers)
     {
-        var ranking = system.Scoring.Rank(updates, scorers, Model, episode.Number);
+        var ranking = system.Scoring.Rank(updates, scorers, Model, episode.Number, episode.Log.PeerScores);
         system.Scoring.Elect(ranking);
         var rejected = ranking.Skip(system.Options.CountKept(ranking.Length)).Select(update => update.Device);
         episode.RecordRejections([.. rejected.Order()]);

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.Incentives;
-
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>The devices of one cell that take part in an episode (Feng et al. 2022, step 2).</summary>
@@ -68,39 +66,24 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         };
     }
 
-    /// <summary>Selects a cell's devices by the reputations recorded on the global chain, highest first.</summary>
-    /// <param name="mec">The cell's MEC node, whose view of the reputations is used.</param>
-    /// <param name="probation">The schedule on which devices below the threshold get another chance.</param>
-    /// <param name="episode">The number of the episode to select for.</param>
-    /// <param name="drawLot">Returns a device's random number, which ranks devices of equal reputation.</param>
-    /// <param name="newcomers">The devices with a new identity that are still on probation; null for none.</param>
-    internal static CellSelection SelectByReputation(
-        int mec, IReadOnlyList<int> devices, ReputationBook book, TwoLayerOptions options, Probation probation,
-        int episode, Func<int, ulong> drawLot, Newcomers? newcomers = null)
+    /// <summary>Seats the voters among the devices that a rule has chosen in a cell.</summary>
+    /// <param name="ranked">The devices that train, the best-reputed first.</param>
+    /// <param name="voters">The voters that the rule has named; null for the best trusted devices.</param>
+    /// <param name="seats">The most voters if the rule names none; null for no limit.</param>
+    internal static CellSelection SeatVoters(
+        int[] ranked, HashSet<int>? voters, int? seats, Func<int, double> getReputation, Func<int, bool> isTrusted)
     {
-        var reputations = devices.ToDictionary(device => device, device => book.Reputation(mec, device));
-        bool ReachesThreshold(int device) => reputations[device] >= options.SelectionThreshold;
-        bool IsTrusted(int device) => ReachesThreshold(device) && newcomers?.IsOnProbation(device) != true;
-
-        // The candidates are all devices that reach the threshold, and those below it whose next chance is due.
-        int[] ranked =
-        [
-            .. devices.Where(device => probation.Trains(device, ReachesThreshold(device), episode))
-                .OrderByDescending(device => reputations[device]).ThenBy(drawLot)
-                .Take(options.SelectedDevices ?? int.MaxValue),
-        ];
-        int[] trusted = [.. ranked.Where(IsTrusted)];
+        int[] trusted = [.. ranked.Where(isTrusted)];
 
         // Without a trusted device the cell would never get a block again, so the devices on probation vote instead.
-        var eligibleVoters = trusted.Length > 0 ? trusted : ranked;
-        ImmutableArray<int> fullDevices = [.. eligibleVoters.Take(options.LocalCommittee ?? int.MaxValue).Order()];
+        var eligible = voters is not null ? [.. ranked.Where(voters.Contains)] : trusted.Length > 0 ? trusted : ranked;
+        ImmutableArray<int> fullDevices = [.. eligible.Take(voters?.Count ?? seats ?? int.MaxValue).Order()];
         return new CellSelection(Selected: [.. ranked.Order()], fullDevices)
         {
             OnProbation = [.. ranked.Except(trusted)],
-            Idle = [.. devices.Except(ranked).Where(IsTrusted).Order()],
-            Reputations = [.. fullDevices.Select(device => reputations[device])],
+            Reputations = [.. fullDevices.Select(getReputation)],
             Seats = fullDevices.Length,
-            Reserves = [.. eligibleVoters.Skip(fullDevices.Length).Select(device => (device, reputations[device]))],
+            Reserves = [.. eligible.Skip(fullDevices.Length).Select(device => (device, getReputation(device)))],
         };
     }
 }

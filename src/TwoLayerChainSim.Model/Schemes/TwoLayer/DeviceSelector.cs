@@ -2,70 +2,50 @@ using TwoLayerChainSim.Model.Incentives;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-/// <summary>The reputations of one task's devices, and the selection of devices by them.</summary>
+/// <summary>The selection of one task's devices in each cell, and the verdicts behind their reputations.</summary>
 internal sealed class DeviceSelector
 {
     private readonly SimulatedWorld _world;
     private readonly FederatedTask _task;
     private readonly TwoLayerOptions _options;
-    private readonly ReputationBook _reputations;
-
-    /// <summary>The schedule on which devices with too low a reputation get another chance.</summary>
-    private readonly Probation _probation;
-
-    /// <summary>The filter for MEC nodes' opinions.</summary>
+    private readonly SubjectiveLogicRule _subjectiveLogic;
+    private readonly ThresholdRule _threshold;
     private readonly OpinionFilter _opinionFilter;
-
-    /// <summary>The attack in which a device with a low reputation returns under a new identity.</summary>
-    private readonly Whitewashing _whitewashing;
 
     /// <summary>The probation of new identities.</summary>
     private readonly Newcomers _newcomers;
 
     public DeviceSelector(SimulatedWorld world, FederatedTask task, TwoLayerOptions options)
     {
-        _world = world;
-        _task = task;
-        _options = options;
-
-        // The reputation model allows for packet loss, so it needs the probability that each device's packets arrive.
-        var packetSuccess = world.Topology.Devices.Select(
-            device => options.Reputation.PacketSuccess(device.StableId, world.Streams));
-        _reputations = new ReputationBook(world.Options.MecNodes, [.. packetSuccess], options.Reputation);
-        _probation = new Probation(options.Probation);
+        (_world, _task, _options) = (world, task, options);
+        _subjectiveLogic = new SubjectiveLogicRule(world, options.Reputation);
+        _threshold = new ThresholdRule(options, DrawLot);
         _opinionFilter = new OpinionFilter(options.Opinions);
-        _whitewashing = new Whitewashing(world);
         _newcomers = new Newcomers(options.NewcomerProbation);
+        task.Book.ReputationRule = task.Book.Own.Reputation ?? _subjectiveLogic;
+        task.Book.InitialReputation = Opinion.Vacuous.Reputation(options.Reputation.UncertaintyWeight);
     }
 
-    /// <summary>Returns a device's reputation as its current MEC node sees it.</summary>
-    public double GetReputation(int device) => _reputations.Reputation(_world.CellOf(device), device);
-
-    /// <summary>Selects a cell's devices from an episode's random sample by their recorded reputations.</summary>
-    /// <param name="episodeNumber">The episode to select for: the running one or the next.</param>
-    public CellSelection Select(Episode running, int cell, int episodeNumber, DeviceSample sample)
+    /// <summary>Selects the devices of each cell from an episode's random sample.</summary>
+    /// <param name="number">The episode to select for: the running one or the next.</param>
+    public Dictionary<int, CellSelection> Select(Episode running, int number)
     {
-        var devices = _world.DevicesIn(cell, _task);
+        var own = running.SelectByOwnRule(number, Forget);
+        if (own?.Voters?.Except(own.Trainers).ToArray() is [var idle, ..])
+        {
+            throw RuleCalls.Fail(
+                "select", number, $"device {_task.Book[idle].Id} votes but does not train; in two-layer, voters train");
+        }
 
-        // A device brings its reputation along, whether it has moved or its MEC node is down.
-        _reputations.Follow(devices, cell);
-        var present = RenewIdentities(cell, devices, episodeNumber);
-        var selection = CellSelection.SelectByReputation(
-            cell, sample.Filter(present), _reputations, _options, _probation, episodeNumber, DrawLot, _newcomers);
-        running.Observer?.Invoke(new DevicesSelected(
-            episodeNumber,
-            selection,
-            [.. devices.Select(device => (device, _reputations.Reputation(cell, device)))],
-            _options.SelectionThreshold));
-        return selection;
-
-        ulong DrawLot(int device) =>
-            _world.Streams.Key("reputation-ties", _world.Topology.Devices[device].StableId, episodeNumber);
+        running.Log.Excluded.UnionWith(
+            number == running.Number ? _world.DevicesOf(_task).Where(device => !IsTrusted(device)) : []);
+        return _task.Cells.ToDictionary(cell => cell, cell => SelectInCell(running, cell, number, own));
     }
 
     /// <summary>Adds the MEC nodes' recorded opinions (update passed or failed) to the reputations.</summary>
     public void UpdateReputations(Episode episode, IEnumerable<LocalRecord> records)
     {
+        var verdicts = new Dictionary<int, bool>();
         foreach (var record in records)
         {
             foreach (var (device, hasPassed) in record.Opinions)
@@ -75,7 +55,7 @@ internal sealed class DeviceSelector
                     continue;
                 }
 
-                _reputations.Record(record.Cell, device, hasPassed);
+                verdicts[device] = hasPassed;
                 _newcomers.RecordVerdict(device, hasPassed);
                 if (!hasPassed)
                 {
@@ -83,34 +63,47 @@ internal sealed class DeviceSelector
                 }
             }
         }
+
+        episode.RateDevices(verdicts);
     }
 
-    /// <summary>Lets malicious devices replace an identity whose reputation is too low (whitewashing).</summary>
-    /// <returns>The devices that are present, without those that wait for a new identity.</returns>
-    private List<int> RenewIdentities(int cell, ImmutableArray<int> devices, int episodeNumber)
+    /// <param name="own">The choice of the user's rule, which replaces threshold and probation; null for none.</param>
+    private CellSelection SelectInCell(Episode running, int cell, int number, SelectedDevices? own)
+    {
+        var devices = _world.DevicesIn(cell, _task);
+        var chosen = own ?? ChooseByThreshold(running, devices, number);
+        var ranked = devices.Where(chosen.Trainers.Contains)
+            .OrderByDescending(GetReputation).ThenBy(device => DrawLot(device, number));
+        var selection =
+            CellSelection.SeatVoters([.. ranked], chosen.Voters, _options.LocalCommittee, GetReputation, IsTrusted);
+        selection = own is null ? selection with { Idle = [.. chosen.PassedOver.Where(IsTrusted).Order()] } : selection;
+        running.Observer?.Invoke(new DevicesSelected(
+            number, selection, [.. devices.Select(one => (one, GetReputation(one)))], _options.SelectionThreshold));
+        return selection;
+    }
+
+    private SelectedDevices ChooseByThreshold(Episode running, ImmutableArray<int> devices, int number)
     {
         // An attacker gives up its identity if its reputation is both too low for selection and below a newcomer's.
-        var newcomerReputation = Opinion.Vacuous.Reputation(_options.Reputation.UncertaintyWeight);
-        var minimumReputation = Math.Min(_options.SelectionThreshold, newcomerReputation);
-        bool NeedsNewIdentity(int device) => _reputations.Reputation(cell, device) < minimumReputation;
+        var minimum = Math.Min(_options.SelectionThreshold, _task.Book.InitialReputation);
+        var present = running.RenewIdentities(devices, number, device => GetReputation(device) < minimum, Forget);
+        var sample = number == running.Number ? running.Sample : running.NextSample;
+        return RuleCalls.CallForChoice(
+            running.Observe("select", number, sample.Filter(present), work: null, running.Log.Verdicts), _threshold);
+    }
 
-        var present = new List<int>();
-        foreach (var device in devices)
-        {
-            var identity = _whitewashing.Advance(device, episodeNumber, NeedsNewIdentity);
-            if (identity == IdentityState.Renewed)
-            {
-                _reputations.Forget(device);
-                _opinionFilter.Forget(device);
-                _newcomers.Add(device);
-            }
+    private bool IsTrusted(int device) => _task.Book.Own.Selection is not null
+        || (GetReputation(device) >= _options.SelectionThreshold && !_newcomers.IsOnProbation(device));
 
-            if (identity != IdentityState.Abandoned)
-            {
-                present.Add(device);
-            }
-        }
+    private double GetReputation(int device) => _task.Book[device].Reputation;
 
-        return present;
+    private ulong DrawLot(int device, int episode) =>
+        _world.Streams.Key("reputation-ties", _world.Topology.Devices[device].StableId, episode);
+
+    private void Forget(int device)
+    {
+        _subjectiveLogic.Forget(device);
+        _opinionFilter.Forget(device);
+        _newcomers.Add(device);
     }
 }

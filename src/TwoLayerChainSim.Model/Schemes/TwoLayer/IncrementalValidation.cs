@@ -52,7 +52,7 @@ internal sealed class IncrementalValidation(LocalRound round, QualityCheck check
                 doneAt = SimTime.Max(doneAt, job.ReleasedAt) + SimDuration.FromSeconds(job.Cycles / frequencyHz);
             }
 
-            episode.Energy.Compute(totalCycles, frequencyHz, fullSpeedHz: episode.World.FrequencyHz(device));
+            episode.Energy.Compute(device, totalCycles, frequencyHz, fullSpeedHz: episode.World.FrequencyHz(device));
             slowest = doneAt > slowest.DoneAt ? (device, doneAt) : slowest;
         }
 

@@ -154,6 +154,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         void RecordArrival(LocalUpdate update)
         {
             arrived.Add(update);
+            episode.Log.NoteArrival(update.Device, world.Simulator.Now);
             onArrived?.Invoke(update);
         }
     }

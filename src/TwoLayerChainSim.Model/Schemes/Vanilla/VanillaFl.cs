@@ -19,6 +19,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
         IgnoresAttacks = true,
         CountUpdates = (world, _) => CountUpdates(world),
+        TakesDeviceRules = _ => true,
         Trust = (world, _) => GetTrust(world),
     };
 
@@ -30,6 +31,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
         Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
         CountUpdates = (world, _) => CountUpdates(world),
+        TakesDeviceRules = _ => true,
         Trust = (world, _) => GetTrust(world),
     };
 
@@ -44,6 +46,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        episode.SelectByOwnRule(episode.Number);
         episode.ComputeUpdates(Model, world.DevicesOf(task));
         var previousModel = Model;
         var aggregate = world.Options.Aggregation.AtEdge
@@ -55,12 +58,15 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             world.MaliciousMecNodes.GetBehaviourAsAuthor(_server, episode.Number, episode.Forwarding[_server]);
         Model = serverBehaviour.Publish(previousModel, aggregate.Model);
         episode.CountForgery(_server);
+        episode.Work = episode.Work with { Used = aggregate.Used };
+        episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
 
         // This scheme has no chain, but its aggregation time is reported under the stage of the global chain.
         episode.Clock.Finish(Stage.GlobalChain);
 
         // Attach the devices to their cells for the next episode, so that devices that come back online get the model.
         episode.Handovers.Rejoin();
+        episode.RateAndSelectByOwnRules(isRecorded: _ => true);
         await world.ForEach(task.Cells, cell => DistributeModel(episode, cell, previousModel));
         episode.Aggregated(aggregate.Used);
     }

@@ -13,6 +13,9 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     /// <summary>The incentive mechanism that pays the devices. Default none.</summary>
     public IIncentive Incentive { get; init; } = NoIncentive.Instance;
 
+    /// <summary>The records of the task's devices, with the rules for reputation, selection and reward.</summary>
+    internal DeviceBook Book { get; init; } = new(new DeviceRules());
+
     /// <summary>The differential-privacy noise that devices add to their updates. Default none.</summary>
     /// <remarks>The default options add no noise, so the number of episodes is only a placeholder.</remarks>
     public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), episodes: 1);

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The state of a device's identity at the start of an episode.</summary>
@@ -18,7 +20,7 @@ internal enum IdentityState
 /// <c>attacks.whitewashing-wait</c> episodes, and then returns with its data and without a history.
 /// </summary>
 /// <remarks>The new identity reuses the device's number. Registering it takes no simulated time.</remarks>
-internal sealed class Whitewashing(SimulatedWorld world)
+internal sealed class Whitewashing(AttackOptions attacks, ImmutableArray<bool> isMalicious)
 {
     /// <summary>For each device that has abandoned its identity, the episode in which it returns.</summary>
     private readonly Dictionary<int, int> _returnEpisodes = [];
@@ -27,8 +29,7 @@ internal sealed class Whitewashing(SimulatedWorld world)
     /// <param name="isExcluded">Returns true if the scheme excludes a device because of its history.</param>
     public IdentityState Advance(int device, int episode, Func<int, bool> isExcluded)
     {
-        var attacks = world.Options.Attacks;
-        if (!attacks.Whitewashing || !world.IsMalicious[device])
+        if (!attacks.Whitewashing || !isMalicious[device])
         {
             return IdentityState.Kept;
         }

@@ -97,7 +97,17 @@ public sealed class ExampleTests : IDisposable
         var config = File.ReadAllText(Path.Combine(_cli.Folder, "results", "config.yaml"));
         Assert.Matches("^# With peer-fl of my-scheme.cs, SHA-256 [0-9a-f]{64}\n", config);
         AssertThatTheMaintenanceCrewTakesNodesDown();
+        AssertThatTheRulesPayTenTokens(
+            "dotnet", "run", "my-rules.cs", "--", "compare", "my-rules.yaml", "--variant", "Built-in:", "--variant",
+            "Mine: device-rules=mine");
         AssertThatOwnEntriesKeepNamesThatAreNowBuiltIn();
+    }
+
+    [PythonFact]
+    public void The_example_of_rules_is_compared_with_the_built_in_ones()
+    {
+        _cli.Environment["TWOLAYERCHAIN_PYTHON"] = Python.WithNumpy!;
+        AssertThatTheRulesPayTenTokens("compare", "my-rules.yaml");
     }
 
     [Fact]
@@ -114,6 +124,22 @@ public sealed class ExampleTests : IDisposable
     }
 
     public void Dispose() => _cli.Dispose();
+
+    private void AssertThatTheRulesPayTenTokens(params string[] command)
+    {
+        foreach (var file in Directory.GetFiles(Examples, "my?rules.*"))
+        {
+            _cli.Write(Path.GetFileName(file), File.ReadAllText(file));
+        }
+
+        string[] words = [.. command, "--episodes", "3", "--replications", "1", "--output", "rules"];
+        Works(words[0] == "dotnet" ? _cli.Execute("dotnet", words[1..]) : _cli.Run(words));
+
+        var paid = ResultFolderCheck.Rows(Path.Combine(_cli.Folder, "rules", "summary.csv"))
+            .Single(row => (row["scheme"], row["metric"], row["episode"]) == ("mine", "payment", ""));
+        Assert.Matches(@"^(10$|10\.000|9\.999)", paid["mean"]);
+        Assert.Contains("Mine, malicious", File.ReadAllText(Path.Combine(_cli.Folder, "rules/figures/reputation.svg")));
+    }
 
     /// <summary>Runs my-process.cs, with the package that the calling test has made available.</summary>
     private void AssertThatTheMaintenanceCrewTakesNodesDown()

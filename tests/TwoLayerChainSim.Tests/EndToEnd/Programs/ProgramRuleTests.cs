@@ -93,7 +93,7 @@ public sealed class ProgramRuleTests : IDisposable
         var result = AssertDone(InProcessCli.RunReal("validate", PathOf(scenario)));
 
         Assert.Contains(
-            "learning.local-epochs: has no effect unless learning.program only aggregates", result.Error,
+            "learning.local-epochs: has no effect unless learning.program has only rules", result.Error,
             StringComparison.Ordinal);
     }
 

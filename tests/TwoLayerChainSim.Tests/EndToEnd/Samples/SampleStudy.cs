@@ -39,6 +39,7 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
         new("map", ["map"], Timed, "--x", "network.devices-per-mec=2,3", "--y", "environment=feng2022,campus"),
         new("plan", ["plan"], "samples/shards.yaml"),
         new("plan-devices", ["plan"], "--devices", "8", "--sites", "4", "--deadline", "10s"),
+        new("plan-compromised", ["plan"], "--devices", "12", "--sites", "12", "--compromised", "2"),
         new("calibrate", ["calibrate", "examples/etcd/measured.csv"],
             "examples/etcd/etcd.yaml", "--fit", "consensus.store,consensus.processing", "--within", "7"),
         new("run-faults", ["run"], ["faults-example", .. TinyStudy.Small(["episodes="])]),

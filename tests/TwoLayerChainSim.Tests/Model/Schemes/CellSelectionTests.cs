@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
@@ -36,8 +37,7 @@ public class CellSelectionTests
             {
                 book.Record(0, 0, accepted: true);
                 var options = new TwoLayerOptions { SelectionThreshold = (100 + percent) / 200.0 };
-                Assert.Single(CellSelection
-                    .SelectByReputation(0, [0], book, options, new Probation(1_000_000), 1, DrawLot).Selected);
+                Assert.Single(Select(book, options, devices: 1).Selected);
             }
         });
 
@@ -109,8 +109,19 @@ public class CellSelectionTests
         return book;
     }
 
-    private static CellSelection Select(ReputationBook book, TwoLayerOptions options) =>
-        CellSelection.SelectByReputation(0, Devices, book, options, new Probation(1_000_000), episode: 1, DrawLot);
+    private static CellSelection Select(ReputationBook book, TwoLayerOptions options, int devices = 4)
+    {
+        double Rate(int device) => book.Reputation(0, device);
+        var input = new RuleInput(null!, null!)
+        {
+            Episode = 1,
+            Devices = [.. Devices[..devices]
+                .Select(id => new DeviceObservation { Id = id, Number = id, Reputation = Rate(id) })],
+        };
+        var chosen = new ThresholdRule(options, (device, _) => DrawLot(device)).Choose(input).Trainers;
+        return CellSelection.SeatVoters(
+            [.. chosen.OrderByDescending(Rate)], null, options.LocalCommittee, Rate, _ => true);
+    }
 
     /// <summary>The highest device number wins a tie.</summary>
     private static ulong DrawLot(int device) => (ulong)(100 - device);

@@ -40,10 +40,10 @@ public class ExpectedWorkTests
         meter.Process(deviceSeconds: 3, mecSeconds: 5);
         Assert.Equal((2.4, 4.0), (Math.Round(meter.DeviceJoules, 9), Math.Round(meter.MecJoules, 9)));
 
-        meter.Compute(cycles: 3 * 2e9, frequencyHz: 2e9, fullSpeedHz: 2e9);
+        meter.Compute(device: 0, cycles: 3 * 2e9, frequencyHz: 2e9, fullSpeedHz: 2e9);
         Assert.Equal(4.8, meter.DeviceJoules, 1e-9);
 
-        meter.Compute(cycles: 3 * 1e9, frequencyHz: 1e9, fullSpeedHz: 2e9);
+        meter.Compute(device: 0, cycles: 3 * 1e9, frequencyHz: 1e9, fullSpeedHz: 2e9);
         Assert.Equal(5.1, meter.DeviceJoules, 1e-9);
     }
 }

@@ -84,6 +84,9 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// </summary>
     internal double? LinearLimit { get; init; }
 
+    /// <summary>The word in the label of a horizontal line.</summary>
+    internal string TargetName { get; init; } = "target";
+
     /// <summary>Whether a vertical axis reaches 0, so that small differences look small.</summary>
     internal bool IncludesZero { get; init; }
 

@@ -45,7 +45,7 @@ internal static class FigureText
 
     /// <summary>Returns the label of a line that marks a target value.</summary>
     public static string FormatTarget(double value, FigureAxis axis) =>
-        axis.Unit == "1" ? $"target {FormatTick(value)}" : $"target {FormatTick(value)} {axis.Unit}";
+        $"{axis.TargetName} {FormatTick(value)}" + (axis.Unit == "1" ? "" : $" {axis.Unit}");
 
     /// <summary>Returns an upper estimate of the width of a text in common fonts, in points.</summary>
     public static double Width(string text) =>

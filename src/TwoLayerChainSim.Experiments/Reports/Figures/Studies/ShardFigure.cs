@@ -46,6 +46,7 @@ internal static class ShardFigure
         // The axis shows 0, the limit and 100 % at once.
         var axis = new FigureAxis("risk_percent", title, Unit: "%")
         {
+            TargetName = "accepted:",
             LinearLimit = Math.Pow(10, Math.Floor(Math.Log10(100 * limit)) - 1),
         };
         var curve = CreateCurve("Risk", rows, safety => 100 * safety.Risk.Probability);

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal sealed class DeviceSample
 {
     /// <summary>The drawn devices; null if the sample is the whole task.</summary>
-    private readonly HashSet<int>? _drawn;
+    private HashSet<int>? _drawn;
 
     /// <summary>Draws the sample for the episode with the given number.</summary>
     public DeviceSample(SimulatedWorld world, FederatedTask task, int episode)
@@ -28,6 +28,9 @@ internal sealed class DeviceSample
             _drawn.UnionWith(devices.Take(Rounding.Up(share * devices.Length)));
         }
     }
+
+    /// <summary>Replaces the sample by the devices that a rule has chosen from it.</summary>
+    public void LimitTo(HashSet<int> chosen) => _drawn = chosen;
 
     /// <summary>Returns those of the given devices that are in the sample, in the same order.</summary>
     public IReadOnlyList<int> Filter(IReadOnlyList<int> devices) =>

@@ -1,0 +1,133 @@
+"""Answers the simulator's requests to rate, select and reward devices with the user's rules."""
+
+from __future__ import annotations
+
+import json
+import struct
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from . import _pipe
+
+# The flag of each rule in the answer to the `H` frame.
+_FLAGS = {"reputation": 4096, "select": 8192, "reward": 16384}
+
+
+class Devices:
+    """What the MEC nodes know about some devices. Each array has one entry per device, by ascending id."""
+
+    def __init__(self, pipe: _pipe.Pipe, request: dict[str, Any], state: dict[Any, Any]) -> None:
+        def read(name: str, kind: type) -> NDArray[Any]:
+            return np.array([device[name] for device in request["devices"]], kind)
+
+        self._pipe = pipe
+        self._parameters: int = request["parameters"]
+        self.episode: int = request["episode"]
+        """The episode to rate, to select for or to pay for, from 1."""
+        self.state = state
+        """A dictionary that all rules of a learning task share. Each run starts with an empty one."""
+        self.has_updates = self._parameters > 0
+        """False in a run without training, which has no `model`, `updates` or `score`."""
+        self.ids = read("id", int)
+        """The identities. A device that returns under a new identity has a new id."""
+        self.cell = read("cell", int)
+        self.samples = read("samples", int)
+        self.speed = read("speed", float)
+        """The frequency of the processor in Hz."""
+        self.reputation = read("reputation", float)
+        self.passed = read("passed", bool)
+        self.rejected = read("rejected", bool)
+        self.used = read("used", bool)
+        """Whether the update is in the global model."""
+        self.peer_score = read("peer_score", float)
+        """The median score from the peers; NaN without one."""
+        self.delay = read("delay", float)
+        """The seconds until the update arrived; NaN if none did."""
+        self.offer = read("offer", float)
+        """The tokens that the built-in incentive offered for the update."""
+        self.times_passed = read("times_passed", int)
+        self.times_rejected = read("times_rejected", int)
+        self.total_pay = read("total_pay", float)
+
+    def __len__(self) -> int:
+        return len(self.ids)
+
+    @property
+    def model(self) -> NDArray[Any]:
+        """The global model from which the updates start, as a vector."""
+        return self._vectors[0, :]
+
+    @property
+    def updates(self) -> NDArray[Any]:
+        """Each device's change of the model, one per row; zeros if none arrived."""
+        return self._vectors[1:]
+
+    def score(self, model: Any) -> tuple[float, float]:
+        """Returns the accuracy and the mean loss of any model on a MEC node's validation samples."""
+        accuracy, loss = struct.unpack("<dd", self._ask(b"S", np.asarray(model, np.float32).tobytes()))
+        return accuracy, loss
+
+    @cached_property
+    def _vectors(self) -> NDArray[Any]:
+        return np.frombuffer(self._ask(b"U"), np.float32).reshape(-1, self._parameters)
+
+    def _ask(self, *parts: bytes) -> bytearray:
+        if not self.has_updates:
+            raise RuntimeError("this run does not train: test devices.has_updates, or set learning.mode=real")
+        self._pipe.answer("R", *parts)
+        return self._pipe.request()[1]
+
+
+class Rules:
+    """Applies the user's rules. A rule that is a class gets one instance for each task of a run."""
+
+    def __init__(self, **rules: Any) -> None:
+        self._rules = {name: rule for name, rule in rules.items() if rule is not None}
+        for name, rule in self._rules.items():
+            if not callable(rule):
+                raise SystemExit(f"serve: {name} is {rule!r:.80}; pass a function that takes the devices")
+        self.flags = sum(_FLAGS[name] for name in self._rules)
+        self._run = -1
+        self._tasks: dict[int, tuple[dict[str, Any], dict[Any, Any]]] = {}
+
+    def answer(self, pipe: _pipe.Pipe, body: bytearray) -> None:
+        """Answers an `R` frame."""
+        request = json.loads(body)
+        _pipe.seed(request["seed"], on_cpu=True)
+        if request["run"] != self._run:
+            self._run, self._tasks = request["run"], {}
+        if request["task"] not in self._tasks:
+            instances = {name: rule() if isinstance(rule, type) else rule for name, rule in self._rules.items()}
+            self._tasks[request["task"]] = (instances, {})
+        rules, state = self._tasks[request["task"]]
+        devices = Devices(pipe, request, state)
+        ids = devices.ids.copy()  # A rule may shuffle the array.
+        result = rules[request["rule"]](devices)
+        numbers = _encode_choice(result, ids) if request["rule"] == "select" else _to_vector(result, "numbers")
+        pipe.answer("R", b"N", numbers.astype("<f8").tobytes())
+
+
+def _to_vector(result: Any, expected: str) -> NDArray[Any]:
+    vector = np.asarray(result)
+    if vector.ndim != 1 or vector.dtype.kind not in "biuf":
+        raise TypeError(f"the rule returned {result!r:.80}; return a list or array of {expected}")
+    return vector
+
+
+def _to_ids(result: Any, ids: NDArray[Any]) -> NDArray[Any]:
+    vector = _to_vector(sorted(result) if isinstance(result, (set, frozenset)) else result, "ids or booleans")
+    if vector.dtype.kind == "b" and vector.size != ids.size:
+        raise ValueError(f"the rule returned {vector.size} booleans for {ids.size} devices")
+    chosen: NDArray[Any] = ids[vector] if vector.dtype.kind == "b" else vector
+    return chosen
+
+
+def _encode_choice(result: Any, ids: NDArray[Any]) -> NDArray[Any]:
+    """Encodes the ids of the trainers and, after infinity as a separator, those of any voters."""
+    is_pair = isinstance(result, tuple) and len(result) == 2 and not np.isscalar(result[0])
+    trainers, voters = result if is_pair else (result, None)
+    chosen = _to_ids(trainers, ids)
+    return chosen if voters is None else np.concatenate([chosen, [np.inf], _to_ids(voters, ids)])

@@ -1,0 +1,161 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The part of a report that follows honest and malicious devices: reputation, pay and utility.</summary>
+/// <remarks>Several tasks are averaged. Without attackers, own rules or payments, there is nothing to show.</remarks>
+internal sealed class DeviceReport(
+    ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results, Legend legend)
+{
+    /// <summary>The most designs in a figure, which has two curves for each.</summary>
+    private const int MaxDesigns = 5;
+
+    private const string Honest = "honest", Malicious = "malicious";
+    private const string Reputation = "reputation", Income = "income", Utility = "utility", Excluded = "excluded";
+
+    private static readonly FigureAxis Episodes = new("episode", "Episode", Unit: "1");
+
+    private static readonly HashSet<string> Drawn = [.. new[] { Reputation, Income, Utility, Excluded }
+        .SelectMany(name => new[] { $"{name}_{Honest}", $"{name}_{Malicious}" })];
+
+    /// <summary>One point for each design and incentive. Of the sizes of a city, it is the largest.</summary>
+    private readonly ObservedPoint[] _points =
+        [.. points.GroupBy(point => (point.Label, point.Settings.Incentive)).Select(sizes => sizes.Last())];
+
+    public ReportContent AddTo(ReportContent content)
+    {
+        var runs = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
+        Design[] designs =
+            [.. _points.Select(point => new Design(point, [.. runs[point.Run.Key.Point].Select(Read)]))];
+        Design[] paid = [.. designs.Where(design => design.Has(Utility, Honest) || design.Has(Utility, Malicious))];
+        Design[] rated = [.. designs.Where(design => design.Has(Reputation, Malicious)
+            || (design.Has(Reputation, Honest) && design.Point.Settings.OwnRules != default))];
+        Figure[] reputation = rated.Length > 0 ? [DrawReputation(rated)] : [];
+        Figure[] earnings = paid.Length > 0 ? [DrawEarnings(paid)] : [];
+        var isMain = rated.Any(design => design.Point.Settings.OwnRules != default);
+        var exclusion = DescribeExclusion(designs);
+        var hasOwnRules = _points.Any(point => point.Settings.OwnRules != default);
+        return content with
+        {
+            Figures = [.. content.Figures, .. reputation, .. earnings],
+            Answer = content.Answer.With(StudyFinding.From("exclusion", Importance.Detail, exclusion)) with
+            {
+                Explanation =
+                    [.. content.Answer.Explanation, .. hasOwnRules ? exclusion : [], .. DescribeAttacking(paid)],
+                FigureId = isMain ? Reputation : content.Answer.FigureId,
+            },
+        };
+    }
+
+    /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
+    private static Dictionary<string, double[]> Read(ReplicationResult run) => run.Measurements
+        .Where(value => value is { Episode: not null, Value: not null } && Drawn.Contains(value.Metric.Name))
+        .GroupBy(value => value.Metric)
+        .ToDictionary(metric => metric.Key.Name, metric =>
+        {
+            var sum = 0.0;
+            var means = metric.GroupBy(value => value.Episode, value => value.Value!.Value)
+                .OrderBy(episode => episode.Key).Select(episode => episode.Average());
+            return means.Select(mean => metric.Key.IsShare ? mean : sum += mean).ToArray();
+        });
+
+    private static string FormatMean(IEnumerable<double> tokens) => EstimateText.Significant(tokens.Average(), 2);
+
+    private static string NoteOmitted(Design[] designs) =>
+        designs.Length > MaxDesigns ? $" It shows the first {MaxDesigns} of {designs.Length} designs." : string.Empty;
+
+    private string[] DescribeExclusion(Design[] designs)
+    {
+        static string Share(Design design, string devices) =>
+            PlanWords.Percent(design.List(Excluded, devices).Average(run => run[^1]));
+        var shares = designs.Where(design => design.Has(Excluded, Honest) && design.Has(Excluded, Malicious))
+            .Select((design, i) => $"{Name(design.Point)} {(i == 0 ? "keeps out " : "")}{Share(design, Malicious)}"
+                + (i == 0 ? " of attackers" : "") + $" and {Share(design, Honest)}" + (i == 0 ? " of the honest" : ""));
+        return shares.Any() ? [$"In the last episode, {string.Join("; ", shares)}."] : [];
+    }
+
+    /// <summary>Compares the total utility of an attacker with that of an honest device, run by run.</summary>
+    private IEnumerable<string> DescribeAttacking(Design[] designs) =>
+        from design in designs
+        where design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.Point.HasAttackingDevices
+        let identities = design.Point.Attacks.SybilIdentities
+        let attacker = design.List(Utility, Malicious).Select(run => identities * run[^1])
+        let honest = design.List(Utility, Honest).Select(run => run[^1])
+        let gain = Estimate.OfMean([.. attacker.Zip(honest, (own, other) => own - other)])
+        let outcome = gain.Low > 0 ? "Attacking paid"
+            : gain.High < 0 ? "Attacking did not pay"
+            : "The runs cannot confirm whether attacking paid"
+        group $"{FormatMean(attacker)} against {FormatMean(honest)}"
+            + (_points.Length > 1 ? $" in {Name(design.Point)}" : "") by outcome into same
+        select $"{same.Key}; total utility in tokens, attacker against honest device: {Phrases.JoinFirst(same)}.";
+
+    private Figure DrawReputation(Design[] designs)
+    {
+        var axis = new FigureAxis(Reputation, "Mean reputation", Unit: "1")
+        {
+            Lowest = 0,
+            Highest = 1,
+            IncludesZero = true,
+            TargetName = "threshold",
+        };
+        var description = "Mean reputation of honest and of malicious devices after each episode, with 95 % intervals. "
+            + $"A threshold is that of the built-in selection.{NoteOmitted(designs)}";
+        var figure = CurveChart.Create(
+            Reputation, "Reputation by episode", description, Episodes, axis, ListCurves(designs, Reputation));
+        var thresholds = designs.Select(design => OwnRuleText.FindThreshold(design.Point)).OfType<double>();
+        return figure with { Targets = [.. thresholds.Distinct()], HasSummaryTable = false };
+    }
+
+    private Figure DrawEarnings(Design[] designs)
+    {
+        Figure Draw(string title, string quantity) => CurveChart.Create(
+            "earnings", title, description: string.Empty, Episodes,
+            new FigureAxis($"cumulative_{quantity}", "Tokens per device", Unit: "1") { IncludesZero = true },
+            ListCurves(designs, quantity));
+        var pay = Draw("(a) Cumulative pay", Income);
+        var currencies = designs.Length > 1 ? " Designs may pay in different currencies." : "";
+        return pay with
+        {
+            Title = "Pay and utility by episode",
+            Description = "What an honest and a malicious device have earned on average, before and after the cost of "
+                + $"their work, with 95 % intervals.{currencies}{NoteOmitted(designs)}",
+            Curves = [.. pay.Curves.Select(curve => curve with { Points = [] })],
+            Subplots = [pay, Draw("(b) Cumulative utility", Utility)],
+            HasSummaryTable = false,
+        };
+    }
+
+    private IEnumerable<Curve> ListCurves(Design[] designs, string quantity) =>
+        from design in designs.Take(MaxDesigns).Index()
+        from devices in new[] { Honest, Malicious }
+        where design.Item.Has(quantity, devices)
+        select CreateCurve(design.Item, design.Index, quantity, devices);
+
+    private Curve CreateCurve(Design design, int index, string quantity, string devices)
+    {
+        var (point, runs) = (design.Point, design.List(quantity, devices));
+        var means = runs[0].Select((_, i) => (i + 1.0, Estimate.OfMean([.. runs.Select(run => run[i])])));
+        var curve = CurveChart.Curve(
+            $"{Name(point)}, {devices}", index, devices == Honest ? CurveLine.Solid : CurveLine.Dashed, means);
+        var (id, isAlone) = (point.Run.Key.Scheme, Name(point) == point.Label);
+        return curve with
+        {
+            Scheme = isAlone ? $"{id}-{devices}" : $"{id}-{point.Settings.Incentive}-{devices}",
+            Style = isAlone ? curve.Style with { Color = legend.Style(id).Color } : curve.Style,
+        };
+    }
+
+    /// <summary>Names a point. A design has several only if the study compares incentives.</summary>
+    private string Name(ObservedPoint point) => _points.Count(other => other.Label == point.Label) > 1
+        ? $"{point.Label} ({point.Settings.Incentive})"
+        : point.Label;
+
+    private sealed record Design(ObservedPoint Point, Dictionary<string, double[]>[] Runs)
+    {
+        public bool Has(string quantity, string devices) => List(quantity, devices).Length > 0;
+
+        public double[][] List(string quantity, string devices) =>
+            [.. Runs.Select(run => run.GetValueOrDefault($"{quantity}_{devices}")).OfType<double[]>()];
+    }
+}

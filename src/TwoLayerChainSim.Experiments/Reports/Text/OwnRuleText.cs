@@ -1,0 +1,46 @@
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences that say which rules a user has replaced, and which built-in defences remain.</summary>
+internal static class OwnRuleText
+{
+    public static IEnumerable<string> Describe(IEnumerable<ObservedPoint> points) =>
+        from point in points.DistinctBy(point => point.Label)
+        where point.Settings.OwnRules != RuleKinds.None
+        group point.Label by Describe(point) into designs
+        select $"{Phrases.JoinFirst(designs)}: {designs.Key}";
+
+    /// <summary>Returns the reputation that the built-in selection demands; null if it does not act.</summary>
+    public static double? FindThreshold(ObservedPoint point) =>
+        HasReputations(point) && !point.Settings.OwnRules.HasFlag(RuleKinds.Selection)
+            ? point.Settings.Schemes.TwoLayer.SelectionThreshold
+            : null;
+
+    private static bool HasReputations(ObservedPoint point) => point.Scheme.Reads("reputation");
+
+    private static string Describe(ObservedPoint point)
+    {
+        var (settings, own) = (point.Settings, point.Settings.OwnRules);
+        var isRated = HasReputations(point) || own.HasFlag(RuleKinds.Reputation);
+        var hasContract = settings.Incentive is "contract" or "combined";
+        string GetText(string key) => point.Run.Scenario[key].Value.Text;
+        (bool Acts, string Name)[] defences =
+        [
+            (point.Scheme.Check(settings.World, settings.Schemes) != QualityCheck.None, "the update check"),
+            (point.Scheme.Majorities(settings.World, settings.Schemes) is { Scorers: > 0 }, "peer scoring"),
+            (HasReputations(point) && !own.HasFlag(RuleKinds.Reputation), "reputations"),
+            (FindThreshold(point) is not null, "the reputation threshold"),
+            (isRated && hasContract && GetText("contract.reputation-min") != "0", "the contract's minimum reputation"),
+            (!point.Run.Scenario.HasDefault("aggregation.rule"), GetText("aggregation.rule")),
+            (settings.World.Aggregation.CellRuleName != UpdateProcessing.AveragingRule, "the cells' robust rule"),
+        ];
+        var rules = Enum.GetValues<RuleKinds>().Where(kind => (own & kind) != 0)
+            .Select(one => KeyChoice.Word($"{one}"));
+        var acting = defences.Where(defence => defence.Acts).Select(defence => defence.Name).DefaultIfEmpty("none");
+        return $"your {Phrases.Join(rules)}, computed in no simulated time. "
+            + $"Built-in defences that still act: {Phrases.Join(acting)}.";
+    }
+}

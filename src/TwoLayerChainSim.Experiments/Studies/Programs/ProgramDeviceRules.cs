@@ -1,0 +1,95 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json.Nodes;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>A program's rules for the devices of one task. docs/program-protocol.md describes the frames.</summary>
+internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
+    : IReputationRule, ISelectionRule, IRewardRule
+{
+    private const string Activity = "applying it";
+
+    /// <summary>Returns some rules, with the program's in place of those that it has.</summary>
+    public DeviceRules AddTo(DeviceRules others, RuleKinds kinds) => new()
+    {
+        Reputation = kinds.HasFlag(RuleKinds.Reputation) ? this : others.Reputation,
+        Selection = kinds.HasFlag(RuleKinds.Selection) ? this : others.Selection,
+        Reward = kinds.HasFlag(RuleKinds.Reward) ? this : others.Reward,
+    };
+
+    public IReadOnlyList<double> Rate(RuleInput input) => Call("reputation", input);
+
+    public IReadOnlyList<double> Reward(RuleInput input) => Call("reward", input);
+
+    public DeviceChoice Choose(RuleInput input)
+    {
+        static int[] ToIds(double[] numbers) => Array.ConvertAll(numbers, number =>
+            double.IsInteger(number) && Math.Abs(number) <= int.MaxValue
+                ? (int)number
+                : throw new ProgramException(FormattableString.Invariant($"it chose {number}, which is no id")));
+        var chosen = Call("select", input);
+        var separator = Array.IndexOf(chosen, double.PositiveInfinity);
+        return separator < 0 ? new(ToIds(chosen)) : new(ToIds(chosen[..separator]), ToIds(chosen[(separator + 1)..]));
+    }
+
+    private static JsonObject Describe(DeviceObservation device) => new()
+    {
+        ["id"] = device.Id,
+        ["cell"] = device.Cell,
+        ["samples"] = device.Samples,
+        ["speed"] = device.SpeedHz,
+        ["reputation"] = device.Reputation,
+        ["passed"] = device.HasPassed == true,
+        ["rejected"] = device.HasPassed == false,
+        ["used"] = device.IsUsed,
+        ["peer_score"] = device.PeerScore,
+        ["delay"] = device.DelaySeconds,
+        ["offer"] = device.Offer,
+        ["times_passed"] = device.TimesPassed,
+        ["times_rejected"] = device.TimesRejected,
+        ["total_pay"] = device.TotalPay,
+    };
+
+    /// <summary>Serves a rule's questions until it sends its result.</summary>
+    private static double[] ReceiveResult(ProgramProcess process, RuleInput input)
+    {
+        while (true)
+        {
+            switch (process.ReceiveAnswer('R', Activity))
+            {
+                case [(byte)'N', .. var numbers]:
+                    return MemoryMarshal.Cast<byte, double>(numbers).ToArray();
+                case [(byte)'U']:
+                    var none = new float[input.Model.Length];
+                    var updates = input.Devices.Select(device => device.Update.IsEmpty ? none : device.Update);
+                    process.Send('V', Activity, bytes: [], [input.Model, .. updates]);
+                    break;
+                case [(byte)'S', .. var model]:
+                    var score = input.Score(MemoryMarshal.Cast<byte, float>(model));
+                    process.Send('V', Activity, MemoryMarshal.AsBytes<double>([score.Accuracy, score.MeanLoss]));
+                    break;
+                default:
+                    throw process.CreateFailure(Activity, "its answer to R must begin with N, U or S");
+            }
+        }
+    }
+
+    private double[] Call(string rule, RuleInput input) => reserved.Request(process =>
+    {
+        var request = new JsonObject
+        {
+            ["rule"] = rule,
+            ["run"] = reserved.Run,
+            ["task"] = task,
+            ["episode"] = input.Episode,
+            ["seed"] = (uint)(input.Random.NextDouble() * uint.MaxValue),
+            ["parameters"] = input.Model.Length,
+            ["devices"] = new JsonArray([.. input.Devices.Select(Describe)]),
+        };
+        process.Send('R', Activity, Encoding.UTF8.GetBytes(request.ToJsonString()));
+        return ReceiveResult(process, input);
+    });
+}

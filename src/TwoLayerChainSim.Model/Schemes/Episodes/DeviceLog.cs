@@ -1,0 +1,32 @@
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>What the steps of one episode note about single devices, for rules and for reports.</summary>
+/// <param name="timesArrivals">False if no rule reads the arrivals, which are many.</param>
+internal sealed class DeviceLog(bool timesArrivals)
+{
+    /// <summary>The model from which the episode's updates start.</summary>
+    public GlobalModel? Model { get; set; }
+
+    /// <summary>The recorded verdicts: true for an update that passed.</summary>
+    public Dictionary<int, bool> Verdicts { get; set; } = [];
+
+    public Dictionary<int, double> PeerScores { get; } = [];
+
+    public Dictionary<int, SimTime> ArrivedAt { get; } = [];
+
+    /// <summary>The devices that vote on a chain or score updates.</summary>
+    public List<int> Voters { get; } = [];
+
+    /// <summary>The devices that reputation or selection keeps out of the model.</summary>
+    public HashSet<int> Excluded { get; } = [];
+
+    public void NoteArrival(int device, SimTime now)
+    {
+        if (timesArrivals)
+        {
+            ArrivedAt[device] = now;
+        }
+    }
+}

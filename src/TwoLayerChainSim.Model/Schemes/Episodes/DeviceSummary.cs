@@ -1,0 +1,7 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The means of a group of devices in one episode. Each is null where it does not apply.</summary>
+internal readonly record struct GroupMeans(double? Reputation, double? Utility, double? ExcludedShare);
+
+/// <summary>The effect of reputations and payments on each party in one episode.</summary>
+internal sealed record DeviceSummary(GroupMeans Honest, GroupMeans Malicious, double? PublisherUtility);

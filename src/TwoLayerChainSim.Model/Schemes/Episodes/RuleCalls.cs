@@ -1,0 +1,110 @@
+using TwoLayerChainSim.Model.Incentives;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The failure of a user's rule for devices.</summary>
+internal sealed class RuleException(string message) : Exception(message);
+
+/// <summary>The calls of a task's rules: their input, and the validation of their results.</summary>
+internal static class RuleCalls
+{
+    /// <summary>Calls a rule that gives each device a number from 0 to a maximum.</summary>
+    /// <param name="name">The rule's name in Python and in messages.</param>
+    public static IEnumerable<(int Device, double Value)> CallForNumbers(
+        string name, RuleInput input, Func<RuleInput, IReadOnlyList<double>> rule, double maximum)
+    {
+        var values = Call(name, input, rule);
+        if (values.Count != input.Devices.Count)
+        {
+            throw Fail(name, input.Episode, $"it returned {values.Count} numbers for {input.Devices.Count} devices; "
+                + "return one for each, in their order");
+        }
+
+        return input.Devices.Zip(values, (device, value) => value >= 0 && value <= maximum
+            ? (device.Number, value)
+            : throw Fail(name, input.Episode, FormattableString.Invariant(
+                $"it returned {value} for device {device.Id}; allowed: a number from 0 to {maximum}")));
+    }
+
+    public static SelectedDevices CallForChoice(RuleInput input, ISelectionRule rule)
+    {
+        var choice = Call("select", input, rule.Choose);
+        var numbers = input.Devices.ToDictionary(device => device.Id, device => device.Number);
+        int FindNumber(int id) => numbers.TryGetValue(id, out var number)
+            ? number
+            : throw Fail("select", input.Episode, $"it chose device {id}, which is not among the ids that it got");
+        if (choice.Trainers.CountBy(id => id).FirstOrDefault(id => id.Value > 1) is { Value: > 1, Key: var repeated })
+        {
+            // A mask of zeros and ones would otherwise select the devices 0 and 1 without notice.
+            throw Fail("select", input.Episode, $"it chose device {repeated} twice; return each id once");
+        }
+
+        var trainers = choice.Trainers.Select(FindNumber).ToHashSet();
+        var voters = choice.Voters?.Select(FindNumber).ToHashSet();
+        int[] passedOver = [.. numbers.Values.Where(one => !trainers.Contains(one) && voters?.Contains(one) != true)];
+        return new SelectedDevices(input.Episode, trainers, voters, passedOver);
+    }
+
+    public static RuleException Fail(string name, int episode, string problem) =>
+        new($"the rule {name} in episode {episode}: {problem}");
+
+    /// <summary>Describes some devices to a rule.</summary>
+    /// <param name="number">The episode that the rule decides about.</param>
+    /// <param name="work">The work that the rule sees; null for none.</param>
+    public static RuleInput Observe(
+        this Episode episode, string name, int number, IEnumerable<int> devices, EpisodeWork? work,
+        Dictionary<int, bool> verdicts)
+    {
+        var (world, task, log) = (episode.World, episode.Task, episode.Log);
+        var used = work?.Used.ToHashSet();
+        var updates = work?.Updates.Where(one => log.ArrivedAt.ContainsKey(one.Device)).ToDictionary(one => one.Device);
+        DeviceObservation Describe(int device)
+        {
+            var record = task.Book[device];
+
+            // The episode belongs to the former identity of a device that has just returned.
+            var sender = record.FirstEpisode <= episode.Number ? device : -1;
+            return new DeviceObservation
+            {
+                Id = record.Id,
+                Number = device,
+                Cell = world.CellOf(device),
+                Samples = task.Learning.SamplesOf(device),
+                SpeedHz = world.FrequencyHz(device),
+                Reputation = record.Reputation,
+                HasPassed = verdicts.TryGetValue(sender, out var hasPassed) ? hasPassed : null,
+                IsUsed = used?.Contains(sender) ?? false,
+                PeerScore = log.PeerScores.TryGetValue(sender, out var score) ? score : null,
+                DelaySeconds =
+                    log.ArrivedAt.TryGetValue(sender, out var at) ? (at - episode.StartedAt).TotalSeconds : null,
+                Offer = episode.Participation.FindTerms(sender)?.Quote?.Offer.InTokens ?? 0,
+                TimesPassed = record.TimesPassed,
+                TimesRejected = record.TimesRejected,
+                TotalPay = record.TotalPay,
+                Update = updates?.GetValueOrDefault(sender)?.Delta,
+            };
+        }
+
+        DeviceObservation[] observed = [.. devices.Select(Describe).OrderBy(device => device.Id)];
+        return new RuleInput(
+            model => ((RealLearning)task.Learning).ScoreAt(task.Cells[0], model),
+            () => world.Streams.Stream($"rule-{name}", observed[0].Number, number))
+        {
+            Episode = number,
+            Devices = observed,
+            Model = (log.Model ?? task.Learning.InitialModel).Parameters,
+        };
+    }
+
+    private static T Call<T>(string name, RuleInput input, Func<RuleInput, T> rule)
+    {
+        try
+        {
+            return rule(input) ?? throw new InvalidOperationException("it returned null");
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
+        {
+            throw Fail(name, input.Episode, failure.Message);
+        }
+    }
+}

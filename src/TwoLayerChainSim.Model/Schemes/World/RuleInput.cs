@@ -1,0 +1,85 @@
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>What the MEC nodes know about a device. It never says whether the device is malicious.</summary>
+public sealed class DeviceObservation
+{
+    internal DeviceObservation()
+    {
+    }
+
+    /// <summary>The device's identity. It is its number, until it returns under a new identity.</summary>
+    public int Id { get; internal init; }
+
+    /// <summary>The cell to which it is attached; -1 for none.</summary>
+    public int Cell { get; internal init; }
+
+    /// <summary>Its number of training samples.</summary>
+    public int Samples { get; internal init; }
+
+    /// <summary>The frequency of its processor in Hz.</summary>
+    public double SpeedHz { get; internal init; }
+
+    /// <summary>Its recorded reputation, from 0 to 1.</summary>
+    public double Reputation { get; internal init; }
+
+    /// <summary>Whether its update passed the checks; null without a verdict in the episode.</summary>
+    public bool? HasPassed { get; internal init; }
+
+    /// <summary>Whether its update is in the episode's global model.</summary>
+    public bool IsUsed { get; internal init; }
+
+    /// <summary>The median score that its peers gave its update; null without one.</summary>
+    public double? PeerScore { get; internal init; }
+
+    /// <summary>The seconds from the start of the episode until its update arrived; null if none did.</summary>
+    public double? DelaySeconds { get; internal init; }
+
+    /// <summary>The tokens that the incentive offered for its update; 0 without an offer.</summary>
+    public double Offer { get; internal init; }
+
+    /// <summary>The number of its updates that have been recorded as passed.</summary>
+    public int TimesPassed { get; internal init; }
+
+    /// <summary>The number of its updates that have been recorded as rejected.</summary>
+    public int TimesRejected { get; internal init; }
+
+    /// <summary>The sum of its recorded payments in tokens.</summary>
+    public double TotalPay { get; internal init; }
+
+    /// <summary>Its change of the model; empty if none arrived, or if the run does not train.</summary>
+    public ReadOnlyMemory<float> Update { get; internal init; }
+
+    /// <summary>The device's number in the simulator, which would reveal a change of identity.</summary>
+    internal int Number { get; init; }
+}
+
+/// <summary>The input of a rule for reputation, selection or reward.</summary>
+public sealed class RuleInput
+{
+    private readonly Func<float[], EvaluationResult> _score;
+    private readonly Func<RandomStream> _createRandom;
+
+    internal RuleInput(Func<float[], EvaluationResult> score, Func<RandomStream> createRandom) =>
+        (_score, _createRandom) = (score, createRandom);
+
+    /// <summary>The episode to rate, to select for or to pay for, from 1.</summary>
+    public int Episode { get; internal init; }
+
+    /// <summary>The devices about which the rule decides, by ascending id.</summary>
+    public IReadOnlyList<DeviceObservation> Devices { get; internal init; } = [];
+
+    /// <summary>The global model from which the updates start; empty if the run does not train.</summary>
+    public ReadOnlyMemory<float> Model { get; internal init; }
+
+    /// <summary>Random numbers for this call, which follow from the seed.</summary>
+    public RandomStream Random => field ??= _createRandom();
+
+    /// <summary>Scores any model on the validation samples of the task's first MEC node.</summary>
+    /// <exception cref="ArgumentException">The model has the wrong size, or the run does not train.</exception>
+    public EvaluationResult Score(ReadOnlySpan<float> model) =>
+        Model.IsEmpty ? throw new ArgumentException("this run does not train, so no model can be scored")
+        : model.Length == Model.Length ? _score(model.ToArray())
+        : throw new ArgumentException($"score got {model.Length} parameters; the model has {Model.Length}");
+}

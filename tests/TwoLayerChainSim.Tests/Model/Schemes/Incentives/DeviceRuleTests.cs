@@ -1,0 +1,131 @@
+using TwoLayerChainSim.Model.Incentives.Payments;
+using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Model.Schemes;
+
+/// <summary>A user's rules for devices in the schemes that take them, and each device's outcome.</summary>
+public class DeviceRuleTests
+{
+    public static TheoryData<string> Designs =>
+    [
+        "two-layer", "two-layer-capped", "flchain", "flchain-edge", "vanilla-plain", "smart-contract",
+        "two-layer load.tasks=1 gmuc.chains=area gmuc.shards=3", "flchain load.tasks=1 gmuc.chains=area gmuc.shards=3",
+    ];
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void The_rules_act_and_see_what_was_recorded_before(string design)
+    {
+        var rule = new Rule { Chooses = input => new([0, 5, 8 + input.Episode]) };
+
+        var episodes = Run(design, rule.All).Episodes;
+
+        Assert.Equal([0, 5, 10], episodes[1].Work.Used.Order());
+        Assert.Equal([1, 6, 11], episodes[1].Participation.Paid.Select(paid => paid.Amount.InTokens).Order());
+        Assert.Equal([1, 2, 3], rule.Selections.Select(input => input.Episode));
+        var (active, idle) = (rule.Selections[2].Devices[5], rule.Selections[2].Devices[9]);
+        Assert.Equal((true, 2, 12, 0.02), (active.HasPassed, active.TimesPassed, active.TotalPay, active.Reputation));
+        Assert.Equal((null, null, 1, 10), (idle.HasPassed, idle.DelaySeconds, idle.TimesPassed, idle.TotalPay));
+        Assert.True(active.DelaySeconds > 0);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void A_selection_of_nobody_leaves_the_episodes_empty(string design) => Assert.Equal(
+        [0, 0], Run(design, new Rule { Chooses = _ => new([]) }.All).Episodes.Select(e => e.Counts.Selected));
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("smart-contract smart-contract.scorers=2")]
+    [InlineData("smart-contract smart-contract.scorers=all")]
+    public void A_selection_names_the_voters(string design)
+    {
+        var rule = new Rule { Chooses = _ => new([0, 1, 2, 4, 5], voters: [1, 2, 5]) };
+
+        var episodes = Run($"{design} {SchemeRuns.Training}", rule.All).Episodes;
+
+        Assert.Equal([1, 2, 5], episodes[1].Log.Voters.Order());
+        Assert.Equal(design != "two-layer", rule.Selections[1].Devices[0].PeerScore > 0);
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void A_whitewasher_returns_under_an_id_without_history(string design)
+    {
+        var rule = new Rule { Chooses = input => new(input.Episode == 1 ? [.. Enumerable.Range(0, 12)] : []) };
+
+        Run($"{design} attacks.malicious-fraction=0.25 attacks.whitewashing=true episodes=3", rule.All);
+
+        var returned = rule.Selections[^1].Devices.Where(device => device.Id >= 12);
+        Assert.Equal([0, 0, 0], returned.Select(device => device.TotalPay + device.TimesPassed));
+    }
+
+    [Theory]
+    [InlineData("two-layer incentive=stackelberg", false)]
+    [InlineData("flchain incentive=contract", false)]
+    [InlineData("two-layer incentive=contract", true)]
+    [InlineData("flchain load.tasks=1 gmuc.chains=area gmuc.shards=3", true)]
+    [InlineData("flchain faults=[{kind:_mec-down,nodes:_[1,2],from-episode:_2}]", true)]
+    public void Each_device_is_paid_what_the_ledger_says(string design, bool hasOwnReward)
+    {
+        var (run, episodes) = Run(design, new DeviceRules { Reward = hasOwnReward ? new Rule() : null });
+
+        var recorded = run.Tasks[0].Scheme.Chains.SelectMany(chain => chain.Chain.Blocks)
+            .SelectMany(block => block.Transactions).Where(entry => entry.Kind == TransactionKind.Payment).ToHashSet();
+        var paid =
+            from episode in episodes
+            from device in Enumerable.Range(0, 12)
+            let amount = Tokens.FromTokens(new DeviceOutcomes(episode).GetPayment(device))
+            where amount != Tokens.Zero
+            select run.World.CreatePaymentEntry(
+                new(new Account(AccountOwner.Requestor, 0), new(AccountOwner.Device, device), amount), episode.Number);
+        Assert.NotEmpty(recorded);
+        Assert.Equal(recorded, paid.ToHashSet());
+    }
+
+    [Fact]
+    public void The_lowest_contract_type_breaks_even_and_a_Stackelberg_client_keeps_its_margin()
+    {
+        var contract = new DeviceOutcomes(Run("flchain incentive=contract", new()).Episodes[0]);
+        var game = new DeviceOutcomes(Run(
+            "flchain incentive=stackelberg stackelberg.margin=0.25 learning.parameters=9000000", new()).Episodes[0]);
+
+        Assert.True(contract.GetPayment(0) > 0.1);
+        Assert.Equal(0, contract.GetUtility(0)!.Value, 1e-6);
+        Assert.Equal(1.25, game.GetPayment(0) / (game.GetPayment(0) - game.GetUtility(0)!.Value), 1e-3);
+    }
+
+    private static (SchemeRun Run, List<Episode> Episodes) Run(string design, DeviceRules rules)
+    {
+        string[] settings = [.. $"scheme={design}".Split(' ').Select(word => word.Replace('_', ' '))];
+        var scenario = SchemeRuns.Scenario(settings).Settings;
+        var plain = SchemeRuns.Create(scenario.Scheme, settings);
+        var task = plain.Tasks[0].Task with { Book = new DeviceBook(rules) };
+        var scheme = SchemeCatalog.Find(scenario.Scheme).Create(new(plain.World, [task], scenario.Schemes)).Single();
+        var (run, episodes) = (new SchemeRun(plain.World, [(task, scheme)], plain.Episodes), new List<Episode>());
+        run.EpisodeSettled += episodes.Add;
+        run.Execute(CancellationToken.None);
+        return (run, episodes);
+    }
+
+    private sealed class Rule : IReputationRule, ISelectionRule, IRewardRule
+    {
+        public Func<RuleInput, DeviceChoice> Chooses { get; init; } = null!;
+
+        public List<RuleInput> Selections { get; } = [];
+
+        public DeviceRules All => new() { Reputation = this, Selection = this, Reward = this };
+
+        public IReadOnlyList<double> Rate(RuleInput input) => [.. input.Devices.Select(one => one.TimesPassed / 100.0)];
+
+        public IReadOnlyList<double> Reward(RuleInput input) => [.. input.Devices.Select(device => device.Id + 1.0)];
+
+        public DeviceChoice Choose(RuleInput input)
+        {
+            Selections.Add(input);
+            return Chooses(input);
+        }
+    }
+}
