@@ -26,6 +26,9 @@ internal sealed class StudyReport(
     private readonly string[] _loadWarnings =
         [.. prepared.Factories.Values.Select(factory => factory.HeavyLoadWarning).OfType<string>().Distinct()];
 
+    private readonly string[] _schemeWarnings =
+        [.. prepared.Factories.Values.Select(factory => factory.SchemeWarning?.Problem).OfType<string>().Distinct()];
+
     /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
     public ExperimentOutcome Publish(int threads)
     {
@@ -118,6 +121,7 @@ internal sealed class StudyReport(
             .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints, legend)),
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
+            .. StudyFinding.From("real-limit", Importance.Caveat, _schemeWarnings),
             .. StudyFinding.From("data", Importance.Setup, _dataNotes),
         ];
     }

@@ -66,6 +66,9 @@ public sealed record SchemeEntry(
     /// <summary>Returns why the scheme cannot run with some settings and model size; null if it can.</summary>
     internal Func<EpisodePlan, SettingConflict?> FindConflict { get; init; } = _ => null;
 
+    /// <summary>Returns why a real system would refuse settings that the scheme simulates; else null.</summary>
+    internal Func<EpisodePlan, (string Key, string Text)?> FindWarning { get; init; } = _ => null;
+
     /// <summary>Lists the decisions that a simple majority makes, outside any consensus protocol.</summary>
     internal Func<WorldOptions, SchemeOptions, Majorities?> Majorities { get; init; } = (_, _) => null;
 

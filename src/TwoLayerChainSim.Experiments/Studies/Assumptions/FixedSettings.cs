@@ -83,6 +83,7 @@ internal static class FixedSettings
             "reputation.slot-interactions", "reputation.success-probability-min", "reputation.success-probability-max",
         ]),
         ("decides whether a model fits into a block", ["smart-contract.gas-limit", "smart-contract.payload"]),
+        ("describes the user's contract", ["smart-contract.update-gas", "smart-contract.round-gas"]),
         ("changes whom a design must trust", ["aggregation.at-edge"]),
         ("changes energy, which is not ranked", ["devices.energy-coefficient", "devices.power"]),
         ("defines the incentive mechanism under study",

@@ -115,22 +115,26 @@ internal sealed record Preparation(
             () => factory.Create(replication: 0, change: change),
             "learning.samples-per-device",
             "learning.data-directory");
-        CheckScheme(point, run.Tasks[0].Task.Learning.ParameterCount);
+        factory.SchemeWarning = CheckScheme(point, run.Tasks[0].Task.Learning.ParameterCount);
         factory.OverloadReason = Overload.FindReason(run);
         factory.HeavyLoadWarning = Overload.FindHeavyLoadWarning(run);
     }
 
     /// <summary>Checks the scheme's own limits, for which the size of the model must be known.</summary>
-    private static void CheckScheme(ResolvedScenario point, int parameterCount)
+    /// <returns>The scheme's warning; null if it has none.</returns>
+    private static ScenarioDiagnostic? CheckScheme(ResolvedScenario point, int parameterCount)
     {
         var settings = point.Settings;
         var plan = new EpisodePlan(
             settings.World, settings.Schemes, parameterCount, settings.World.Learning.SamplesPerDevice);
-        if (SchemeCatalog.Find(settings.Scheme).FindConflict(plan) is ({ } keys, var problem, var allowed))
+        var scheme = SchemeCatalog.Find(settings.Scheme);
+        if (scheme.FindConflict(plan) is ({ } keys, var problem, var allowed))
         {
             var found = $"found {point[keys[0]].Value.Yaml} ({problem})";
             throw new InputException([new(Severity.Error, point.FindOrigin(keys), keys[0], found, allowed)]);
         }
+
+        return scheme.FindWarning(plan) is var (key, text) ? new(Severity.Warning, point[key].Origin, key, text) : null;
     }
 
     private static void AttributeErrors(ResolvedScenario scenario, Action step, params IEnumerable<string> keys)

@@ -40,15 +40,16 @@ internal sealed class RunFactory(
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world));
 
-    /// <summary>The warnings about the input files and about heavily loaded links.</summary>
+    /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings
     {
         get
         {
             const string Key = Studies.Overload.Key;
+            var warnings = SchemeWarning is null ? FileWarnings : FileWarnings.Append(SchemeWarning);
             return HeavyLoadWarning is null
-                ? FileWarnings
-                : FileWarnings.Append(
+                ? warnings
+                : warnings.Append(
                     new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoadWarning));
         }
     }
@@ -70,6 +71,9 @@ internal sealed class RunFactory(
 
     /// <summary>The warning that transactions leave little link capacity for blocks and votes, or null.</summary>
     public string? HeavyLoadWarning { get; set; }
+
+    /// <summary>The warning that a real system would refuse the scheme's settings, or null.</summary>
+    public ScenarioDiagnostic? SchemeWarning { get; set; }
 
     /// <summary>Checks that the devices of a replication can be placed in their cells.</summary>
     /// <exception cref="ArgumentException">The devices do not fit.</exception>

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 internal sealed record ContractTransaction(ContractCall Call, int SenderNode, Digest Digest, ChainUsage Usage);
 
 /// <summary>The gas, blocks and transaction latencies of one episode, with the scheme's metrics.</summary>
-internal sealed class ChainUsage(Episode episode)
+internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
 {
     private long _gas;
     private int _blocks;
@@ -42,6 +42,7 @@ internal sealed class ChainUsage(Episode episode)
     /// <remarks>A transaction is counted at once, because a late vote may reach its block after the episode.</remarks>
     public ContractTransaction Create(ContractCall call, int senderNode, Digest digest = default)
     {
+        call = call.ApplyGas(options);
         _gas += call.Gas;
         episode.Traffic.LedgerBits += call.SizeBits;
         episode.Traffic.BackboneBits += CountCopies() * call.SizeBits;

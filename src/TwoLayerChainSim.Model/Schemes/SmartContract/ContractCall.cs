@@ -27,10 +27,13 @@ internal readonly record struct ContractCall(string Function, TransactionKind Ki
     public static ContractCall End { get; } = new("end", TransactionKind.Aggregate, Tokens: 16, NewWords: 1);
 
     public long Gas => GasPerTransaction + Math.Max(
-        (GasPerToken * Tokens) + (GasPerNewWord * NewWords) + ExecutionGas, MinGasPerToken * Tokens);
+        (GasPerToken * Tokens) + (GasPerNewWord * NewWords) + ExecutionGas + ExtraGas, MinGasPerToken * Tokens);
 
     /// <summary>The size of the transaction. Four zero bytes of calldata count as one byte.</summary>
     public long SizeBits => 8 * (EnvelopeBytes + DivideUp(Tokens, TokensPerByte));
+
+    /// <summary>The gas by which the user's contract exceeds the minimal one; negative if it is cheaper.</summary>
+    private long ExtraGas { get; init; }
 
     public static ContractCall CreateSubmit(ContractPayload payload, long updateBits) =>
         new ContractCall("submit", TransactionKind.LocalUpdate, Tokens: 250, NewWords: 2).Add(payload, updateBits);
@@ -40,6 +43,26 @@ internal readonly record struct ContractCall(string Function, TransactionKind Ki
 
     public static ContractCall CreateAggregate(ContractPayload payload, long modelBits) =>
         new ContractCall("aggregate", TransactionKind.Aggregate, Tokens: 250, NewWords: 1).Add(payload, modelBits);
+
+    /// <summary>Returns this call with the gas that it takes in the user's contract.</summary>
+    public ContractCall ApplyGas(SmartContractOptions options)
+    {
+        var minimalUpdateGas = CreateSubmit(ContractPayload.Hash, updateBits: 0).Gas;
+        var minimalRoundGas = Start.Gas + CreateAggregate(ContractPayload.Hash, modelBits: 0).Gas + End.Gas;
+
+        // Three calls share the gas of a round. The start takes the remainder, so that their sum is exact.
+        var (third, remainder) = Math.DivRem((long)options.RoundGas - minimalRoundGas, 3);
+        return this with
+        {
+            ExtraGas = Kind switch
+            {
+                TransactionKind.LocalUpdate => (long)options.UpdateGas - minimalUpdateGas,
+                TransactionKind.TaskPublished => third + remainder,
+                TransactionKind.Aggregate => third,
+                _ => 0,
+            },
+        };
+    }
 
     private static long DivideUp(long dividend, long divisor) => (dividend + divisor - 1) / divisor;
 

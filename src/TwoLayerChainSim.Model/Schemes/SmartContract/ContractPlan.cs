@@ -8,6 +8,12 @@ internal static class ContractPlan
     private const double EventsPerFetchOfServer = 3;
     private const double EventsPerFetchOfScorer = 7.5;
 
+    private const long MaxTransactionBits = 8 * 128 * 1024;
+    private const long MaxTransactionGas = 1 << 24;
+    private const string SizeLimit = "go-ethereum accepts at most 128 KiB";
+    private const string GasCap = "EIP-7825 allows 16,777,216 gas";
+    private const string PayloadKey = "smart-contract.payload";
+
     public static UpdateCounts CountUpdates(WorldOptions world, SchemeOptions schemes)
     {
         var updates = UpdateCounts.CollectByTask(world, limit: CountTrainers(world, schemes.SmartContract));
@@ -47,31 +53,64 @@ internal static class ContractPlan
                 Allowed: $"at most {devices / 2}, or all");
         }
 
-        var updateBits = plan.World.Compression.SizeBits(plan.ParameterCount);
-        var modelBits = ChainOptions.ModelBits(plan.ParameterCount);
-        var scored = options.HasScoring ? CountUpdates(plan.World, plan.Schemes).Trained : 0;
-        var onChain = options.Payload == ContractPayload.Storage ? "in contract storage" : "as calldata";
-        (ContractCall Call, string Content, string Key, string Remedy) DescribeModel(ContractCall call, long bits) =>
-            options.Payload == ContractPayload.Hash
-                ? (call, string.Empty, "smart-contract.gas-limit", string.Empty)
-                : (call, $" with {FormatSize(bits)} {onChain}", "smart-contract.payload",
-                    ", a smaller model, or smart-contract.payload: hash");
-        (ContractCall Call, string Content, string Key, string Remedy)[] calls =
-        [
-            DescribeModel(ContractCall.CreateSubmit(options.Payload, updateBits), updateBits),
-            DescribeModel(ContractCall.CreateAggregate(options.Payload, modelBits), modelBits),
-            (ContractCall.CreateScore(scored), $" for {scored} updates", "smart-contract.scorers",
-                ", or fewer updates (collection.sample)"),
-        ];
-
-        var (largest, content, key, remedy) = calls.MaxBy(candidate => candidate.Call.Gas);
+        var (largest, content, key, remedy) = ListCalls(plan).MaxBy(planned => planned.Call.Gas)!;
         return largest.Gas <= options.GasLimit
             ? null
             : new SettingConflict(
                 ["smart-contract.gas-limit", key],
                 $"one {largest.Function} transaction{content} would cost {FormatGas(largest.Gas)} gas, "
                     + "more than a block holds",
-                Allowed: $"at least {largest.Gas}{remedy}");
+                Allowed: $"at least {largest.Gas}, {(key == PayloadKey ? "" : "or ")}{remedy}");
+    }
+
+    /// <summary>Describes the costliest transaction that Ethereum would refuse; null if there is none.</summary>
+    /// <remarks>It is no error, because a private chain can have other limits.</remarks>
+    public static (string Key, string Text)? FindWarning(EpisodePlan plan)
+    {
+        foreach (var (call, _, key, remedy) in ListCalls(plan).OrderByDescending(planned => planned.Call.Gas))
+        {
+            var limits = (call.SizeBits > MaxTransactionBits, call.Gas > MaxTransactionGas) switch
+            {
+                (true, true) => $"{SizeLimit}, and {GasCap}",
+                (true, false) => SizeLimit,
+                (false, true) => GasCap,
+                _ => null,
+            };
+            if (limits is not null)
+            {
+                return (key, $"Ethereum would refuse the {call.Function} transaction of {FormatSize(call.SizeBits)} "
+                    + $"and {FormatGas(call.Gas)} gas: {limits}. Use {remedy}.");
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Lists the calls that can be the largest. Start and end cost less than a server's vote.</summary>
+    private static PlannedCall[] ListCalls(EpisodePlan plan)
+    {
+        var options = plan.Schemes.SmartContract;
+        var updateBits = plan.World.Compression.SizeBits(plan.ParameterCount);
+        var modelBits = ChainOptions.ModelBits(plan.ParameterCount);
+        var scored = options.HasScoring ? CountUpdates(plan.World, plan.Schemes).Trained : 0;
+        var onChain = options.Payload == ContractPayload.Storage ? "in contract storage" : "as calldata";
+        return
+        [
+            Describe(ContractCall.CreateSubmit(options.Payload, updateBits), updateBits, "smart-contract.update-gas"),
+            Describe(ContractCall.CreateAggregate(options.Payload, modelBits), modelBits, "smart-contract.round-gas"),
+            new(ContractCall.CreateScore(scored), $" for {scored} updates", "smart-contract.scorers",
+                "fewer updates (collection.sample)"),
+        ];
+
+        PlannedCall Describe(ContractCall minimal, long bits, string gasKey)
+        {
+            var call = minimal.ApplyGas(options);
+            var isDueToContract = call.Gas > 2 * minimal.Gas && call.SizeBits <= MaxTransactionBits;
+            return options.Payload == ContractPayload.Hash || isDueToContract
+                ? new(call, string.Empty, gasKey, $"a lower {gasKey}")
+                : new(call, $" with {FormatSize(bits)} {onChain}", PayloadKey,
+                    $"a smaller model, or {PayloadKey}: hash");
+        }
     }
 
     /// <summary>Returns the number of a task's identities that are not in the committee.</summary>
@@ -88,4 +127,7 @@ internal static class ContractPlan
     private static string FormatSize(long bits) => bits >= 8e6
         ? FormattableString.Invariant($"{bits / 8e6:0.#} MB")
         : FormattableString.Invariant($"{bits / 8e3:0.#} kB");
+
+    /// <summary>A call with the words for its content, the key that makes it large, and a way to shrink it.</summary>
+    private sealed record PlannedCall(ContractCall Call, string Content, string Key, string Remedy);
 }

@@ -21,6 +21,7 @@ public sealed record SmartContractOptions
 {
     private const string UsesStore = "smart-contract.payload=hash";
     private const string Fitted = "Fitted to kubo 0.40.1 (IPFS) on one host; calibrate it for your store";
+    private const string MinimalContract = "[P] a minimal contract; calibrate it for yours";
 
     /// <summary>The time between two blocks.</summary>
     [Setting("Time between two blocks", "BlockLearning", "1 ms", "1 h", Before = "1 s", SinceRevision = 3)]
@@ -35,6 +36,16 @@ public sealed record SmartContractOptions
     [Setting("Gas that the transactions of one block may use together", "Ethereum, 2021 to 2024", 21_000, 1e15,
         Before = "30000000", SinceRevision = 3)]
     public long GasLimit { get; init; } = 30_000_000;
+
+    /// <summary>The gas of submitting the hash of one update.</summary>
+    [Setting("Gas of submitting the hash of one update; a payload on the chain costs extra", MinimalContract, 25_000,
+        1e12, Before = "76200", SinceRevision = 4)]
+    public double UpdateGas { get; init; } = 76_200;
+
+    /// <summary>The gas of starting an episode, one server's vote and ending the episode, together.</summary>
+    [Setting("Gas of a round's start, end and one server's vote together; each further server adds about a third",
+        MinimalContract, 75_000, 1e12, Before = "161004", SinceRevision = 4)]
+    public double RoundGas { get; init; } = 161_004;
 
     /// <summary>The time between two polls of a waiting participant.</summary>
     [Setting("Time between a waiting participant's queries of the contract, counted from its last action",

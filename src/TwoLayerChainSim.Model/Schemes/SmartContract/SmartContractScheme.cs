@@ -21,6 +21,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         Cost = ContractPlan.EstimateEvents,
         CountUpdates = ContractPlan.CountUpdates,
         FindConflict = ContractPlan.FindConflict,
+        FindWarning = ContractPlan.FindWarning,
         Majorities = ContractPlan.GetMajorities,
         Metrics = ChainUsage.Rows,
         Trust = ContractPlan.GetTrust,
@@ -39,7 +40,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var usage = new ChainUsage(episode);
+        var usage = new ChainUsage(episode, system.Options);
         var phases = new ContractEpisode(system, episode, usage);
         episode.Attacks.ValidatingCell = ValidatingCell;
 

@@ -78,7 +78,7 @@ public class SmartContractTests
         var run = SchemeRuns.Create("smart-contract", Instant);
         var (world, task) = (run.World, run.Tasks[0].Task);
         var chain = new ContractChain(world, "test", new() { GasLimit = 140_000, BlockLead = SimDuration.Zero });
-        var usage = new ChainUsage(new Episode(world, task, 1, new Dictionary<int, LocalUpdate>()));
+        var usage = new ChainUsage(new Episode(world, task, 1, new Dictionary<int, LocalUpdate>()), new());
         var submit = ContractCall.CreateSubmit(ContractPayload.Hash, 0);
         foreach (var (sender, call) in new[] { submit, submit, ContractCall.End, ContractCall.Start }.Index())
         {
@@ -286,6 +286,40 @@ public class SmartContractTests
         var warnings = DryRun.Check(SchemeRuns.Read($"scheme={scheme}", "attacks.malicious-mec-nodes=1")).Diagnostics;
 
         Assert.Equal(isWarned, warnings.Any(warning => warning.Key == "network.mec-nodes"));
+    }
+
+    [Theory]
+    [InlineData(170_000, 400_001)]
+    [InlineData(25_000, 75_000)]
+    public void An_episode_costs_the_gas_of_the_users_contract(long update, long round)
+    {
+        var run =
+            Run("network.mec-nodes=1", $"smart-contract.update-gas={update}", $"smart-contract.round-gas={round}");
+
+        Assert.Equal((4 * update) + round, GetUsage(run.Last).Gas);
+    }
+
+    [Fact]
+    public void Costly_updates_need_a_block_each() =>
+        Assert.Equal(12 + 3, GetUsage(Run([.. Instant, "smart-contract.update-gas=16000000"]).Last).Blocks);
+
+    [Theory]
+    [InlineData("payload=calldata", 32_000, null)]
+    [InlineData("payload=calldata", 33_000, "132.2 kB and 5.3 million gas: go-ethereum accepts at most 128 KiB. ")]
+    [InlineData("payload=calldata", 150_000, "128 KiB, and EIP-7825")]
+    [InlineData("payload=storage", 7_000, "gas: EIP-7825")]
+    [InlineData("update-gas=16777216", 150_000, null)]
+    [InlineData("update-gas=16777217", 150_000, "Use a lower smart-contract.update-gas")]
+    [InlineData("round-gas=60000000", 150_000, "Use a lower smart-contract.round-gas")]
+    public void A_transaction_that_Ethereum_would_refuse_is_named(string setting, int parameters, string? expected)
+    {
+        var read =
+            SchemeRuns.Read("scheme=smart-contract", $"smart-contract.{setting}", $"learning.parameters={parameters}");
+
+        var warning = DryRun.Check(read).Diagnostics.Select(diagnostic => diagnostic.Problem)
+            .SingleOrDefault(problem => problem.StartsWith("Ethereum", StringComparison.Ordinal));
+
+        Assert.Contains(expected ?? "no warning", warning ?? "no warning", StringComparison.Ordinal);
     }
 
     [Fact]
