@@ -132,8 +132,7 @@ internal static class SharedOptions
     {
         foreach (var pair in parsed.GetValue(Set)!)
         {
-            var separator = pair.IndexOf('=', StringComparison.Ordinal);
-            yield return new ScenarioOverride(pair[..separator], pair[(separator + 1)..]);
+            yield return ParseOverride(pair);
         }
 
         (Option<string?> Option, string Key)[] optionsWithKeys =
@@ -171,6 +170,13 @@ internal static class SharedOptions
             yield return new ScenarioOverride("learning.data-directory", folder, Data.Name);
             yield return new ScenarioOverride("learning.data", "idx", Data.Name);
         }
+    }
+
+    /// <summary>Splits a <c>key=value</c> of <c>--set</c>.</summary>
+    public static ScenarioOverride ParseOverride(string pair)
+    {
+        var separator = pair.IndexOf('=', StringComparison.Ordinal);
+        return new ScenarioOverride(pair[..separator], pair[(separator + 1)..]);
     }
 
     /// <summary>Returns the execution settings. Options that the command does not have take their defaults.</summary>

@@ -5,8 +5,12 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <summary>The command <c>game FILE</c>, which plays an incentive game without simulating a network.</summary>
 internal sealed class GameCommand(Terminal terminal) : ICliCommand
 {
+    private readonly Option<string[]> _set =
+        SharedOptions.CreateKeyValueOption("--set", "Set a key of the game file; repeatable", "key=value");
+
     public Command Create()
     {
+        _set.CompletionSources.Clear(); // The keys of scenarios do not apply to games.
         var file = SharedOptions.CreateFileArgument(
             "Game file, see docs/games.md; kinds: " + string.Join(", ", GameDocument.Kinds), isRequired: true);
         var command = new CommandWithExample(
@@ -14,7 +18,7 @@ internal sealed class GameCommand(Terminal terminal) : ICliCommand
             "game topologies/games/stackelberg.yaml",
             file,
             [
-                SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format,
+                _set, SharedOptions.Output, SharedOptions.Force, SharedOptions.Resume, SharedOptions.Format,
                 SharedOptions.Verbose,
             ]);
         command.SetAction(parsed => Run(parsed.GetRequiredValue(file)!, parsed));
@@ -23,7 +27,11 @@ internal sealed class GameCommand(Terminal terminal) : ICliCommand
 
     private int Run(string file, ParseResult parsed)
     {
-        var (outcome, errors) = new GameRunner(TimeProvider.System).Run(file, SharedOptions.GetSettings(parsed));
+        var runner = new GameRunner(TimeProvider.System)
+        {
+            Overrides = [.. parsed.GetValue(_set)!.Select(SharedOptions.ParseOverride)],
+        };
+        var (outcome, errors) = runner.Run(file, SharedOptions.GetSettings(parsed));
         if (outcome is null)
         {
             ScenarioSource.PrintDiagnostics(errors);

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Papers.Games;
 /// The reader of the YAML files of standalone games. It rejects unknown keys, validates every value and reports all
 /// errors at once, with their positions.
 /// </summary>
-internal sealed class GameReader(DiagnosticList diagnostics)
+/// <param name="overrides">Values that replace those of the file.</param>
+internal sealed class GameReader(DiagnosticList diagnostics, params IReadOnlyList<ScenarioOverride> overrides)
 {
     private const string ClientList = "clients";
 
@@ -34,6 +35,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             return null;
         }
 
+        section = overrides.Where(IsStructural).Aggregate(section, ReplaceEntry);
         if (CreateGame(section) is not { } game)
         {
             return null;
@@ -48,6 +50,26 @@ internal sealed class GameReader(DiagnosticList diagnostics)
             Clients = hasClients ? ReadClients(lists, game, section.Origin) : [],
         };
         return diagnostics.HasErrors ? null : read;
+    }
+
+    /// <summary>Returns whether an override sets the kind or the clients, which the binder does not read.</summary>
+    private static bool IsStructural(ScenarioOverride change) => change.Key.Split('.', '[')[0] is "kind" or ClientList;
+
+    private SectionNode ReplaceEntry(SectionNode root, ScenarioOverride change)
+    {
+        var (path, text, option) = change;
+        var key = new TextNode(path, IsPlain: true, new ValueOrigin(option));
+        if (path != ClientList && path.StartsWith(ClientList, StringComparison.Ordinal))
+        {
+            diagnostics.Error(
+                key.Origin, TextNode.Printable(path), "is part of a list",
+                allowed: "the whole list, such as \"clients=[{count: 10, training-ghz-min: 5}]\"");
+            return root;
+        }
+
+        return YamlTree.ParseValue(text, option, diagnostics, path) is { } value
+            ? root with { Entries = root.Entries.RemoveAll(entry => entry.Key.Value == path).Add((key, value)) }
+            : root;
     }
 
     /// <summary>Creates the game that the key <c>kind</c> selects, with default settings.</summary>
@@ -77,6 +99,7 @@ internal sealed class GameReader(DiagnosticList diagnostics)
         binder.BindDocument(section, folder: "");
         if (file is not null)
         {
+            binder.BindOverrides(overrides.Where(change => !IsStructural(change)));
             binder.BindName(file);
         }
 

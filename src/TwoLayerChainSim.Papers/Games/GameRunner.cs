@@ -10,13 +10,16 @@ namespace TwoLayerChainSim.Papers.Games;
 /// <param name="clock">The wall clock, for folder names and timing.json only.</param>
 public sealed class GameRunner(TimeProvider clock)
 {
+    /// <summary>Values that replace those of the game file.</summary>
+    internal IReadOnlyList<ScenarioOverride> Overrides { get; init; } = [];
+
     /// <summary>Plays a game.</summary>
     /// <returns>The outcome, or null and all errors. Nothing is written if there are errors.</returns>
     public (ExperimentOutcome? Outcome, ImmutableArray<ScenarioDiagnostic> Errors) Run(
         string file, ExperimentSettings settings)
     {
         var diagnostics = new DiagnosticList();
-        var gameFile = new GameReader(diagnostics).ReadFile(file);
+        var gameFile = new GameReader(diagnostics, Overrides).ReadFile(file);
         var result = gameFile?.Game.Play(gameFile);
         if (gameFile is null || result is null || diagnostics.HasErrors)
         {

@@ -135,6 +135,21 @@ public class GameFileTests
         Assert.Equal(file.Game.Play(file)!.Table.ToCsv(), again.Game.Play(again)!.Table.ToCsv());
     }
 
+    [Theory]
+    [InlineData("budget", "900", "\nbudget: 900\n")]
+    [InlineData("clients", "[{count: 7}]", "clients:\n- {count: 7,")]
+    [InlineData("budgt", "900", "did you mean 'budget'?")]
+    [InlineData("budget", "-1", "--set: budget")]
+    [InlineData("clients[0].count", "7", "the whole list")]
+    public void An_override_replaces_the_value_of_the_file(string key, string value, string expected)
+    {
+        var diagnostics = new DiagnosticList();
+        var file = new GameReader(diagnostics, new ScenarioOverride(key, value))
+            .Read("kind: stackelberg\nbudget: 800\nclients: [{count: 3}]", "my.yaml");
+
+        Assert.Contains(expected, file?.ToYaml() ?? string.Concat(diagnostics.Sorted()), StringComparison.Ordinal);
+    }
+
     internal static string[] Errors(string text)
     {
         var diagnostics = new DiagnosticList();
