@@ -44,7 +44,11 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
         MeasuredRow[] fittedRows = [.. file.Rows.Where(row => row.IsFitted)];
         var fit = new ConstantFit(
             constants => [.. _trials.Predict(runner, fittedRows, constants).Select(row => row.Error)]);
-        _constants = fit.Run(_candidates, areNamed: options.Keys.Count > 0);
+        var areNamed = options.Keys.Count > 0;
+        var first = fit.Run(_candidates, areNamed);
+
+        // With wide steps, a default key that is unrelated to the errors could absorb them with an absurd value.
+        _constants = areNamed ? fit.RetryWithWideSteps(_candidates, first) : first;
         _fitRemarks = [.. fit.Remarks];
         _predictions = _trials.Predict(runner, file.Rows, _constants);
         return true;

@@ -10,7 +10,7 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
 {
     private static readonly Option<string?> Fit =
         SharedOptions.CreateTextOption(
-            "--fit", "Keys to fit (default: the one or two that affect the rows most)", "key[,key]");
+            "--fit", "Keys to fit (default: those that affect the rows most)", "key[,key]");
 
     private static readonly Option<string?> Within =
         SharedOptions.CreateTextOption("--within", "Largest held-out error that passes (default: 10)", "percent");

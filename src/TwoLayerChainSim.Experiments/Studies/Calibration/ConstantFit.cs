@@ -30,18 +30,34 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
     /// <summary>The minimum length of an effect. A smaller one is taken for rounding error.</summary>
     private const double MinEffect = 1e-8;
 
+    /// <summary>The relative error of a row below which a second fit is not worth its runs.</summary>
+    private const double SmallError = 0.02;
+
+    /// <summary>The share of the first fit's error below which the second fit replaces it.</summary>
+    private const double ClearlyBetter = 0.8;
+
+    /// <summary>The change of a row's relative error that is taken to span several jumps of its value.</summary>
+    private const double WideEffect = 0.5;
+
+    private static readonly double[] WideFactors = [2, 8, 32, 128, 1024];
+
+    private bool _hasConstantWithoutEffect;
+
     /// <summary>Notes for the user on constants that were not fitted or did not converge.</summary>
     public List<string> Remarks { get; } = [];
 
+    private bool UsesWideSteps { get; init; }
+
     /// <summary>Fits the candidate constants that the rows can distinguish, and returns them.</summary>
     /// <param name="areNamed">
-    /// Whether the user chose the candidates; if not, the two with the largest effect are fitted.
+    /// Whether the user chose the candidates; if not, those for gas and the two others with the largest effect are
+    /// fitted.
     /// </param>
     public ImmutableArray<FitConstant> Run(ImmutableArray<FitConstant> candidates, bool areNamed)
     {
-        var constants = Choose(candidates, areNamed);
+        var constants = Choose(Widen(candidates), areNamed);
         var iterations = 0;
-        for (; iterations < MaxSteps && Improve(constants) is { } better; iterations++)
+        for (; iterations < MaxSteps && Improve(Widen(constants)) is { } better; iterations++)
         {
             constants = better;
         }
@@ -56,6 +72,48 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             constants.Where(constant => constant.Value == constant.Minimum || constant.Value == constant.Maximum);
         Remarks.AddRange(atLimit.Select(constant => $"{constant.Key.Path} ended at the limit of its range."));
         return constants;
+    }
+
+    /// <summary>Fits again with wide steps if the first fit may be stuck, and returns the better result.</summary>
+    /// <remarks>
+    /// Some results jump, such as a time that is a whole number of blocks. A small step then sees no slope or a far
+    /// too steep one. A step across several jumps sees the trend.
+    /// </remarks>
+    /// <param name="first">The result of <see cref="Run"/> for these candidates.</param>
+    public ImmutableArray<FitConstant> RetryWithWideSteps(
+        ImmutableArray<FitConstant> candidates, ImmutableArray<FitConstant> first)
+    {
+        if (!_hasConstantWithoutEffect && ComputeErrors(first).InfinityNorm() < SmallError)
+        {
+            return first;
+        }
+
+        var wide = new ConstantFit(errors) { UsesWideSteps = true };
+        var second = wide.Run(candidates, areNamed: true);
+        var (before, after) = (ComputeErrors(first).L2Norm(), ComputeErrors(second).L2Norm());
+        var fitsMore = _hasConstantWithoutEffect && second.Length > first.Length;
+        var isBetter = fitsMore ? after <= before : after < ClearlyBetter * before;
+        if (isBetter)
+        {
+            Remarks.Clear();
+            Remarks.AddRange(wide.Remarks);
+            Remarks.Add("The rows seem to change in steps, so other values may fit too; add rows of larger setups.");
+        }
+
+        return isBetter ? second : first;
+    }
+
+    /// <summary>Gives each constant the first wide step with a wide effect, or else the one with the most.</summary>
+    private ImmutableArray<FitConstant> Widen(ImmutableArray<FitConstant> constants)
+    {
+        return UsesWideSteps ? [.. constants.Select(ChooseStep)] : constants;
+
+        FitConstant ChooseStep(FitConstant constant, int index)
+        {
+            double Measure(FitConstant trial) => ComputeEffect(constants.SetItem(index, trial), index).InfinityNorm();
+            var trials = WideFactors.Select(factor => constant with { WideFactor = factor });
+            return trials.FirstOrDefault(trial => Measure(trial) >= WideEffect) ?? trials.MaxBy(Measure)!;
+        }
     }
 
     /// <summary>Selects the identifiable constants by Gram-Schmidt orthogonalisation of their effects.</summary>
@@ -74,6 +132,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             var notFitted = $"{constant.Key.Path} stays at {constant.Text}";
             if (effect.L2Norm() < MinEffect)
             {
+                _hasConstantWithoutEffect = true;
                 Remarks.AddRange(areNamed ? [$"{notFitted}: the fitted rows do not depend on it."] : []);
             }
             else if (ownEffect.L2Norm() < MinOwnEffect * effect.L2Norm())
@@ -81,7 +140,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
                 var chosenKeys = string.Join(" and ", chosen.Select(other => other.Key.Path));
                 Remarks.Add($"{notFitted}: the fitted rows cannot tell it apart from {chosenKeys}.");
             }
-            else if (areNamed || chosen.Length < 2)
+            else if (areNamed || constant.IsGas || chosen.Count(other => !other.IsGas) < 2)
             {
                 chosen = chosen.Add(constant);
                 basis.Add(ownEffect.Normalize(p: 2));
@@ -112,10 +171,13 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
         // Solve J * moves = -residuals by least squares. Each move is a multiple of its constant's step size.
         var jacobian = CreateMatrix.DenseOfColumnVectors(free.Select(column => column.Slope));
         var moves = jacobian.PseudoInverse() * -residuals;
-        for (var halving = 0; halving <= MaxHalvings; halving++, moves /= 2)
+        var halvings = Enumerable.Range(0, MaxHalvings + 1).Select(halving => 1.0 / (1 << halving));
+
+        // A move may also be too short to reach the next jump of a row.
+        foreach (var scale in UsesWideSteps ? halvings.Concat([1.5, 2, 3, 4, 6, 8]) : halvings)
         {
             var next = constants;
-            foreach (var ((index, _), move) in free.Zip(moves))
+            foreach (var ((index, _), move) in free.Zip(moves * scale))
             {
                 next = next.SetItem(index, constants[index].MoveBy(move));
             }

@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Calibration;
 /// </summary>
 internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum, double Maximum)
 {
+    private const string UpdateGas = "smart-contract.update-gas";
+    private const string RoundGas = "smart-contract.round-gas";
+
     /// <summary>
     /// The keys that are fitted by default, because their values cannot be looked up in a hardware data sheet. Each has
     /// the words that follow its value in a sentence, as in "2 ms per message".
@@ -16,7 +19,13 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     [
         ("consensus.processing", "per message"), ("consensus.store", "to store a block"),
         ("radio.access-mean", "of access delay"),
+        (UpdateGas, "gas per update"), (RoundGas, "gas per round"),
     ];
+
+    /// <summary>The factor by which a wide <see cref="Step"/> changes the value; null for the usual step.</summary>
+    public double? WideFactor { get; init; }
+
+    public bool IsGas => Key.Path is UpdateGas or RoundGas;
 
     /// <summary>
     /// The change of the value with which the fit estimates the slope of the simulated results (a finite difference).
@@ -27,6 +36,13 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     {
         get
         {
+            if (WideFactor is { } factor)
+            {
+                // A wide step slows the system down, because speeding up what takes no time shows no effect.
+                var slower = IsRate ? Value / factor : Math.Max(Value, IsTime ? 1e-3 : 0.1) * factor;
+                return WithValue(slower).Value - Value;
+            }
+
             // 10 % of 0 would be no step. A time moves by at least 10 microseconds, and any other value of 0 by 0.1.
             var minimumSize = IsTime ? 1e-5 : 0;
             var size = Value == 0 && !IsTime ? 0.1 : Math.Max(0.1 * Math.Abs(Value), minimumSize);
@@ -64,7 +80,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
 
     /// <summary>
     /// Returns the constants that the user named, or else the default keys. A default key is left out if the
-    /// measurements file has a column for it, because each row then gives that key its own value.
+    /// measurements file has a column for it, because each row then gives that key its own value. The keys for
+    /// gas are left out unless a fitted row measures gas.
     /// </summary>
     /// <exception cref="InputException">A key cannot be fitted.</exception>
     public static ImmutableArray<FitConstant> Candidates(
@@ -73,7 +90,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         var keys = named.Count > 0
             ? named.Select(ScenarioKeys.GetCurrentName).Distinct()
             : DefaultKeys.Select(entry => entry.Key).Except(file.Keys);
-        return [.. keys.Select(key => Create(scenario, file, key))];
+        var mayFitGas = named.Count > 0 || file.Rows.Any(row => row.IsFitted && row.Metric.Name == "gas");
+        return [.. keys.Select(key => Create(scenario, file, key)).Where(constant => mayFitGas || !constant.IsGas)];
     }
 
     /// <summary>
@@ -98,7 +116,10 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         }
 
         var reciprocal = (1 / Value) - (steps * Math.Abs((1 / Value) - (1 / (Value + Step))));
-        return WithValue(reciprocal > 0 ? 1 / reciprocal : Maximum);
+
+        // From the top of the range, even a wide step would show no effect, and the rate could never return.
+        var fastest = WideFactor is null ? Maximum : 10 * Value;
+        return WithValue(reciprocal > 0 ? Math.Min(1 / reciprocal, fastest) : fastest);
     }
 
     private static double Round(double value, int digits) =>

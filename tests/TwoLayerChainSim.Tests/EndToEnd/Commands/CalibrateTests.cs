@@ -146,6 +146,32 @@ public class CalibrateTests : ResultScratch
         Says("m.csv:1: note: ignored the column 'remarks'", result);
     }
 
+    [Fact]
+    public void Rows_of_gas_fit_the_gas_of_the_contract()
+    {
+        var result = CalibrateContract(
+            "network.devices-per-mec\ngas,910000,,yes,3\ngas,1420000,,no,6\ngas,1930000,,yes,9",
+            "--set", "network.mec-nodes=1");
+
+        Says("170000 gas per update (smart-contract.update-gas) and 400000 gas per round", result);
+    }
+
+    [Fact]
+    public void A_store_is_fitted_although_delays_move_in_whole_blocks()
+    {
+        // The rows were simulated with 300 ms per request and 100 Mbit/s.
+        var result = CalibrateContract(
+            "network.devices-per-mec,learning.parameters\ndelay,55.1,s,yes,2,2500000\ndelay,85.1,s,no,5,2500000\n"
+                + "delay,60.1,s,yes,10,25000\ndelay,130.1,s,yes,10,2500000",
+            "--fit", "smart-contract.store-request,smart-contract.store-rate");
+
+        double Read(string unit) =>
+            Number(Regex.Match(File.ReadAllText($"{Output}/calibrated.yaml"), $@"[\d.]+(?= {unit}  # fitted)").Value);
+        Says("change in steps", result);
+        Assert.InRange(Read("ms"), 240, 360);
+        Assert.InRange(Read("Mbit/s"), 80, 120);
+    }
+
     private static string Scenario => Path.Combine(SourceTree.Root, "examples", "etcd", "etcd.yaml");
 
     private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
@@ -153,6 +179,24 @@ public class CalibrateTests : ResultScratch
     private static void Says(string text, CliResult result) => Assert.True(
         Regex.Replace(result.Out + result.Error, @"\s+", " ").Contains(text, StringComparison.Ordinal),
         result.Out + result.Error);
+
+    private CliResult CalibrateContract(string rest, params string[] options)
+    {
+        File.WriteAllText($"{Scratch}/m.csv", $"{Header},fit,{rest}");
+        File.WriteAllText($"{Scratch}/s.yaml", """
+            scheme: smart-contract
+            episodes: 4
+            replications: 1
+            network: {mec-nodes: 2, wired-rate: 1 Gbit/s}
+            radio: {access-mean: 1 ms, access-deviation: 0 ms}
+            backbone: {delay-mean: 1 ms, delay-deviation: 0 ms}
+            smart-contract: {block-period: 5 s}
+            learning: {mode: timing-only, operations: 100000}
+            attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+            """);
+        return InProcessCli.RunFull(
+            ["calibrate", $"{Scratch}/m.csv", $"{Scratch}/s.yaml", "--output", Output, .. options]);
+    }
 
     private CliResult Calibrate(string rows, params string[] options)
     {
