@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -33,6 +34,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var reason = ReportContent.TryBuild("why the slowest scheme is slow", () => ReportContent.FromDetails(
             "delay-reason",
             results.CanReplay ? delays.Explain(result.RankTasks(StudyKind.StatedDelay, StudyKind.Delay)) : []));
-        return ReportContent.Join(ComparisonReport.Build(result, tolerance), reason);
+        return ReportContent.Join(ComparisonReport.Build(result, tolerance), reason)
+            .With(PaymentCaveats.CheckCurrencies(Runs, shown: [Metrics.Payment]));
     }
 }

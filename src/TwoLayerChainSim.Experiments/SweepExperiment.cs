@@ -26,6 +26,8 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
         var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend));
-        return report.Build(study.DrawnMetrics);
+        return report.Build(study.DrawnMetrics)
+            .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))
+            .With(PaymentCaveats.CheckBudgets(Runs, table, axes));
     }
 }

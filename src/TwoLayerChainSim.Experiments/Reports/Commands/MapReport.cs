@@ -65,7 +65,8 @@ internal sealed class MapReport
                     + $"and ahead by more than {Ranking.DefaultMargin} %; they are blank.";
             var finding = new StudyFinding("certainty", open == 0 ? Importance.Detail : Importance.Caveat, certainty);
             var answer = new StudyAnswer(wins.FirstOrDefault(certainty)) { Explanation = [.. wins.Skip(1)] };
-            return new ReportContent([Figure], answer.With(finding));
+            return new ReportContent([Figure], answer.With(finding))
+                .With(PaymentCaveats.CheckCurrencies(_study.Runs, [_goal.Metric]));
         }
     }
 

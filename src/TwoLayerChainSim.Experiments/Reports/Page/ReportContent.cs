@@ -49,6 +49,8 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
     public ReportContent Conclude(Func<StudyAnswer?> buildVerdict) =>
         Join(TryBuild("the verdict", () => new(Figures: [], buildVerdict() ?? StudyAnswer.None)), this);
 
+    public ReportContent With(IEnumerable<StudyFinding> findings) => this with { Answer = Answer.With(findings) };
+
     /// <summary>Returns a copy that also has the table of the compared variants' names.</summary>
     public ReportContent WithLegend(Legend legend) =>
         this with { Tables = Tables with { Exact = [.. Tables.Exact, .. legend.Tables] } };

@@ -30,7 +30,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, "tolerance", // Safety.
-        "unequal-checks", "unequal-trust", "less-work", "too-costly", // Unequal terms.
+        "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         "equal-data", BoundaryId, // Assumptions.
     ];
 

@@ -1,0 +1,68 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The caveats of studies that compare payments or vary a budget.</summary>
+internal static class PaymentCaveats
+{
+    public const string CurrencyId = "currency";
+
+    private const string GameBudget = "stackelberg.budget";
+    private const string MiningBudget = "stackelberg.mining-budget";
+    private const string ContractBudget = "contract.budget-per-device";
+
+    /// <summary>Returns a caveat if a report shows the tokens of several incentives.</summary>
+    /// <remarks>No exchange rate follows from the settings: the contract's rewards ignore the simulated work.</remarks>
+    public static IEnumerable<StudyFinding> CheckCurrencies(IEnumerable<PlannedRun> runs, IEnumerable<Metric> shown)
+    {
+        var paying = runs.Select(run => run.Scenario.Settings.Incentive)
+            .Except([NoIncentive.Entry.Name, PlainDeadline.Entry.Name]);
+        if (paying.Count() > 1 && shown.Any(metric => metric.Unit == Metrics.Payment.Unit))
+        {
+            yield return new StudyFinding(
+                CurrencyId, Importance.Caveat,
+                "Each incentive has its own currency. Do not compare or rank their tokens unless you have set "
+                    + "stackelberg.rho and contract.reward-unit in the same money; see docs/incentives.md.");
+        }
+    }
+
+    /// <summary>Returns a caveat for each swept budget whose values all give the same payments.</summary>
+    public static IEnumerable<StudyFinding> CheckBudgets(
+        IReadOnlyList<PlannedRun> runs, MetricTable table, string[] axes)
+    {
+        var budgets =
+            axes.Where(axis => axis.Split('+').All(key => key is GameBudget or MiningBudget or ContractBudget));
+        foreach (var axis in budgets)
+        {
+            string[] incentives = [axis.Split('.')[0], CombinedIncentive.Entry.Name];
+            var affected = runs.Where(run => incentives.Contains(run.Scenario.Settings.Incentive))
+                .Select(run => run.Key).ToHashSet();
+            var rows = table.Rows.Where(row => affected.Contains(row.Run)).ToLookup(row => row.Measurement.Metric.Name);
+            var (otherAxes, payments) = (axes.Except([axis]).ToArray(), rows[Metrics.Payment.Name]);
+
+            // The runs of a replication share their random numbers, so only the budget can change an episode's pay.
+            var episodes = payments.ToLookup(
+                row => (Swept.GetPoint(row.Run, otherAxes), row.Run.Replication, row.Measurement with { Value = null }),
+                row => row.Measurement.Value);
+            var most = payments.Max(row => row.Measurement.Value) ?? 0;
+            if (most > 0 && episodes.All(paid => paid.Count() > 1 && paid.Min() == paid.Max()))
+            {
+                var hasAbstainers = rows[Metrics.Abstaining.Name].Any(row => row.Measurement.Value > 0);
+                yield return new StudyFinding("idle-budget", Importance.Caveat, Describe(axis, most, hasAbstainers));
+            }
+        }
+    }
+
+    private static string Describe(string axis, double mostTokens, bool hasAbstainers)
+    {
+        // In the game, every swept budget may be too small for the same devices.
+        var (scope, values) =
+            hasAbstainers && axis != ContractBudget ? (" for devices that take part", "more widely") : ("", "lower");
+        var hint = axis == GameBudget ? $", with a lower {MiningBudget}" : "";
+        return $"{axis} never binds{scope}: all its values pay the same, at most "
+            + $"{EstimateText.Significant(mostTokens, digits: 3)} tokens per episode. Sweep {values}{hint}.";
+    }
+}
