@@ -21,6 +21,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         Cost = ContractPlan.EstimateEvents,
         CountUpdates = ContractPlan.CountUpdates,
         FindConflict = ContractPlan.FindConflict,
+        FindWarning = ContractPlan.FindWarning,
         Majorities = ContractPlan.GetMajorities,
         Metrics = ChainUsage.Rows,
         TakesDeviceRules = _ => true,
@@ -40,7 +41,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var usage = new ChainUsage(episode);
+        var usage = new ChainUsage(episode, system.Options);
         var phases = new ContractEpisode(system, episode, usage);
         episode.Attacks.ValidatingCell = ValidatingCell;
         system.Scoring.Appoint(episode.SelectByOwnRule(episode.Number)?.Voters);
