@@ -1,4 +1,3 @@
-using System.Globalization;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 

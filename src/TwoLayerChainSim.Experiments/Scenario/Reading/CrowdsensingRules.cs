@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.DataSubmission;
 using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;

@@ -127,11 +127,12 @@ internal sealed record Preparation(
         var settings = point.Settings;
         if (settings.OwnRules != default && !SchemeCatalog.Find(settings.Scheme).TakesDeviceRules(settings.Schemes))
         {
-            var key = point.HasDefault("device-rules") ? "learning.program" : "device-rules";
+            var source = point.HasDefault("device-rules") ? "learning.program" : "device-rules";
             var able = SchemeCatalog.Entries.Where(scheme => scheme.TakesDeviceRules(new())).Select(one => one.Name);
             var name = able.Contains(settings.Scheme) ? $"asynchronous {settings.Scheme}" : settings.Scheme;
             throw new InputException([new(
-                Severity.Error, point[key].Origin, key, $"{name} takes no rules for reputation, selection or reward",
+                Severity.Error, point[source].Origin, source,
+                $"{name} takes no rules for reputation, selection or reward",
                 $"{string.Join(", ", able)}; choose among them with --designs, or give the rules to one --variant")]);
         }
 
