@@ -4,11 +4,8 @@ using TwoLayerChainSim;
 using TwoLayerChainSim.Model.Schemes;
 
 // dotnet run my-rules.cs -- compare my-rules.yaml --variant "Built-in:" --variant "Mine: device-rules=mine"
-return await TwoLayerChain.RunAsync(args, new DeviceRulesEntry("mine", "Beta reputation, pay by contribution", () =>
-{
-    var rules = new MyRules();
-    return new DeviceRules { Reputation = rules, Selection = rules, Reward = rules };
-}));
+return await TwoLayerChain.RunAsync(args, new DeviceRulesEntry("mine", "Beta reputation, pay by contribution",
+    () => new DeviceRules { Reputation = new MyRules(), Selection = new MyRules(), Reward = new MyRules() }));
 
 internal sealed class MyRules : IReputationRule, ISelectionRule, IRewardRule
 {
@@ -23,30 +20,19 @@ internal sealed class MyRules : IReputationRule, ISelectionRule, IRewardRule
     // Divides 10 tokens by how much the validation loss rises without each update (leave-one-out).
     public IReadOnlyList<double> Reward(RuleInput input)
     {
-        double[] gains = [.. input.Devices.Select(device => device.IsUsed ? 1.0 : 0)];
-        if (!input.Model.IsEmpty && gains.Sum() > 1)
-        {
-            var loss = ComputeLoss(input, without: null);
-            gains = [.. input.Devices.Select(device => device.IsUsed ? ComputeLoss(input, device) - loss : 0)
-                .Select(gain => double.IsFinite(gain) ? Math.Max(0, gain) : 0)];
-        }
-
+        var used = input.Devices.Where(device => device.IsUsed).ToArray();
+        var canScore = !input.Model.IsEmpty && used.Length > 1;
+        var loss = canScore ? ComputeLoss(input, used) : 0;
+        var gains = input.Devices
+            .Select(one => !one.IsUsed ? 0 : canScore ? ComputeLoss(input, [.. used.Except([one])]) - loss : 1)
+            .Select(gain => double.IsFinite(gain) ? Math.Max(0, gain) : 0).ToArray();
         return [.. gains.Select(gain => gain > 0 ? 10 * gain / gains.Sum() : 0)];
     }
 
-    private static double ComputeLoss(RuleInput input, DeviceObservation? without)
+    private static double ComputeLoss(RuleInput input, DeviceObservation[] devices)
     {
-        var used = input.Devices.Where(device => device.IsUsed && device != without).ToArray();
-        var (model, samples) = (input.Model.ToArray(), used.Sum(device => device.Samples));
-        foreach (var device in used)
-        {
-            var update = device.Update.Span;
-            for (var i = 0; i < update.Length; i++)
-            {
-                model[i] += update[i] * device.Samples / samples;
-            }
-        }
-
-        return input.Score(model).MeanLoss;
+        var samples = devices.Sum(device => device.Samples);
+        float Average(int i) => devices.Sum(device => device.Update.Span[i] * device.Samples) / samples;
+        return input.Score([.. input.Model.ToArray().Select((value, i) => value + Average(i))]).MeanLoss;
     }
 }

@@ -221,8 +221,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var attacked = Ask("plan", Question, "attacks.malicious-mec-nodes=1");
 
         Assert.StartsWith("Use two-layer with 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
-        Assert.DoesNotMatch("100000000|Assumed:.*bit/s|capture", peaceful);
-        Assert.Contains("Risk of capture", attacked, StringComparison.Ordinal);
+        Assert.DoesNotMatch("100000000|Assumed:.*bit/s|risk|break", peaceful);
+        Assert.Contains("cannot break a shard; that takes 2", attacked, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Equal(
-            ResultFolderCheck.FilesOf("pareto"),
+            "earnings pareto reputation".Split(' ').SelectMany(ResultFolderCheck.FilesOf),
             Directory.GetFiles(Path.Combine(folder, "figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         GoldenFile.AssertEqual("figures/pareto.csv", File.ReadAllText(Path.Combine(folder, "figures", "pareto.csv")));
         GoldenFile.AssertEqual("figures/pareto.tex", File.ReadAllText(Path.Combine(folder, "figures", "pareto.tex")));
@@ -53,7 +53,10 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
         var folder = study.Compare("incentive", "--incentive", "stackelberg");
 
         Assert.Equal(
-            ["accuracy-by-time.csv", "added-delay.csv", "fig5a.csv", "fig5b-stages.csv", "fig5b.csv", "pareto.csv"],
+            [
+                "accuracy-by-time.csv", "added-delay.csv", "earnings.csv", "fig5a.csv", "fig5b-stages.csv",
+                "fig5b.csv", "pareto.csv", "reputation.csv",
+            ],
             Directory.GetFiles(Path.Combine(folder, "figures"), "*.csv").Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal));
         Assert.Contains(

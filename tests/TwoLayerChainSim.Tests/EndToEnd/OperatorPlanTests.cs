@@ -34,7 +34,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
             @"^Use two-layer with 1 shard of 4 validators: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
             answer);
         Assert.Matches(
-            @"costs no updates.*\nBottleneck: .*\n.* 1 Byzantine validator\. Risk of capture: 100 % with 2 ", answer);
+            @"costs no updates.*\nBottleneck: .*\n.* chooses the sites needs 2 to break a shard", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}", answer);
         Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
 
@@ -141,9 +141,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("plan needs a scenario file or a question")]
-    [InlineData(
-        "(?s)plan.sites: is missing.*plan.deadline: is missing|plan.deadline: is missing.*plan.sites", "--devices",
-        "9")]
+    [InlineData("plan.sites: is missing", "--devices", "9")]
     [InlineData(
         "--outages: .*survives at most 2 outages", "--devices", "9", "--sites", "9", "--deadline", "1s", "--outages",
         "3")]

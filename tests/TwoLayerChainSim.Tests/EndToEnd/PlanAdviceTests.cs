@@ -26,7 +26,8 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^Two-layer misses your 8 s deadline .* FLchain is too slow as well .* 6\.4 MB that trains in 1[01].* "
+            @"^Two-layer misses your 8 s deadline .* FLchain with 1 shard is too slow as well .* "
+                + @"6\.4 MB that trains in 1[01].* "
                 + @"Confirmed ways to meet it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Assumed: ",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);

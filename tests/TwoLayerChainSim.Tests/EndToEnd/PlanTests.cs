@@ -75,7 +75,6 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("plan.targets: found 'delay < 3'; allowed: delay p95 <= 5 s", "plan.targets=['delay < 3']")]
     [InlineData("plan.targets: nothing is asked of a run", "plan.targets=['capture <= 0.1']")]
     [InlineData("nothing is learned", "plan.targets=['accuracy >= 0.9']")]
-    [InlineData("load.tasks is 0", "plan.targets=['delay p95 <= 3 s','capture <= 0.1']", "load.tasks=0")]
     public void A_question_that_cannot_be_answered_is_refused_before_anything_runs(
         string named, params string[] settings)
     {
@@ -84,6 +83,15 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(named, result.Error, StringComparison.Ordinal);
         Assert.False(Directory.Exists(folder));
+    }
+
+    [Fact]
+    public void A_capture_target_also_applies_to_shards_with_tasks_of_their_own()
+    {
+        var (result, _) = Plan(
+            [], "load.tasks=0", "gmuc.consensus=raft", "plan.targets=['delay p95 <= 3 s','capture <= 0.1']");
+
+        Assert.StartsWith("No candidate meets all targets (unsafe-committee: capture probability)", result.Out);
     }
 
     [Fact]

@@ -16,6 +16,7 @@ public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy
             "config.yaml", "datapackage.json", .. ResultFolderCheck.FilesOf("figures/accuracy-by-time"),
             .. ResultFolderCheck.FilesOf("figures/added-delay"), .. ResultFolderCheck.FilesOf("figures/fig5a"),
             .. ResultFolderCheck.FilesOf("figures/fig5b-stages"), .. ResultFolderCheck.FilesOf("figures/fig5b"),
+            .. ResultFolderCheck.FilesOf("figures/reputation"),
             "manifest.json", "metrics.csv", "report.html", "scores.csv", "summary.csv", "verdicts.csv",
         ];
 
@@ -153,7 +154,7 @@ public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy
             var deviation = Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1));
             var half = values.Length == 1 ? 0 : student * deviation / Math.Sqrt(values.Length);
             var isShare = row["metric"] is "accuracy" or "honest_used" or "malicious_kept_out"
-                || row["metric"].StartsWith("recall_", StringComparison.Ordinal);
+                || row["metric"].Split('_')[0] is "recall" or "reputation" or "excluded";
             var (low, high) = (Math.Max(0, mean - half), isShare ? Math.Min(1, mean + half) : mean + half);
             (string Column, double Value)[] expected = row["metric"] == "time_to_accuracy" && row["mean"].Length == 0
                 // runs that do not get there have no time, so there is a median, but no mean

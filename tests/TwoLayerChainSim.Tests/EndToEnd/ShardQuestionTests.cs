@@ -11,7 +11,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string SlowChain = "--sites 16 --devices 16 --set consensus.processing=100ms";
 
     [Theory]
-    [InlineData(SlowChain, 0, "Use 4 shards: .* instead of .* with 1 shard\\.")]
+    [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard\\.")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
     [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
@@ -39,7 +39,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var again = Plan(Path.Combine(first, "config.yaml"), "--threads", "3").Folder;
 
         Assert.Equal(ResultFolderCheck.Hashes(first), ResultFolderCheck.Hashes(again));
-        Assert.Contains("use 4 shards", File.ReadAllText(Path.Combine(first, "figures", "shards.svg")));
+        Assert.Contains("use 3 shards", File.ReadAllText(Path.Combine(first, "figures", "shards.svg")));
     }
 
     [Theory]

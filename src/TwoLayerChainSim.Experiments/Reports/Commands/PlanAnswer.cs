@@ -69,11 +69,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     ];
 
     /// <summary>The safety of the best candidate, as a caveat if its attackers can break a shard.</summary>
-    private StudyFinding[] Safety => (state.Best ?? state.Varied)?.Safety is not { } safety ? [] :
-    [
-        new("capture", study.HasAttackers && safety.Risk.Probability > 0 ? Importance.Caveat : Importance.Detail,
-            DescribeSafety(safety, study.HasAttackers)),
-    ];
+    private StudyFinding[] Safety => (state.Best ?? state.Varied)?.Safety is { } safety
+        ? [new("capture", Weigh(safety), DescribeSafety(safety, study.HasAttackers))]
+        : [];
 
     private ImmutableArray<StudyFinding> SurveyFindings =>
     [
@@ -264,6 +262,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             LeftOut = sections.LeftOut,
         };
     }
+
+    /// <summary>The verdict of an estimate already says that no shard can break.</summary>
+    private Importance Weigh(ChainSafety safety) => !study.HasAttackers ? Importance.Detail
+        : safety.Risk.Probability > 0 ? Importance.Caveat
+        : study.IsEstimate ? Importance.Detail : Importance.Setup;
 
     private static string DescribeBottleneck(PlanCandidate candidate) =>
         candidate.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";

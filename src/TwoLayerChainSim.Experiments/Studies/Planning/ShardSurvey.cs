@@ -50,7 +50,10 @@ internal sealed class ShardSurvey
 
     public static int CountShards(PlanCandidate candidate) => (int)CsvNumbers.TryParse(candidate.Values[0])!;
 
-    public static int CountFirstRuns(PlanStudy study) => study.IsQuick ? 1 : Batch;
+    /// <summary>Returns each candidate's first runs, which leave most of a small budget to a search.</summary>
+    public static int CountFirstRuns(PlanStudy study) => study.IsQuick ? 1
+        : study.IsEstimate ? Batch
+        : Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, Batch);
 
     public Estimate EstimateDelay(PlanCandidate row) => Estimate.OfMean([.. ListDelays(row)]);
 

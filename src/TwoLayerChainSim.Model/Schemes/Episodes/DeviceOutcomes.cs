@@ -68,7 +68,7 @@ internal sealed class DeviceOutcomes(Episode episode)
             return null;
         }
 
-        var groups = Devices.ToLookup(device => episode.World.IsMalicious[device]);
+        var groups = Devices.Order().ToLookup(device => episode.World.IsMalicious[device]);
         GroupMeans Average(IEnumerable<int> group) => new(
             group.Average(GetReputation),
             group.Average(GetUtility),
