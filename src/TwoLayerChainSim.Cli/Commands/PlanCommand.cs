@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;

@@ -59,10 +59,10 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var folder = Plan(file, "--quick").Folder;
 
-        var stated = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv")).Last()["capture_risk"];
+        var stated = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv"))[^1]["capture_risk"];
         var drawn = ResultFolderCheck.Rows(Directory.GetFiles(Path.Combine(folder, "figures"), "capture*.csv")[0]);
         Assert.Equal(CsvNumbers.TryParse(risk)!.Value, CsvNumbers.TryParse(stated)!.Value, 0.005);
-        Assert.Contains(stated, drawn.Last().Values);
+        Assert.Contains(stated, drawn[^1].Values);
     }
 
     private (CliResult Result, string Folder) Plan(params string[] options)
