@@ -14,7 +14,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     public override Preparation Prepare(StudyRunner runner)
     {
-        if (Runs.Any(run => run.Trains && runner.Introduce(run.Scenario).Settings.OwnRules != default))
+        if (Runs.Any(run => run.Trains && runner.Introduce(run.Scenario).Settings.HasOwnRules))
         {
             comparison = comparison.KeepTraining();
         }

@@ -37,7 +37,7 @@ internal sealed class StudyReport(
             NameDesign = experiment.Legend.Name,
         };
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel
-            && _runs.DistinctBy(run => run.Scenario).All(run => run.Scenario.Settings.OwnRules == default);
+            && _runs.DistinctBy(run => run.Scenario).All(run => !run.Scenario.Settings.HasOwnRules);
         var analysis = experiment.Analyse(new StudyResults(folder, _runs, ledgers, canReplay, threads));
         var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
         StudyFinding[] aboutRuns = [.. DescribeRuns(points)];

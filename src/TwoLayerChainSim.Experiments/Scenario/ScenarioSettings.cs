@@ -127,11 +127,13 @@ internal sealed record ScenarioSettings
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Entries.First(entry => entry.Name == World.Aggregation.Rule).NeedsReference
-        || OwnRules != RuleKinds.None;
+        || HasOwnRules;
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>
         DeviceRulesEntry.CreateRules(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
+
+    internal bool HasOwnRules => OwnRules != RuleKinds.None;
 
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
     internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;

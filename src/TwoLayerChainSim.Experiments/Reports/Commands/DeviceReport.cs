@@ -30,12 +30,12 @@ internal sealed class DeviceReport(
             [.. _points.Select(point => new Design(point, [.. runs[point.Run.Key.Point].Select(Read)]))];
         Design[] paid = [.. designs.Where(design => design.Has(Utility, Honest) || design.Has(Utility, Malicious))];
         Design[] rated = [.. designs.Where(design => design.Has(Reputation, Malicious)
-            || (design.Has(Reputation, Honest) && design.Point.Settings.OwnRules != default))];
+            || (design.Has(Reputation, Honest) && design.Point.Settings.HasOwnRules))];
         Figure[] reputation = rated.Length > 0 ? [DrawReputation(rated)] : [];
         Figure[] earnings = paid.Length > 0 ? [DrawEarnings(paid)] : [];
-        var isMain = rated.Any(design => design.Point.Settings.OwnRules != default);
+        var isMain = rated.Any(design => design.Point.Settings.HasOwnRules);
         var exclusion = DescribeExclusion(designs);
-        var hasOwnRules = _points.Any(point => point.Settings.OwnRules != default);
+        var hasOwnRules = _points.Any(point => point.Settings.HasOwnRules);
         return content with
         {
             Figures = [.. content.Figures, .. reputation, .. earnings],

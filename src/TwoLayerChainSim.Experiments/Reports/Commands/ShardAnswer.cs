@@ -63,7 +63,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
                 : "No recommendation: not every safe number of shards has a finished run.";
         }
 
-        var instead = best != fewest && _survey.EstimateDelay(fewest).Mean is not null
+        var instead = best != fewest && _survey.HasDelay(fewest)
             ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
             : string.Empty;
         var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0, Compromised: var sites }
@@ -74,8 +74,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
 
     private string DescribeMoreShards(PlanCandidate best)
     {
-        var fastest = _survey.Rows.Where(row => _survey.EstimateDelay(row).Mean is not null)
-            .MinBy(row => _survey.ComputeRatio(row, best))!;
+        var fastest = _survey.Rows.Where(_survey.HasDelay).MinBy(row => _survey.ComputeRatio(row, best))!;
         var saved = 1 - _survey.ComputeRatio(fastest, best);
         if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > ShardSurvey.SimilarDelayRatio)
         {

@@ -80,7 +80,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
     private (MarkKind Kind, string State, string Reason)? FindFault(int mecNode)
     {
-        if (World.Faults.IsDown(mecNode, Episode.Number, Episode.StartedAt))
+        if (!Episode.IsUp(mecNode))
         {
             return (MarkKind.Down, "down", "misses this episode");
         }

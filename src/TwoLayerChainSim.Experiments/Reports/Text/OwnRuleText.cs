@@ -9,7 +9,7 @@ internal static class OwnRuleText
 {
     public static IEnumerable<string> Describe(IEnumerable<ObservedPoint> points) =>
         from point in points.DistinctBy(point => point.Label)
-        where point.Settings.OwnRules != RuleKinds.None
+        where point.Settings.HasOwnRules
         group point.Label by Describe(point) into designs
         select $"{Phrases.JoinFirst(designs)}: {designs.Key}";
 

@@ -40,7 +40,7 @@ internal sealed class Explainer(
 
         // Start the user's learning program, if there is one, to learn the size of its model.
         scenario = programs.Introduce(scenario);
-        if (scenario.Settings.OwnRules != default)
+        if (scenario.Settings.HasOwnRules)
         {
             throw new InputException("why cannot replay own rules for reputation, selection or reward; "
                 + "the command run gives the stages of an episode with them, and devices.csv");

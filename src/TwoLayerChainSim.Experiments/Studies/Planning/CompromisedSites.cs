@@ -19,5 +19,5 @@ internal static class CompromisedSites
 
     /// <summary>Adds the accepted risk to targets that have none, so that config.yaml records it.</summary>
     public static IEnumerable<string> LimitRisk(IEnumerable<string> targets) =>
-        targets.Any(text => PlanTarget.ParseCaptureLimit(text) is not null) ? targets : targets.Append(DefaultTarget);
+        targets.Any(PlanTarget.IsCaptureLimit) ? targets : targets.Append(DefaultTarget);
 }

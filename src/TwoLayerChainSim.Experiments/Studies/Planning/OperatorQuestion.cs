@@ -235,7 +235,7 @@ internal static class OperatorQuestion
             || axis.Contains(DevicesPerSiteKey, StringComparison.Ordinal));
         var asksForShards = new PlanDesign(scenario).HasShards
             && PlanStudy.ParseAxes(scenario) is [] or [{ Key: "gmuc.shards" }]
-            && plan.Targets.All(target => PlanTarget.ParseCaptureLimit(target) is not null);
+            && plan.Targets.All(PlanTarget.IsCaptureLimit);
         var listedDevices = scenario.Settings.World.DeviceList?.Devices.Length;
         (bool IsWrong, string Key, string Problem)[] rules =
         [

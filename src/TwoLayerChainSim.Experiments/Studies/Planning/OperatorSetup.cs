@@ -95,7 +95,7 @@ internal static class OperatorSetup
 
     private static string DescribeAttackers(ResolvedScenario scenario) =>
         scenario.Settings.World.Attacks is { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
-            ? scenario.Settings.Plan.Targets.Any(text => PlanTarget.ParseCaptureLimit(text) is not null)
+            ? scenario.Settings.Plan.Targets.Any(PlanTarget.IsCaptureLimit)
                 ? "delays without an attack"
                 : "no attackers"
             : "the scenario's attackers";

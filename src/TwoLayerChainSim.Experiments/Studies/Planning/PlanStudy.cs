@@ -36,7 +36,7 @@ internal sealed class PlanStudy
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
-        Targets = [.. _settings.Targets.Where(text => PlanTarget.ParseCaptureLimit(text) is null).Select(ParseTarget)];
+        Targets = [.. _settings.Targets.Where(text => !PlanTarget.IsCaptureLimit(text)).Select(ParseTarget)];
         if (Axes.IsEmpty || (Targets.IsEmpty && !SurveysShards))
         {
             throw Axes.IsEmpty

@@ -55,6 +55,8 @@ internal sealed partial record PlanTarget(
     /// </remarks>
     public Demand Demand => new(Least, Math.Min(0.005, 0.1 * (1 - Least)));
 
+    public static bool IsCaptureLimit(string text) => ParseCaptureLimit(text) is not null;
+
     /// <summary>
     /// Parses <c>capture &lt;= p</c>, a limit on the probability that a chain has more Byzantine members than it
     /// tolerates. Returns p, or null for any other text.

@@ -20,7 +20,7 @@ internal sealed class ShardSurvey
         _maxRuns = study.IsEstimate ? MaxRuns : CountFirstRuns(study);
         Rows = [.. candidates.OrderBy(CountShards)];
         Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
-        PlanCandidate[] timed = [.. Safe.Where(row => EstimateDelay(row).Mean is not null)];
+        PlanCandidate[] timed = [.. Safe.Where(HasDelay)];
         IsComplete = timed.Length == Safe.Length;
         Fastest = timed.MinBy(row => ComputeRatio(row, timed[^1]));
         Recommended = timed.FirstOrDefault(row => ComputeRatio(row, Fastest!) <= SimilarDelayRatio);
@@ -54,6 +54,8 @@ internal sealed class ShardSurvey
     public static int CountFirstRuns(PlanStudy study) => study.IsQuick ? 1
         : study.IsEstimate ? Batch
         : Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, Batch);
+
+    public bool HasDelay(PlanCandidate row) => EstimateDelay(row).Mean is not null;
 
     public Estimate EstimateDelay(PlanCandidate row) => Estimate.OfMean([.. ListDelays(row)]);
 

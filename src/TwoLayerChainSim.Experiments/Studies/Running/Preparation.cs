@@ -125,10 +125,11 @@ internal sealed record Preparation(
     private static ScenarioDiagnostic? CheckScheme(ResolvedScenario point, int parameterCount)
     {
         var settings = point.Settings;
-        if (settings.OwnRules != default && !SchemeCatalog.Find(settings.Scheme).TakesDeviceRules(settings.Schemes))
+        var scheme = SchemeCatalog.Find(settings.Scheme);
+        if (settings.HasOwnRules && !scheme.TakesDeviceRules(settings.Schemes))
         {
             var source = point.HasDefault("device-rules") ? "learning.program" : "device-rules";
-            var able = SchemeCatalog.Entries.Where(scheme => scheme.TakesDeviceRules(new())).Select(one => one.Name);
+            var able = SchemeCatalog.Entries.Where(one => one.TakesDeviceRules(new())).Select(one => one.Name);
             var name = able.Contains(settings.Scheme) ? $"asynchronous {settings.Scheme}" : settings.Scheme;
             throw new InputException([new(
                 Severity.Error, point[source].Origin, source,
@@ -138,7 +139,6 @@ internal sealed record Preparation(
 
         var plan = new EpisodePlan(
             settings.World, settings.Schemes, parameterCount, settings.World.Learning.SamplesPerDevice);
-        var scheme = SchemeCatalog.Find(settings.Scheme);
         if (scheme.FindConflict(plan) is ({ } keys, var problem, var allowed))
         {
             var found = $"found {point[keys[0]].Value.Yaml} ({problem})";

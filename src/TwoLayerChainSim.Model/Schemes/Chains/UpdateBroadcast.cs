@@ -20,7 +20,7 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     private readonly int[] _receivers =
     [
         .. members
-            .Where(node => node != source && !episode.World.Faults.IsDown(node, episode.Number, episode.StartedAt))
+            .Where(node => node != source && episode.IsUp(node))
             .OrderBy(node => node < source)
             .ThenBy(node => node),
     ];

@@ -48,8 +48,7 @@ internal static class CheckedDistribution
         }
 
         var world = episode.World;
-        var runningNeighbours =
-            world.Neighbours(cell).Where(other => !world.Faults.IsDown(other, episode.Number, episode.StartedAt));
+        var runningNeighbours = world.Neighbours(cell).Where(episode.IsUp);
         foreach (var neighbour in runningNeighbours)
         {
             var download = episode.Distribute(neighbour, devices, sizeBits);

@@ -81,6 +81,9 @@ public sealed class Episode
     /// <summary>The devices that are drawn for the next episode, and so need this episode's model.</summary>
     internal DeviceSample NextSample => field ??= new DeviceSample(World, Task, Number + 1);
 
+    /// <summary>Returns the sample of this episode or of the next.</summary>
+    internal DeviceSample GetSample(int number) => number == Number ? Sample : NextSample;
+
     /// <summary>The minimum share of updates that must arrive. With fewer, the episode aggregates none.</summary>
     internal CollectionMinimum Minimum { get; }
 

@@ -21,7 +21,7 @@ internal static class RuleSteps
             return null;
         }
 
-        var sample = number == episode.Number ? episode.Sample : episode.NextSample;
+        var sample = episode.GetSample(number);
         if (book.Selected?.Episode != number)
         {
             int[] connected =

@@ -87,7 +87,7 @@ internal sealed class DeviceSelector
         // An attacker gives up its identity if its reputation is both too low for selection and below a newcomer's.
         var minimum = Math.Min(_options.SelectionThreshold, _task.Book.InitialReputation);
         var present = running.RenewIdentities(devices, number, device => GetReputation(device) < minimum, Forget);
-        var sample = number == running.Number ? running.Sample : running.NextSample;
+        var sample = running.GetSample(number);
         return RuleCalls.CallForChoice(
             running.Observe("select", number, sample.Filter(present), work: null, running.Log.Verdicts), _threshold);
     }
