@@ -188,6 +188,13 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             return [];
         }
 
+        // The option needs no valid scenario, so that another error does not bring false ones about the sites.
+        var option = overrides.LastOrDefault(change => change.Key == "plan.sites");
+        if (int.TryParse(option.Value, out var given) && given is > 0 and <= OperatorQuestion.MaxSites)
+        {
+            return [option with { Key = Key }];
+        }
+
         var scenario = read([.. overrides.Where(change => change.Key != largest[1].Key), .. largest]).Scenario;
         var sites = scenario?.Settings switch
         {

@@ -131,7 +131,7 @@ internal sealed record ScenarioSettings
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>
-        DeviceRulesEntry.CreateRules(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
+        DeviceRulesEntry.Find(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
 
     internal bool HasOwnRules => OwnRules != RuleKinds.None;
 

@@ -85,6 +85,8 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var saving = saved < 0.01 ? "less than 1 %" : $"at most {Percent(saved)}";
         var gain = more.Length == 0 ? "More shards were not tried."
             : more.All(row => row.Samples.Count == 0) ? "More shards are not safe."
+            : more.All(row => _survey.HasDelay(row) && _survey.ComputeRatio(row, best) >= 1)
+                ? "More shards are no faster."
             : more.Any(row => row.Samples.Count == 0) ? $"More shards save {saving}, or are not safe."
             : $"More shards save {saving}.";
         return best == _survey.Rows[0] ? $"{gain} {DescribeBottleneck(best)}" : gain;

@@ -213,7 +213,7 @@ internal sealed class RunFactory(
 
     private DeviceBook CreateBook(ReservedProcess? reserved, int task)
     {
-        var rules = DeviceRulesEntry.CreateRules(scenario.Settings.DeviceRules);
+        var rules = DeviceRulesEntry.Find(scenario.Settings.DeviceRules).Create();
         if (reserved is not null && _world.Learning.ProgramFacts is { } facts)
         {
             rules = new ProgramDeviceRules(reserved, task).AddTo(rules, facts.Rules);

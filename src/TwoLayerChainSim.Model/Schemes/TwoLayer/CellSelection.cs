@@ -67,12 +67,14 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     }
 
     /// <summary>Seats the voters among the devices that a rule has chosen in a cell.</summary>
-    /// <param name="ranked">The devices that train, the best-reputed first.</param>
+    /// <param name="trainers">The devices that train. Their order decides between equal reputations.</param>
     /// <param name="voters">The voters that the rule has named; null for the best trusted devices.</param>
     /// <param name="seats">The most voters if the rule names none; null for no limit.</param>
     internal static CellSelection SeatVoters(
-        int[] ranked, HashSet<int>? voters, int? seats, Func<int, double> getReputation, Func<int, bool> isTrusted)
+        IEnumerable<int> trainers, HashSet<int>? voters, int? seats, Func<int, double> getReputation,
+        Func<int, bool> isTrusted)
     {
+        int[] ranked = [.. trainers.OrderByDescending(getReputation)];
         int[] trusted = [.. ranked.Where(isTrusted)];
 
         // Without a trusted device the cell would never get a block again, so the devices on probation vote instead.

@@ -72,10 +72,9 @@ internal sealed class DeviceSelector
     {
         var devices = _world.DevicesIn(cell, _task);
         var chosen = own ?? ChooseByThreshold(running, devices, number);
-        var ranked = devices.Where(chosen.Trainers.Contains)
-            .OrderByDescending(GetReputation).ThenBy(device => DrawLot(device, number));
+        var trainers = devices.Where(chosen.Trainers.Contains).OrderBy(device => DrawLot(device, number));
         var selection =
-            CellSelection.SeatVoters([.. ranked], chosen.Voters, _options.LocalCommittee, GetReputation, IsTrusted);
+            CellSelection.SeatVoters(trainers, chosen.Voters, _options.LocalCommittee, GetReputation, IsTrusted);
         selection = own is null ? selection with { Idle = [.. chosen.PassedOver.Where(IsTrusted).Order()] } : selection;
         running.Observer?.Invoke(new DevicesSelected(
             number, selection, [.. devices.Select(one => (one, GetReputation(one)))], _options.SelectionThreshold));

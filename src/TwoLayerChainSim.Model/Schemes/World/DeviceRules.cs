@@ -58,6 +58,8 @@ public sealed class DeviceRulesEntry(string name, string description, Func<Devic
 {
     internal const string BuiltIn = "built-in";
 
+    private RuleKinds? _kinds;
+
     /// <inheritdoc/>
     public string Name => name;
 
@@ -67,7 +69,9 @@ public sealed class DeviceRulesEntry(string name, string description, Func<Devic
     internal static ImmutableArray<DeviceRulesEntry> All =>
         OwnEntries.After(new DeviceRulesEntry(BuiltIn, "Those of the scheme and the incentive", () => new()));
 
-    internal static DeviceRules CreateRules(string name) => All.First(entry => entry.Name == name).Create();
+    internal RuleKinds Kinds => _kinds ??= Create().Kinds;
 
-    private DeviceRules Create() => create();
+    internal static DeviceRulesEntry Find(string name) => All.First(entry => entry.Name == name);
+
+    internal DeviceRules Create() => create();
 }

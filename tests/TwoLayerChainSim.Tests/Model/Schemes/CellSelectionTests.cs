@@ -119,8 +119,7 @@ public class CellSelectionTests
                 .Select(id => new DeviceObservation { Id = id, Number = id, Reputation = Rate(id) })],
         };
         var chosen = new ThresholdRule(options, (device, _) => DrawLot(device)).Choose(input).Trainers;
-        return CellSelection.SeatVoters(
-            [.. chosen.OrderByDescending(Rate)], null, options.LocalCommittee, Rate, _ => true);
+        return CellSelection.SeatVoters(chosen.Order(), null, options.LocalCommittee, Rate, _ => true);
     }
 
     /// <summary>The highest device number wins a tie.</summary>

@@ -20,6 +20,9 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>The label, colour, dash pattern and marker. Default: the style of the scheme.</summary>
     public PlotStyle Style { get; init; } = SchemeStyle.Get(Scheme);
 
+    /// <summary>True if the values are computed instead of estimated from runs.</summary>
+    internal bool IsExact { get; init; }
+
     /// <summary>The incentive under which the scheme ran; empty unless several incentives are compared.</summary>
     public string Incentive { get; init; } = string.Empty;
 

@@ -62,7 +62,10 @@ internal static class CurveChart
     {
         static Estimate WithoutInterval(double value) =>
             new(Count: 1, Mean: value, StandardDeviation: null, Low: null, High: null);
-        return Curve(label, color, line, points.Select(point => (point.X, WithoutInterval(point.Y))));
+        return Curve(label, color, line, points.Select(point => (point.X, WithoutInterval(point.Y)))) with
+        {
+            IsExact = true,
+        };
     }
 
     /// <summary>Creates a curve of means with confidence intervals.</summary>

@@ -319,8 +319,8 @@ internal sealed class LineDrawing
             }
 
             var x = _figure.X.TextOf(point.X);
-            _canvas.AddTooltip(
-                position.X, position.Y, $"{curve.Style.Label}, {x}: {EstimateText.Format(point.Estimate)}");
+            var y = curve.IsExact ? EstimateText.Significant(point.Y, digits: 4) : EstimateText.Format(point.Estimate);
+            _canvas.AddTooltip(position.X, position.Y, $"{curve.Style.Label}, {x}: {y}");
         }
     }
 
