@@ -29,6 +29,12 @@ internal sealed class StudyReport(
     private readonly string[] _schemeWarnings =
         [.. prepared.Factories.Values.Select(factory => factory.SchemeWarning?.Problem).OfType<string>().Distinct()];
 
+    private readonly StudyFinding[] _networkCaveats =
+    [
+        .. NetworkCaveats.List(prepared.Runs.Where(run => !run.Purpose.IsAside).DistinctBy(run => run.Scenario)
+            .Select(run => (run.Scenario, prepared.Factories[run.Scenario].World))),
+    ];
+
     /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
     public ExperimentOutcome Publish(int threads)
     {
@@ -132,6 +138,9 @@ internal sealed class StudyReport(
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
             .. StudyFinding.From("real-limit", Importance.Caveat, _schemeWarnings),
+            .. _networkCaveats,
+            .. StudyFinding.From(
+                "trace-ends", Importance.Caveat, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
             .. StudyFinding.From("data", Importance.Setup, _dataNotes),
             .. StudyFinding.From("own-rules", Importance.Setup, OwnRuleText.Describe(points)),
             .. StudyFinding.From("no-devices", Importance.Setup, noDevices),

@@ -11,6 +11,8 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         Description = "Try the plausible alternatives to every setting, and report those that change the winner",
     };
 
+    private static readonly Argument<string?> File = SharedOptions.CreateScenarioArgument();
+
     public override Command Create() => Create(
         name: "compare",
         description: "Compares the schemes: accuracy against episode, and delay against devices",
@@ -18,7 +20,9 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         extraOptions: [.. QuestionOptions.All, SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
         (scenario, parsed) => parsed.GetValue(Assumptions)
             ? new ReviewExperiment(scenario, MayAddRuns(parsed))
-            : new CompareExperiment(Comparison.Create(scenario, MayAddRuns(parsed))));
+            : new CompareExperiment(Comparison.Create(
+                parsed.GetValue(File) is null ? PublicNetwork.AddWhatIf(scenario) : scenario, MayAddRuns(parsed))),
+        File);
 
     /// <summary>Returns false if the command finishes the runs of a release that did not time the deployment.</summary>
     private static bool MayAddRuns(ParseResult parsed) =>

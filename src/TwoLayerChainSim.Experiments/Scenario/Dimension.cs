@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// Decimal exponent, applied to the text of the number so that <c>100 ms</c> is exactly <c>0.1 s</c>.
 /// </param>
 /// <param name="Factor">Remaining whole factor, such as 8 for bytes in bits.</param>
-internal sealed record Unit(string Symbol, int PowerOfTen = 0, int Factor = 1)
+internal sealed record Unit(string Symbol, int PowerOfTen = 0, double Factor = 1)
 {
     /// <summary>Converts <paramref name="number"/> from this unit to the SI unit.</summary>
     /// <param name="number">A decimal number that <see cref="NumberText"/> accepts.</param>
@@ -56,12 +56,14 @@ internal sealed class Dimension
     public static Dimension Length { get; } = new("length", "m", new("m"), new("km", 3));
 
     /// <summary>Speed, in metres per second.</summary>
-    public static Dimension Speed { get; } = new("speed", "m/s", new Unit("m/s"));
+    public static Dimension Speed { get; } = new("speed", "m/s",
+        new("m/s"), new("km/h", 0, 1 / 3.6), new("mph", 0, 0.44704));
 
-    /// <summary>Amount of data, in bits (prefixes are decimal).</summary>
+    /// <summary>Amount of data, in bits.</summary>
     public static Dimension DataSize { get; } = new("data size", "bit",
         new("bit"), new("kbit", 3), new("Mbit", 6), new("Gbit", 9),
-        new("B", 0, 8), new("kB", 3, 8), new("MB", 6, 8), new("GB", 9, 8));
+        new("B", 0, 8), new("kB", 3, 8), new("MB", 6, 8), new("GB", 9, 8),
+        new("KiB", 0, 8 << 10), new("MiB", 0, 8 << 20));
 
     public static Dimension DataRate { get; } = new("data rate", "bit/s",
         new("bit/s"), new("kbit/s", 3), new("Mbit/s", 6), new("Gbit/s", 9));

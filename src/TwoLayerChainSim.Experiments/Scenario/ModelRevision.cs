@@ -68,6 +68,7 @@ internal static class ModelRevision
             "compare.what-if!=none and compare.city-sites=none or network.mec-nodes!=3 or network.devices-per-mec!=10"),
         new(4, "the agreement between shards, and the shards of FLchain",
             "gmuc.shards!=1 and gmuc.strategy=cooperation or gmuc.chains=area"),
+        new(4, "the paths of moving devices, and their transfers", "movement.model!=none"),
         new(4, "the risk that a chain is captured", "load.tasks!=0"),
         new(4, "the reputations of devices whose MEC node is down",
             "scheme=two-layer|two-layer-capped and faults!=none"),

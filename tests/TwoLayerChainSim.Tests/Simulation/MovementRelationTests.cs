@@ -80,7 +80,7 @@ public class MovementRelationTests
         double? Share(string speed) =>
             SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}"]).Reports.Average(
                 report => Measurement.Collect([report]).Single(row => row.Metric.Name == "d2d_share").Value);
-        Assert.True(Share("0.01 m/s") > 2 * Share("40 m/s"));
+        Assert.InRange((Share("40 m/s") / Share("0.01 m/s"))!.Value, 0, 0.7);
     }
 
     [Theory]

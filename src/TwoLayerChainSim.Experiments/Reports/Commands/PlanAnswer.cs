@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static System.FormattableString;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
@@ -77,6 +78,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     [
         .. Safety,
         .. StudyFinding.From("ledgers", Importance.Caveat, _answer is null ? "" : DescribeLedgerProblems(_answer)),
+        .. state.Assumptions.Select(DescribeAssumption),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
         new StudyFinding("run-count", Importance.Setup, RunCount),
     ];
@@ -251,7 +253,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         var answer = _shards is { HasVerdict: true } ? _shards.Build().With(SurveyFindings) : Decision.With(Findings);
-        var tables = study.IsEstimate ? Tables.All with { Rounded = [] } : Tables.All;
+        var tables = study.IsEstimate ? new OutcomeTables([Tables.All.Exact[0]], Rounded: []) : Tables.All;
         return new(_shards?.Draw() is { } chart ? [.. figures, chart] : figures, answer)
         {
             Tables = _shards is null ? tables : tables.Append(_shards.Tables.Exact, _shards.Tables.Rounded),
@@ -274,9 +276,15 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private IEnumerable<StudyFinding> DescribeBestCandidate(PlanCandidate best) =>
     [
         .. StudyFinding.From("best-candidate", Importance.Detail, DescribeResultsAndOutage(best)),
+        .. state.Outage is { } outage ? [DescribeLostUpdates(outage)] : (StudyFinding[])[],
         .. StudyFinding.From("ledger-problems", Importance.Caveat, DescribeLedgerProblems(best)),
         .. StudyFinding.From("best-candidate", Importance.Detail, DescribeBottleneck(best)),
     ];
+
+    private static StudyFinding DescribeLostUpdates(OutageEffect outage) => outage.LostShare > 0
+        ? new("cut-off", Importance.Caveat, $"The outage costs {Number(100 * outage.LostShare)} % of the updates; "
+            + "no episode waits for devices that are cut off.")
+        : new("cut-off", Importance.Detail, "The outage costs no updates: neighbouring sites take over the devices.");
 
     private IEnumerable<string> DescribeResultsAndOutage(PlanCandidate best)
     {
@@ -288,9 +296,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 + (outage.Seconds > study.Targets[0].LimitSeconds
                     ? $", which misses the deadline; the longest stage is then '{outage.Stage}'."
                     : ".");
-            yield return outage.LostShare > 0
-                ? $"The outage costs {Number(100 * outage.LostShare)} % of the updates."
-                : "The outage costs no updates: neighbouring sites take over the devices.";
         }
         else
         {
@@ -332,8 +337,13 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     }
 
     /// <summary>Describes a changed assumption, as a caveat if it changes the answer.</summary>
-    private StudyFinding DescribeAssumption(AssumptionEffect effect) => new(
-        "assumption", effect.Choice == state.Best ? Importance.Detail : Importance.Caveat, DescribeEffect(effect));
+    private StudyFinding DescribeAssumption(AssumptionEffect effect)
+    {
+        // Without a deadline, the delay is part of the answer.
+        var matters = effect.Choice != state.Best || (study.IsEstimate && PublicNetwork.IsNotable(
+            effect.Seconds / state.Best!.Samples.SelectMany(run => run.Delays).Average()));
+        return new("assumption", matters ? Importance.Caveat : Importance.Detail, DescribeEffect(effect));
+    }
 
     /// <summary>
     /// Says which candidate would be chosen if one assumption changed, and how long an episode of the candidate under
@@ -342,14 +352,15 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     private string DescribeEffect(AssumptionEffect effect)
     {
         var change = $"With {effect.Variation.Words}: ";
-        if (effect.Choice == state.Varied)
+        var varied = state.Varied ?? state.Best!;
+        if (effect.Choice == varied)
         {
             var still = state.Best is null ? "" : "still ";
             return $"{change}{still}{Names(effect.Choice!)} (about {Number(effect.Seconds)} s).";
         }
 
         var choice = effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice);
-        return $"{change}{choice} ({Names(state.Varied!)} would take about {Number(effect.Seconds)} s).";
+        return $"{change}{choice} ({Names(varied)} would take about {Number(effect.Seconds)} s).";
     }
 
     private string DescribeOpenCandidate(PlanCandidate candidate)

@@ -37,7 +37,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         }
 
         var number = ShowsTotal(axis) ? _totals[value] : CsvNumbers.TryParse(value);
-        return number is null ? value : FormatQuantity(number.Value, GetUnit(axis));
+        var unit = FindWrittenUnit(axis, GetUnit(axis));
+        return number is null ? value : FormatQuantity(number.Value / unit.Size, unit.Symbol);
     }
 
     /// <summary>Names a run's value on an axis, such as "backbone rate 1 Gbit/s" or "12 clients".</summary>
@@ -65,7 +66,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         var isNumeric = figure.X.Names.IsEmpty;
         var xUnit = isNumeric && figure.X.HasUnitPrefixes
             ? ReadableUnit.Choose(figure.X.Unit, figure.Positions.FirstOrDefault(x => x > 0))
-            : new ReadableUnit(figure.X.Unit, Size: 1);
+            : FindWrittenUnit(axis, figure.X.Unit);
         var points = figure.Curves.SelectMany(curve => curve.Points);
         var yUnit = ReadableUnit.Choose(metric.Unit, points.Max(point => point.Y));
         return figure with
@@ -93,9 +94,20 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
         CurvePoint Convert(CurvePoint point) => point with
         {
-            X = ShowsTotal(axis) ? _totals[CsvNumbers.Text(point.X)] : point.X / xUnit.Size,
+            X = ShowsTotal(axis) ? _totals[CsvNumbers.Text(point.X)] : RoundOff(point.X / xUnit.Size),
             Estimate = yUnit.Convert(point.Estimate),
         };
+    }
+
+    /// <summary>Removes the error that a conversion between units leaves in a whole number.</summary>
+    private static double RoundOff(double value) =>
+        Math.Abs((Math.Round(value) / value) - 1) < 1e-12 ? Math.Round(value) : value;
+
+    /// <summary>Returns the user's unit of a speed, and the SI unit of any other axis.</summary>
+    private ReadableUnit FindWrittenUnit(string axis, string siUnit)
+    {
+        var symbol = siUnit == Dimension.Speed.SiUnit ? runs[^1].Scenario[axis].Value.Yaml.Split(' ')[^1] : siUnit;
+        return new(symbol, Dimension.Speed.Units.FirstOrDefault(unit => unit.Symbol == symbol)?.Factor ?? 1);
     }
 
     private bool ShowsTotal(string axis) => axis == DevicesKey && _totals.Count > 0;

@@ -19,7 +19,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             .. from result in results.List(StudyKind.WhatIf)
                from point in result.Points
                where point.Designs.Length > 1
-               select new WhatIfResult(result.Study.Name, result.Study.Metric, point.Rank(result.Study.Metric)),
+               select new WhatIfResult(result.Study.Name, result.Study.Metric, point.Rank(result.Study.Metric))
+               {
+                   Rivals = point.Rank(result.Study.Metric, results.SelectRivals(point)),
+               },
         ];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
         var start = results.Find(results.Plan.TrainsWhatIfs ? StudyKind.Accuracy : results.Plan.VerdictKind);
@@ -29,8 +32,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         var accuracies = whatIfs.Except(onDelay)
             .Select(whatIf => $"Accuracy with {whatIf.Name}: {FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");
         WhatIfResult[] rows = [.. unchanged is null ? [] : ListBaselines(onDelay, unchanged), .. whatIfs];
+        var isPublic = onDelay.ToLookup(whatIf => whatIf.Name == PublicNetwork.Name, whatIf => whatIf.AmongRivals());
         var answer = StudyAnswer.None
-            .With(unchanged is null ? [] : DescribeDelays(onDelay, unchanged))
+            .With(unchanged is null ? [] : isPublic[true].SelectMany(one => DescribePublicNetwork(one, unchanged)))
+            .With(unchanged is null || !isPublic.Contains(false) ? [] : DescribeDelays([.. isPublic[false]], unchanged))
             .With(StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies));
         return new ReportContent(Figures: [], answer)
         {
@@ -52,6 +57,23 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             var name = needsCount ? $"{Baseline} ({replications.Count} replications)" : Baseline;
             yield return new WhatIfResult(name, Metrics.Delay, new Ranking(designs, RankingScale.Delay));
         }
+    }
+
+    /// <summary>Gives the delays in the public network, as a caveat if they change the verdict.</summary>
+    private IEnumerable<StudyFinding> DescribePublicNetwork(WhatIfResult whatIf, DelayVerdict unchanged)
+    {
+        var (ranking, baseline) = (whatIf.Ranking, RankBaseline(unchanged, whatIf));
+        var shown = ranking.Designs.Join(
+            baseline.Designs.Where((design, rank) => rank < 2 || design.Id == ranking.Leader),
+            design => design.Id, design => design.Id, (design, before) => (design, Ratio: design.Mean / before.Mean))
+            .ToArray();
+        var hasOtherWinner = ranking.Winner != baseline.Winner
+            && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
+        var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
+        var means = FormatMeans(shown.Select(one => one.design), unit: "s");
+        return StudyFinding.From(
+            StudyAnswer.PublicNetworkId, matters ? Importance.Caveat : Importance.Detail,
+            means is "" ? "" : $"In {PublicNetwork.Words}, the answer {(matters ? "changes" : "holds")}: {means}.");
     }
 
     private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)
@@ -152,5 +174,11 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             [new("With", whatIf => whatIf.Name), .. columns], onDelay);
     }
 
-    private sealed record WhatIfResult(string Name, Metric Metric, Ranking Ranking);
+    private sealed record WhatIfResult(string Name, Metric Metric, Ranking Ranking)
+    {
+        /// <summary>The ranking of the designs that compete in the verdict.</summary>
+        public Ranking Rivals { get; init; } = Ranking;
+
+        public WhatIfResult AmongRivals() => this with { Ranking = Rivals };
+    }
 }

@@ -5,6 +5,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -27,8 +28,26 @@ internal static class SetupText
         var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
         var delays = SiteDistances.DescribeDelays(points.Select(point => point.Run.Scenario));
         string?[] clauses =
-            [activity, $"{environments} with {size}", DescribeLoad(points), delays, .. DescribeAttackers(points)];
+        [
+            activity, $"{environments} with {size}", DescribeLoad(points),
+            DescribeServices(points.Select(point => point.Settings)), delays, .. DescribeAttackers(points),
+        ];
         return $"Simulated: {string.Join("; ", clauses.OfType<string>())}.";
+    }
+
+    /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>
+    public static string? DescribeServices(params IEnumerable<ScenarioSettings> points)
+    {
+        var mobile = points.Where(one => one.Environment != ComparisonTerms.PaperEnvironment && !one.World.IsWired);
+        var hasMulticast = mobile.Any(one => one.World.Radio.Downlink == DownlinkMode.Multicast);
+        var hasD2d = mobile.Any(one => one.World.D2d.Enabled && SchemeCatalog.Find(one.Scheme).Reads("d2d.enabled"));
+        return (hasMulticast, hasD2d) switch
+        {
+            (true, true) => "cells with multicast and D2D",
+            (true, false) => "cells with multicast",
+            (false, true) => "cells with D2D",
+            _ => null,
+        };
     }
 
     /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>
@@ -113,8 +132,8 @@ internal static class SetupText
             }
 
             var holder = point.Run.Scenario["backbone.port"].Value.Text == "shared" ? "node" : "link";
-            var backbone = world.BackboneFile is null ? $", {rate} per {holder}" : "";
-            return $"times for {size}{backbone} and {point.Run.Scenario["radio.downlink"].Value.Text}";
+            var backbone = world.BackboneFile is null ? $" and {rate} per {holder}" : "";
+            return $"times for {size}{backbone}";
         }
 
         return points.Select(Describe).Distinct().ToArray() is [var only] ? only : null;

@@ -19,6 +19,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the caveat that names the what-ifs with another winner.</summary>
     public const string BoundaryId = "boundary";
 
+    public const string PublicNetworkId = "public-network";
+
     private const string GlossaryId = "glossary";
 
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
@@ -31,7 +33,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, "tolerance", "capture", // Safety.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
-        "equal-data", BoundaryId, // Assumptions.
+        "equal-data", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
 
     public static StudyAnswer None { get; } = new(string.Empty);

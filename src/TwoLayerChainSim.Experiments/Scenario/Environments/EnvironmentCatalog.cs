@@ -8,13 +8,34 @@ internal static class EnvironmentCatalog
 
     private const string MeasuredSource = "Measurements of 2017 to 2024, cited with each value";
 
-    private static readonly ImmutableArray<EnvironmentValue> PublicFiveG =
+    private static readonly ImmutableArray<EnvironmentValue> FiveGAccess =
+    [
+        new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
+        new("radio.access-deviation", "2.3 ms", "Narayanan 2021"),
+    ];
+
+    private static readonly ImmutableArray<EnvironmentValue> TunedFiveG =
     [
         // A source that begins with "gives" names the measured data rate that the bandwidth was chosen to yield.
         new("radio.uplink-bandwidth", "12.5 MHz", "gives 72 Mbit/s: Narayanan 2021, 5G NSA, low band"),
         new("radio.downlink-bandwidth", "10.7 MHz", "gives 118 Mbit/s: Narayanan 2021, 5G NSA, low band"),
-        new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
-        new("radio.access-deviation", "2.3 ms", "Narayanan 2021"),
+        .. FiveGAccess,
+    ];
+
+    private static readonly ImmutableArray<EnvironmentValue> RuralDelays =
+    [
+        new("backbone.delay-mean", "4 ms", "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
+        new("backbone.delay-deviation", "1.5 ms", "[P] a guess"),
+        new("radio.access-mean", "11.1 ms", "Narayanan 2021, LTE: half of a round trip of 22.2 ms"),
+        new("radio.access-deviation", "1.2 ms", "Narayanan 2021, LTE"),
+    ];
+
+    private static readonly ImmutableArray<EnvironmentValue> OrdinaryApp =
+    [
+        new("radio.rate-model", "practical", "Fitted to LTE in ns-3.37"),
+        new("radio.downlink", "unicast", "Android, MbmsErrors: multicast needs middleware and an authorised app"),
+        new("d2d.enabled", "false", "[P] we found no cellular sidelink for apps"),
+        new("network.placement", "uniform", "[P] an app's users are anywhere in the cell"),
     ];
 
     private static readonly ImmutableArray<EnvironmentValue> PhoneToPhone =
@@ -133,11 +154,28 @@ internal static class EnvironmentCatalog
     /// <summary>The city environment, from which the other measured environments differ in a few values.</summary>
     public static EnvironmentEntry Metro { get; } = new(
         "metro-5g",
-        "An operator's edge sites in one city, public 5G below 6 GHz, phones that train a convolutional network",
+        "Edge sites in one city, 5G whose operator offers multicast and D2D, phones that train a convolutional network",
         MeasuredSource,
         [
             .. LinksInCity,
-            .. PublicFiveG,
+            .. TunedFiveG,
+            .. PhoneToPhone,
+            .. CommonValues,
+        ]);
+
+    public static EnvironmentEntry PublicCity { get; } = new(
+        "public-5g",
+        "5G as an ordinary app gets it: busy neighbouring cells, no multicast and no D2D; otherwise like metro-5g",
+        MeasuredSource,
+        [
+            new("radio.uplink-bandwidth", "60 MHz", "[P] tuned: a median of 45 Mbit/s; Narayanan 2021 measured 72"),
+            new("radio.downlink-bandwidth", "100 MHz", "[P] tuned: a median of 112 Mbit/s; Narayanan 2021: 118"),
+            new("radio.device-power", "26 dBm", "3GPP TS 38.101-1: power class 2, for the bands n41, n77 and n78"),
+            new("radio.neighbour-load", "0.4", "[P] tuned"),
+            new("network.cell-radius", "289 m", "3GPP TR 38.901: urban sites are 500 m apart"),
+            .. OrdinaryApp,
+            .. LinksInCity,
+            .. FiveGAccess,
             .. PhoneToPhone,
             .. CommonValues,
         ]);
@@ -150,15 +188,11 @@ internal static class EnvironmentCatalog
             "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink; otherwise like metro-5g",
             MeasuredSource,
             [
-                new("backbone.delay-mean", "4 ms",
-                    "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
-                new("backbone.delay-deviation", "1.5 ms", "[P] a guess"),
+                .. RuralDelays,
                 new("radio.uplink-bandwidth", "0.43 MHz",
                     "gives 4.5 Mbit/s: Opensignal 2019, rural USA, 3.7 to 5.4 Mbit/s"),
                 new("radio.downlink-bandwidth", "1.04 MHz",
                     "gives 15 Mbit/s: Opensignal 2019, rural USA, 12 to 20 Mbit/s"),
-                new("radio.access-mean", "11.1 ms", "Narayanan 2021, LTE: half of a round trip of 22.2 ms"),
-                new("radio.access-deviation", "1.2 ms", "Narayanan 2021, LTE"),
                 .. PhoneToPhone,
                 .. CommonValues,
             ]),
@@ -172,7 +206,7 @@ internal static class EnvironmentCatalog
                 {
                     Unless = OtherDelays,
                 },
-                .. PublicFiveG,
+                .. TunedFiveG,
                 .. PhoneToPhone,
                 .. CommonValues,
             ]),
@@ -206,6 +240,21 @@ internal static class EnvironmentCatalog
                 .. LinksInCity,
                 .. Accelerators,
                 .. Implementation,
+            ]),
+        PublicCity,
+        new(
+            "public-lte",
+            "LTE as an ordinary app gets it: large cells, no multicast and no D2D; otherwise like rural-lte",
+            MeasuredSource,
+            [
+                new("radio.uplink-bandwidth", "10 MHz", "[P] tuned: a mean of 4.6 Mbit/s; Opensignal 2019: 4.5"),
+                new("radio.downlink-bandwidth", "10 MHz", "[P] tuned: a mean of 16 Mbit/s; Opensignal 2019: 15"),
+                new("radio.neighbour-load", "0.3", "[P] tuned"),
+                new("network.cell-radius", "1000 m", "3GPP TR 38.901: rural sites are 1732 m apart"),
+                .. OrdinaryApp,
+                .. RuralDelays,
+                .. PhoneToPhone,
+                .. CommonValues,
             ]),
         Feng2022,
     ];

@@ -41,7 +41,7 @@ internal sealed class DependentDefaults
     [
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
-        StackelbergPace, ContractFrequencyUnit,
+        StackelbergPace, ContractFrequencyUnit, "radio.fading",
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
     ];

@@ -30,6 +30,9 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
         }
     }
 
+    protected void CheckOptionalRate(string key, string meaningOfZero) =>
+        Demand(Number(key) is 0 or >= 1e3, key, "too slow", $"0 bit/s {meaningOfZero}, or at least 1 kbit/s");
+
     protected void Warn(string key, string problem) => diagnostics.Add(CreateWarning(key, problem));
 
     protected ScenarioDiagnostic CreateWarning(string key, string problem) =>

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 internal sealed class ScenarioDefaults
 {
     private const string EnvironmentKey = "environment";
+    private const string RateModelKey = "radio.rate-model";
 
     private readonly KeyTable _table;
     private readonly IReadOnlyList<WrittenValue?> _written;
@@ -42,6 +43,12 @@ internal sealed class ScenarioDefaults
         if (key.Path == EnvironmentKey)
         {
             return _environment.Name;
+        }
+
+        if (key.Path == "radio.fading"
+            && (GetWrittenText(RateModelKey) ?? _environment.Find(RateModelKey)?.Value) == "practical")
+        {
+            return "none";
         }
 
         var replacement = _isOfFirstRelease ? key.Before : FindEnvironmentValue(key)?.Value;

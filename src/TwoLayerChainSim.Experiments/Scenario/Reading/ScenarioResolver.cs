@@ -29,6 +29,7 @@ internal static class ScenarioResolver
 
         scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
         new ScenarioRules(scenario, failed, diagnostics).Check();
+        new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
         new ProgramRules(scenario, failed, diagnostics).Check();
         new LoadRules(scenario, failed, diagnostics).Check();

@@ -52,6 +52,9 @@ internal sealed record Assumption(string Key, string Reason)
     /// </summary>
     public string? Companion { get; init; }
 
+    /// <summary>For a value, another key's value that usually comes with it. Both are also tried together.</summary>
+    public (string Value, string OtherKey, string OtherValue)? Combination { get; init; }
+
     public Affects Affects { get; init; } = Affects.Delay;
 
     /// <summary>
@@ -90,6 +93,11 @@ internal sealed record Assumption(string Key, string Reason)
             .Where(number => number != current)
             .Select(number => CreateAlternative(scenario, number));
         var listed = ListFixedValues().Select(value => new Alternative(this, value, [Override(Key, value)]));
+        if (Combination is var (own, key, other) && own != FormatCurrent(scenario) && other != scenario[key].Value.Yaml)
+        {
+            listed = listed.Append(new(this, $"{own} and {key} = {other}", [Override(Key, own), Override(key, other)]));
+        }
+
         return relative.Concat(listed)
             .Where(alternative => alternative.Value != FormatCurrent(scenario))
             .DistinctBy(alternative => alternative.Value);

@@ -76,6 +76,7 @@ internal static class FixedSettings
         ]),
         ("acts like radio.noise-density", ["radio.bs-noise-figure", "radio.device-noise-figure"]),
         ("acts like consensus.device-processing", ["devices.consensus-cpu"]),
+        ("varies with the environment, whose bandwidths are tuned to it", ["radio.rate-model"]),
         ("is set by compare.defence", ["aggregation.check"]),
         ("refines a model whose main parameter is varied",
         [

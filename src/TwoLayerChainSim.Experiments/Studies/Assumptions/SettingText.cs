@@ -9,7 +9,8 @@ internal static class SettingText
     /// Units that are not used for output: the scenario's time unit, and those that are no power of ten times the
     /// second or the bit.
     /// </summary>
-    private static readonly string[] UnusedUnits = ["t", "min", "h", "B", "kB", "MB", "GB"];
+    private static readonly string[] UnusedUnits =
+        ["t", "min", "h", "B", "kB", "MB", "GB", "KiB", "MiB", "km/h", "mph"];
 
     /// <summary>Returns whether the value of a key is always a single number.</summary>
     public static bool IsNumeric(string key) =>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.World;
 using static TwoLayerChainSim.Experiments.Studies.Assumptions.AssumptionCatalog;
 
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
@@ -13,7 +14,9 @@ internal static class WorldAssumptions
 
     private static Assumption[] Network =>
     [
-        Choose("environment", "the other measured deployments", "metro-5g", "rural-lte", "wide-area", "campus") with
+        Choose(
+            "environment", "the other measured deployments", "metro-5g", "public-5g", "rural-lte", "wide-area",
+            "campus") with
         {
             // These environments differ in their radio.
             Condition = HasRadio,
@@ -46,6 +49,7 @@ internal static class WorldAssumptions
 
         // With "shared", all messages that leave a MEC node wait in one queue instead of one queue per link.
         Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
+        Choose("backbone.tcp-window", "tuned connections, or Linux's default", "0 B", "4 MiB"),
 
         // This is the distance, in cell radii, within which a device can use the base station of another site.
         Scale("backbone.reach-radii", 0.5, 2, "terrain decides how far a neighbouring site reaches"),
@@ -77,11 +81,18 @@ internal static class WorldAssumptions
         Shift("radio.noise-density", 6, "interference from other cells acts like noise"),
         Choose("radio.path-loss", OtherModel),
         Choose("radio.shadowing", "open ground or a dense city", "0 dB", "8 dB"),
-        Choose("radio.fading", OtherModel),
+        Choose("radio.fading", OtherModel) with
+        {
+            Condition = scenario => scenario.Settings.World.Radio.RateModel == RateModel.Shannon,
+        },
         Scale("radio.coherence-time", 0.2, 10, "from a car to a device at rest"),
         Shift("radio.outage-gain", 5, "receivers differ in sensitivity"),
         Choose("radio.contention", "schedulers differ", "equal-share", "fifo"),
-        Choose("radio.downlink", "many networks do not offer multicast"),
+        Choose("radio.downlink", "many networks do not offer multicast") with
+        {
+            Combination = ("unicast", "d2d.enabled", "false"),
+        },
+        Scale("radio.neighbour-load", 0.25, 2, "from the night to the busy hour").AsCost(),
         Scale("radio.access-mean", 0.25, 4, "from a private network to a loaded one").AsCost() with
         {
             Companion = "radio.access-deviation",

@@ -43,7 +43,7 @@ internal static class DeviceFile
             return world;
         }
 
-        if (!world.HasCellsAtSites)
+        if (!world.HasCellsAtSites || world.Trace is not null)
         {
             throw CreateError(
                 scenario,

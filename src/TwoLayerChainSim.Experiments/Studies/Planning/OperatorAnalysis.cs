@@ -15,7 +15,7 @@ internal sealed class OperatorAnalysis(
     private const double SimilarDelayRatio = 1.05;
 
     /// <summary>The first target of an operator's question is its deadline.</summary>
-    private readonly PlanTarget _deadline = study.Targets[0];
+    private PlanTarget Deadline => study.Targets[0];
 
     /// <summary>Estimates the number of runs of the analysis, given whether the search finds an answer.</summary>
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
@@ -38,17 +38,41 @@ internal sealed class OperatorAnalysis(
         var chosen = state.Best ?? ChooseAmongFastest(ran);
 
         var sensitivity = new PlanSensitivity(
-            study.Scenario, _deadline, chosen, (candidate, variation) => runs(candidate, variation, 0));
+            study.Scenario, Deadline, chosen, (candidate, variation) => runs(candidate, variation, 0));
         var outage = state.Best is null ? null : sensitivity.Outage();
         var assumptions = sensitivity.Assumptions(ran);
         var advice = Advise(chosen, outage);
         return state with { Varied = chosen, Outage = outage, Assumptions = assumptions, Advice = advice };
     }
 
+    /// <summary>Adds the advice in a public network to a finished survey, from one run per safe candidate.</summary>
+    public PlanState AddToSurvey(PlanState state)
+    {
+        if (state.Best is not { } best || PlanVariation.OfPublicNetwork(study.Scenario).ToArray() is not [var network])
+        {
+            return state;
+        }
+
+        var survey = new ShardSurvey(study, state.Candidates);
+        ShardSurvey SurveyFirstRuns(Func<PlanCandidate, IEnumerable<PlanSample>> list) =>
+            new(study, survey.Safe.Select(row => row with { Samples = [.. list(row).Take(1)] }));
+        var (before, after) = (SurveyFirstRuns(row => row.Samples), SurveyFirstRuns(row => runs(row, network, 0)));
+        if (!after.IsComplete || !before.IsComplete)
+        {
+            return state;
+        }
+
+        // The advice of one run is noisy, so it counts only if the network changes it.
+        var (index, advice) = (survey.Safe.IndexOf(best), after.Rows.IndexOf(after.Recommended!));
+        var choice = advice == before.Rows.IndexOf(before.Recommended!) ? best : survey.Safe[advice];
+        var seconds = survey.EstimateDelay(best).Mean * survey.ComputeRatio(after.Rows[index], best);
+        return state with { Assumptions = [new(network, seconds!.Value, choice)] };
+    }
+
     /// <summary>Returns the cheapest candidate that is about as fast as the fastest one.</summary>
     private PlanCandidate ChooseAmongFastest(PlanCandidate[] candidates)
     {
-        double MeasureDelay(PlanCandidate candidate) => _deadline.Measure(candidate.Samples);
+        double MeasureDelay(PlanCandidate candidate) => Deadline.Measure(candidate.Samples);
         var fastest = candidates.MinBy(MeasureDelay)!;
         var similarSeconds = SimilarDelayRatio * MeasureDelay(fastest);
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
@@ -60,7 +84,7 @@ internal sealed class OperatorAnalysis(
             study.ScenarioOf(chosen),
             study.Targets,
             (variation, firstReplication) => runs(chosen, variation, firstReplication));
-        if (outage?.Seconds > _deadline.LimitSeconds)
+        if (outage?.Seconds > Deadline.LimitSeconds)
         {
             return advisor.FindRemedies(outage.Samples);
         }
@@ -73,7 +97,7 @@ internal sealed class OperatorAnalysis(
         // If no episode was late, the plan stopped early or misses another target. Remedies help with neither.
         // Otherwise the advisor finds the deadline that can be met without a change, and then the remedies.
         var isLikelyAnswer = study.IsQuick && chosen.LooksGood;
-        var hasLateEpisodes = chosen.Samples.Any(run => _deadline.Score(run) < 1);
+        var hasLateEpisodes = chosen.Samples.Any(run => Deadline.Score(run) < 1);
         return hasLateEpisodes && !isLikelyAnswer ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
     }
 }

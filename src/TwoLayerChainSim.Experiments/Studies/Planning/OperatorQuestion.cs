@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -48,7 +49,6 @@ internal static class OperatorQuestion
         ("gmuc.shared-sending", "true"), // The sites of a shard divide the sending of a model to other shards.
         ("two-layer.lmuc-committee", "4"), // Four devices vote in each cell.
         ("d2d.enabled", "false"),
-        ("radio.fading", "ergodic"), // A radio link always has its mean rate, which suits very large runs.
         ("attacks.malicious-fraction", "0"),
         ("attacks.malfunctioning-mec-nodes", "0"), ("plan.runs", "800"),
         ("consensus.patience", "0"), // A committee that gave up would end its episode early, without a model.
@@ -123,6 +123,14 @@ internal static class OperatorQuestion
             values.AddRange(Assume(scenario, ("backbone.sites", "spread")));
         }
 
+        var variesRadio = PlanStudy.ParseAxes(scenario).Any(axis => axis.Values.Any(
+            value => value == "practical" || value.StartsWith("public-", StringComparison.Ordinal)));
+        if (world.Radio.RateModel == RateModel.Shannon && !variesRadio)
+        {
+            // A radio link always has its mean rate, which suits very large runs.
+            values.AddRange(Assume(scenario, ("radio.fading", "ergodic")));
+        }
+
         if (world.DeviceFile is null)
         {
             values.Add(Derive(source: "plan.devices", DevicesPerSiteKey, $"{devicesPerCell}"));
@@ -166,6 +174,10 @@ internal static class OperatorQuestion
     /// <summary>Returns whether an expanded question has the small model that is assumed if none is given.</summary>
     public static bool HasAssumedModel(ResolvedScenario scenario) =>
         scenario.Settings is { Plan.ModelSizeBits: 0, World.Learning.Parameters: AssumedParameters };
+
+    /// <summary>Returns whether the user chose the environment of an expanded question.</summary>
+    public static bool HasChosenEnvironment(ResolvedScenario scenario) =>
+        scenario["environment"] is { Origin.Source: not AssumedOrigin } value && scenario.IsChosen(value);
 
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
     public static string FormatModelSize(double parameters)

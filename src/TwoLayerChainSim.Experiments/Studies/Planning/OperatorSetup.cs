@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.World;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -53,7 +54,7 @@ internal static class OperatorSetup
 
     private static (string Text, string[] Keys)[] ListMain(ResolvedScenario scenario) =>
     [
-        (DescribeAccess(scenario), ["environment", "network.wired-rate"]),
+        (DescribeAccess(scenario), ["environment", "network.wired-rate", "radio.downlink"]),
         (DescribeLinks(scenario), ["environment", "backbone.file", "backbone.delay-mean", "backbone.rate"]),
         .. DescribeChain(scenario),
         (DescribeAttackers(scenario), ["attacks.malicious-fraction", "attacks.malfunctioning-mec-nodes"]),
@@ -61,7 +62,8 @@ internal static class OperatorSetup
 
     private static string DescribeAccess(ResolvedScenario scenario) => scenario.Settings.World.IsWired
         ? $"processors of {GetText(scenario, "environment")} on cables of {GetText(scenario, "network.wired-rate")}"
-        : $"radio and phones of {GetText(scenario, "environment")}";
+        : $"radio and phones of {GetText(scenario, "environment")}"
+            + (scenario.Settings.World.Radio.Downlink == DownlinkMode.Multicast ? ", with multicast" : "");
 
     private static IEnumerable<(string Text, string[] Keys)> DescribeChain(ResolvedScenario scenario)
     {

@@ -100,13 +100,17 @@ internal sealed class PlanSensitivity(
         return
         [
             .. effects.OrderBy(effect => effect.Choice == unchangedAnswer)
+                .ThenByDescending(effect => effect.Variation.Name == PublicNetwork.Name)
                 .ThenByDescending(effect => Math.Abs(effect.Seconds - _baselineSeconds)),
         ];
     }
 
-    /// <summary>Lists the assumptions to change. A quick plan changes none, as that would take most runs.</summary>
+    /// <summary>Lists the assumptions to change. A quick plan changes only the network, to save runs.</summary>
     private static IEnumerable<PlanVariation> ListAssumptions(ResolvedScenario scenario, bool areWorse) =>
-        scenario.Settings.Plan.Confirm ? PlanVariation.OfAssumptions(scenario, areWorse) : [];
+    [
+        .. PlanVariation.OfPublicNetwork(scenario),
+        .. scenario.Settings.Plan.Confirm ? PlanVariation.OfAssumptions(scenario, areWorse) : [],
+    ];
 
     /// <summary>Estimates a candidate's delay quantile after a change; NaN if no run is left.</summary>
     /// <remarks>

@@ -118,12 +118,14 @@ internal sealed class PlanSession
             _budget.Runs - _reserved);
         runs.Sampled += _forecast.Add;
         runs.Sampled += (_, _) => ReportProgress();
+        var analysis = new OperatorAnalysis(
+            _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
         if (_study.SurveysShards)
         {
             var surveyed = Survey(runs, search);
             if (_study.IsEstimate)
             {
-                return Conclude(Recommend(surveyed));
+                return Conclude(analysis.AddToSurvey(Recommend(surveyed)));
             }
 
             onSurvey?.Invoke(surveyed);
@@ -149,8 +151,6 @@ internal sealed class PlanSession
             EnsureRuns(candidates: _searched, minimum: PlanForecast.RunsToShow);
         }
 
-        var analysis = new OperatorAnalysis(
-            _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
         return Conclude(analysis.AddTo(Snapshot(runs, search)));
 
         void EnsureRuns(int candidates, int minimum)

@@ -11,6 +11,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 {
     public const string Column = "variation";
 
+    private const string LoadKey = "radio.neighbour-load";
+
     /// <summary>
     /// Returns the variation in which <c>plan.outages</c> sites are down, drawn anew in each replication.
     /// </summary>
@@ -40,6 +42,20 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
                 var factor = assumption.Factors[isRaised ? 1 : 0];
                 yield return Describe(assumption.CreateAlternative(scenario, factor * current), factor, scenario);
             }
+        }
+    }
+
+    /// <summary>Returns the variation in a public network, unless the user has chosen the radio.</summary>
+    public static IEnumerable<PlanVariation> OfPublicNetwork(ResolvedScenario scenario)
+    {
+        if (!OperatorQuestion.HasChosenEnvironment(scenario)
+            && PlanStudy.ListCandidates(scenario).All(PublicNetwork.CanReplaceRadio))
+        {
+            // Listed sites may share a roof, and then use different carriers.
+            ScenarioOverride[] load = scenario.Settings.World.BackboneFile is null ? [] : [new(LoadKey, "0")];
+            yield return new PlanVariation(
+                PublicNetwork.Name, PublicNetwork.Words + (load is [] ? "" : " and idle neighbours"),
+                [new("environment", PublicNetwork.Name), new("radio.fading", "none"), .. load]);
         }
     }
 

@@ -134,7 +134,7 @@ internal sealed class RunBatch
             ReadDevices = KeepInMemory(devices?.Finish()),
             Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
-            Remark = DescribeIncentive(planned.Key.Replication, reports) + DescribeMissingMovement(run.World),
+            Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),
         };
     }
 
@@ -179,29 +179,6 @@ internal sealed class RunBatch
         return FormattableString.Invariant($"Replication {replication}, episode {report.Episode}: ")
             + FormattableString.Invariant($"{incentive.Abstaining} abstain, {incentive.Renegotiated} renegotiated; ")
             + $"{incentive.Reason}.";
-    }
-
-    private static string DescribeMissingMovement(SimulatedWorld world)
-    {
-        var movement = world.Options.Movement;
-        if (movement.Model != MovementModel.Trace || world.Options.Trace is not { } trace)
-        {
-            return string.Empty;
-        }
-
-        var end = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
-        var firstMove = trace.FirstMovementSeconds(world.Topology.Devices.Length, movement.TraceOffset.TotalSeconds);
-
-        if (firstMove is not null && firstMove < end)
-        {
-            return string.Empty;
-        }
-
-        var firstMoveClause = firstMove is null
-            ? "in movement.trace-file nobody does"
-            : FormattableString.Invariant(
-                $"in movement.trace-file the first does after {firstMove:0} s (movement.trace-offset)");
-        return FormattableString.Invariant($"No device moved in this run of {end:0} s: {firstMoveClause}.");
     }
 
     private ReplicationResult RunTrials(PlannedRun planned, TrialPoint point, CancellationToken cancellation)

@@ -35,8 +35,11 @@ internal sealed class RunFactory(
         Trace = TraceFile.Load(scenario), // The recorded movement of the devices, if any.
     });
 
+    /// <summary>The scenario's world, with its files loaded.</summary>
+    internal WorldOptions World => _world;
+
     /// <summary>The warnings and notes about the input files.</summary>
-    internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world.Trace)
+    internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world));
 

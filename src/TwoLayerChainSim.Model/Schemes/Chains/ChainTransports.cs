@@ -62,6 +62,7 @@ internal static class ChainTransports
             || !world.Topology.Backbone.IsFullMesh
             || world.Shared is not null
             || world.Options.Transactions.Rate > 0
+            || backbone.TcpWindowBits > 0
             || backbone.Port == PortSharing.Shared;
         if (hasQueues)
         {

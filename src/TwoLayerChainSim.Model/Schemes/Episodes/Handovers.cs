@@ -9,7 +9,7 @@ public sealed record HandoverReport(int Count, int UpdatesLost);
 
 /// <summary>The attachment of a task's devices to base stations during one episode.</summary>
 /// <remarks>
-/// A moving device switches to the best base station at four moments: when the episode begins, when the device has
+/// A moving device attaches to the best cell at four moments: when the episode begins, when the device has
 /// trained, when its local chain starts the consensus, and when the new model is distributed.
 /// </remarks>
 internal sealed class Handovers

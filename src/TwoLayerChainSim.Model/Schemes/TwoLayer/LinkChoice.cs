@@ -45,11 +45,8 @@ internal sealed class LinkChoice
         _borrowedShare = d2d.Spectrum == D2dSpectrumUse.Uplink ? d2d.ChannelBandwidthHz / radio.UplinkBandwidthHz : 0;
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
-        // The receiver with the lowest signal-to-noise ratio (SNR) limits the rate. Without fading, that is always the
-        // same receiver (WorstMeanSnr). With fading it changes, so the lowest SNR is averaged (MeanWorstSnr).
-        double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / (radio.Fading == FadingMode.None
-            ? ShannonRate.BitsPerSecond(bandwidthHz, path.WorstMeanSnr(bandwidthHz))
-            : ShannonRate.RayleighMeanBitsPerSecond(bandwidthHz, path.MeanWorstSnr(bandwidthHz)));
+        var channel = radio.Channel(radio.UplinkBandwidthHz, radio.Contention);
+        double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / channel.ComputeMeanRate(path, bandwidthHz);
         double GetDownlinkSecondsPerBit(IReadOnlyList<int> devices) =>
             GetSecondsPerBit(world.Cellular.MulticastPath(cell, devices), radio.DownlinkBandwidthHz);
 

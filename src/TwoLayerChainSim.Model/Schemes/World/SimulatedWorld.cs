@@ -59,6 +59,7 @@ public sealed class SimulatedWorld
         Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
         {
             LimitsReceiving = options.CountsOverheads,
+            WindowBits = options.Backbone.TcpWindowBits,
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
 
@@ -215,6 +216,7 @@ public sealed class SimulatedWorld
         foreach (var device in DevicesOf(task))
         {
             Cellular.Attach(device, ChooseCell(device));
+            Cellular.Roaming?.Allow(device, runningCells);
         }
 
         return runningCells;
@@ -381,13 +383,9 @@ public sealed class SimulatedWorld
             return [];
         }
 
-        Area CreateArea(int home, ImmutableArray<int> taskCells)
-        {
-            var stations =
-                taskCells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation);
-            return Area.Around([.. stations], options.Placement.CellRadiusMetres);
-        }
-
+        Area CreateArea(int home, ImmutableArray<int> taskCells) => Area.CoveredBy(
+            [.. taskCells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation)],
+            options.Placement.CellRadiusMetres);
         var areasByTaskAndHome = FederatedTask.CellsOfTasks(options)
             .Select(cells => cells.ToDictionary(home => home, home => CreateArea(home, cells)))
             .ToArray();

@@ -20,8 +20,7 @@ internal static class WorldLayout
             return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
         }
 
-        var backboneNodeByMec = options.Sites.In(graph, options.MecNodes, streams);
-        var cells = SiteLayout.CreateCells(graph, backboneNodeByMec, options.Placement.CellRadiusMetres);
+        var cells = CreateCellsAtSites(options, streams);
         if (options.DeviceList is not { } list)
         {
             return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
@@ -29,6 +28,13 @@ internal static class WorldLayout
 
         Cell[] cellsWithTasks = [.. cells.Where(cell => !tasksByCell[cell.Id].IsEmpty)];
         return new Topology(cells, list.AssignToNearestCells(graph, cellsWithTasks), graph);
+    }
+
+    /// <summary>Creates the cells of a world whose sites have positions.</summary>
+    public static ImmutableArray<Cell> CreateCellsAtSites(WorldOptions options, RandomStreams streams)
+    {
+        var backboneNodeByMec = options.Sites.In(options.BackboneGraph!, options.MecNodes, streams);
+        return SiteLayout.CreateCells(options.BackboneGraph!, backboneNodeByMec, options.Placement.CellRadiusMetres);
     }
 
     /// <summary>Returns the task of each device. A cell's devices form one consecutive, equal group per task.</summary>

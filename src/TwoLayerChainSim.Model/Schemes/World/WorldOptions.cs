@@ -129,9 +129,10 @@ public sealed record WorldOptions
     public BackboneGraph? BackboneGraph { get; init; }
 
     /// <summary>True if cells lie at the geographic positions of their backbone nodes instead of on a grid.</summary>
-    public bool HasCellsAtSites =>
-        Sites.CellsAtSites && Movement.Model != MovementModel.Trace && BackboneGraph is { } graph
-            && SiteLayout.HasPositions(graph);
+    public bool HasCellsAtSites => HasMap && (Movement.Model != MovementModel.Trace || Trace is { IsOnMap: true });
+
+    /// <summary>True if the sites have positions that the cells are meant to take.</summary>
+    internal bool HasMap => Sites.CellsAtSites && BackboneGraph is { } graph && SiteLayout.HasPositions(graph);
 
     /// <summary>Computing power and energy of the devices.</summary>
     [Section("devices")]

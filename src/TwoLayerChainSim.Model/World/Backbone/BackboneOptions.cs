@@ -49,6 +49,12 @@ public sealed record BackboneOptions
         "[P] usual wired backhaul", "1 kbit/s", "10000 Gbit/s")]
     public double RateBitsPerSecond { get; init; } = 1e9;
 
+    /// <summary>The most data that one site sends to another per round trip; 0 for no limit.</summary>
+    [Setting("Most data that one site sends to another per round trip; 0 B for no limit",
+        "[P] tuned or parallel connections; Linux allows one connection 4 MiB", "0 B", "100 GB", Unit = "B",
+        Before = "0 B", SinceRevision = 4)]
+    public long TcpWindowBits { get; init; }
+
     // MEC node 0 is at the first place, node 1 at the second, and so on, starting over at the end of the list.
     [Setting(
         "Places from backbone.round-trips, assigned to the MEC nodes in turn and linked directly; [] uses all places "

@@ -66,6 +66,10 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         where AreConnected(a, b)
         select Cost(a, b)).DefaultIfEmpty(0).Max();
 
+    /// <summary>Returns the rate in bit/s of a connection that sends one window per mean round trip.</summary>
+    internal double ComputeWindowRate(int from, int to, long windowBits) => windowBits / (2 * Route(from, to)
+        .Sum(link => Math.Max(graph.Links[link].Delay.MeanSeconds, graph.Links[link].MinimumDelay.TotalSeconds)));
+
     /// <summary>Returns the next link of every node towards a destination.</summary>
     private int[] BuildTree(int destination)
     {

@@ -41,8 +41,8 @@ public sealed record MecSites(
     // If true, each base station stands at the geographic position of its site, so that radio distances and link delays
     // come from one map. If false, or if devices follow a movement trace, the base stations form a hexagonal grid.
     [Setting(
-        "Whether cells lie where backbone.file puts their sites; else, and with a movement trace, they lie on a "
-            + "hexagonal grid",
+        "Whether cells lie where backbone.file puts their sites; else, and with a trace that does not pass them, "
+            + "they lie on a hexagonal grid",
         "[P] one map for radio and links", When = "backbone.file!=none", Before = "false")]
     public bool CellsAtSites { get; init; } = true;
 

@@ -108,6 +108,6 @@ internal sealed class D2dChannelLoad(D2dGroup group, double bandwidthHz)
             worstSinr = Math.Min(worstSinr, group.Link(member, hearer).CarrierToNoiseHz / (bandwidthHz + interference));
         }
 
-        return 1 / ShannonRate.BitsPerSecond(bandwidthHz, worstSinr);
+        return 1 / LinkRate.Compute(group.RateModel, bandwidthHz, worstSinr, isUplink: false);
     }
 }

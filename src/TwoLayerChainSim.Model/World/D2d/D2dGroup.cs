@@ -24,6 +24,7 @@ public sealed class D2dGroup
     public D2dGroup(ImmutableArray<int> members, double rangeMetres, LinkBudget budget)
     {
         Members = members;
+        RateModel = budget.RateModel;
         var count = members.Length;
         _links = new RadioLink[count, count];
         var hearers = ImmutableArray.CreateBuilder<ImmutableArray<int>>(count);
@@ -66,6 +67,8 @@ public sealed class D2dGroup
 
     /// <summary>For each member, the other members in its range, in ascending order.</summary>
     public ImmutableArray<ImmutableArray<int>> Hearers { get; }
+
+    internal RateModel RateModel { get; }
 
     /// <summary>Returns the link between two different members, without interference.</summary>
     public RadioLink Link(int from, int to) => _links[from, to];

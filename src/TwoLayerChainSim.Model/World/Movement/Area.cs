@@ -7,6 +7,9 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
     /// <summary>The centre of the rectangle.</summary>
     public Position Centre => new(Corner.XMetres + (WidthMetres / 2), Corner.YMetres + (HeightMetres / 2));
 
+    /// <summary>The ground to which devices keep within the rectangle; null for all of it.</summary>
+    internal Coverage? Coverage { get; init; }
+
     /// <summary>
     /// Returns the bounding box of the base stations, with a margin of half a cell radius on each side.
     /// </summary>
@@ -21,16 +24,34 @@ public readonly record struct Area(Position Corner, double WidthMetres, double H
             stations.Max(station => station.YMetres) - south + cellRadiusMetres);
     }
 
+    /// <summary>Returns the part of <see cref="Around"/> that lies in the cells.</summary>
+    internal static Area CoveredBy(Position[] stations, double cellRadiusMetres) =>
+        Around(stations, cellRadiusMetres) with { Coverage = new Coverage(stations, cellRadiusMetres) };
+
     /// <summary>Returns the smallest rectangle that contains this one and a position.</summary>
     internal Area ExtendTo(Position position)
     {
         var oppositeCorner = new Position(Corner.XMetres + WidthMetres, Corner.YMetres + HeightMetres);
-        return Around([Corner, oppositeCorner, position], cellRadiusMetres: 0);
+        return Around([Corner, oppositeCorner, position], cellRadiusMetres: 0) with
+        {
+            Coverage = Coverage?.ExtendTo(position),
+        };
     }
 
-    /// <summary>Draws a point uniformly from the rectangle.</summary>
-    public Position Draw(RandomStream stream) => new(
-        Corner.XMetres + (WidthMetres * stream.NextDouble()), Corner.YMetres + (HeightMetres * stream.NextDouble()));
+    /// <summary>Draws a point uniformly from the covered part of the rectangle.</summary>
+    public Position Draw(RandomStream stream)
+    {
+        Position position;
+        do
+        {
+            position = new(
+                Corner.XMetres + (WidthMetres * stream.NextDouble()),
+                Corner.YMetres + (HeightMetres * stream.NextDouble()));
+        }
+        while (Coverage?.Contains(position) == false);
+
+        return position;
+    }
 
     /// <summary>Maps a position into the rectangle, as if the path to it had been reflected at the walls.</summary>
     public Position Reflect(Position position) => new(

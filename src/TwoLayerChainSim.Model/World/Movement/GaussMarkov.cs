@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// Gauss-Markov movement (Liang and Haas 1999). Each velocity component is a first-order autoregressive normal process
 /// with one step per second; <c>options.Memory</c> is the correlation between consecutive steps. The walls of the area
-/// reflect the device. The walk starts in the stationary distribution.
+/// reflect the device, and it turns back where the coverage ends. The walk starts in the stationary distribution.
 /// </summary>
 internal static class GaussMarkov
 {
@@ -23,7 +23,13 @@ internal static class GaussMarkov
         for (var second = 0; ; second++)
         {
             yield return new Waypoint(second, area.Reflect(position));
-            position = new Position(position.XMetres + eastVelocity, position.YMetres + northVelocity);
+            var next = new Position(position.XMetres + eastVelocity, position.YMetres + northVelocity);
+            if (area.Coverage?.Contains(area.Reflect(next)) == false)
+            {
+                (next, eastVelocity, northVelocity) = (position, -eastVelocity, -northVelocity);
+            }
+
+            position = next;
             eastVelocity = (options.Memory * eastVelocity) + (noiseDeviation * stream.NextNormal());
             northVelocity = (options.Memory * northVelocity) + (noiseDeviation * stream.NextNormal());
         }

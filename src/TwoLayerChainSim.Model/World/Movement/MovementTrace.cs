@@ -19,10 +19,12 @@ public sealed class MovementTrace
     /// first, and device i follows node i of that order.
     /// </summary>
     /// <param name="nodes">The waypoints of each node in order of time, at least one.</param>
-    internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
+    /// <param name="map">The projection of the sites' map, for a trace in degrees; null for a map of its own.</param>
+    internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes, Func<GeoLocation, Position>? map = null)
     {
         IsInDegrees = TraceUnits.AreDegrees(nodes);
-        nodes = IsInDegrees ? TraceUnits.ToMetres(nodes) : nodes;
+        IsOnMap = IsInDegrees && map is not null;
+        nodes = IsInDegrees ? TraceUnits.ToMetres(nodes, map) : nodes;
         _startSeconds = nodes.Min(node => node[0].Seconds);
         _nodes =
         [
@@ -39,6 +41,9 @@ public sealed class MovementTrace
 
     /// <summary>What the reader skipped or ignored.</summary>
     internal ReadReport Report { get; private init; } = new("trace");
+
+    /// <summary>True if the positions are on the map of the sites, so that they are not shifted.</summary>
+    internal bool IsOnMap { get; }
 
     /// <summary>Number of nodes.</summary>
     public int Nodes => _nodes.Length;
@@ -58,7 +63,9 @@ public sealed class MovementTrace
     /// with content tells the format.
     /// </summary>
     /// <exception cref="TraceException">The file has another format or is invalid.</exception>
-    public static MovementTrace ReadFile(string path)
+    public static MovementTrace ReadFile(string path) => ReadFile(path, map: null);
+
+    internal static MovementTrace ReadFile(string path, Func<GeoLocation, Position>? map)
     {
         var first = InputFile.Read(path, content => ReadFirstContentLine(new StreamReader(content)));
         var (nodes, report) = InputFile.Read(path, content =>
@@ -92,7 +99,7 @@ public sealed class MovementTrace
                 + "columns time, id, x and y");
         });
         return nodes.Count > 0
-            ? new(nodes) { Report = report }
+            ? new(nodes, map) { Report = report }
             : throw new TraceException($"{path}: the trace contains no nodes");
     }
 
@@ -110,7 +117,7 @@ public sealed class MovementTrace
 
     /// <summary>
     /// Returns a node's waypoints with times counted from the start of the run, and with positions shifted so that the
-    /// whole trace is centred in the area.
+    /// whole trace is centred in the area, unless it is on the map of the sites.
     /// </summary>
     /// <param name="node">Index of the node, from 0.</param>
     /// <param name="area">The rectangle in which the simulated devices move.</param>
@@ -119,10 +126,21 @@ public sealed class MovementTrace
         _nodes[node].Select(waypoint => waypoint with
         {
             Seconds = waypoint.Seconds - _startSeconds - offsetSeconds,
-            Position = new(
+            Position = IsOnMap ? waypoint.Position : new(
                 waypoint.Position.XMetres - _centre.XMetres + area.Centre.XMetres,
                 waypoint.Position.YMetres - _centre.YMetres + area.Centre.YMetres),
         });
+
+    /// <summary>Lists the recorded positions of the nodes that so many devices follow.</summary>
+    internal IEnumerable<Position> ListPositions(int devices) =>
+        _nodes.Take(devices).SelectMany(node => node, (_, waypoint) => waypoint.Position);
+
+    /// <summary>Returns the mean share of a run that lies between a device's first and last record.</summary>
+    internal double MeasureRecordedShare(int devices, double offsetSeconds, double runSeconds)
+    {
+        double Locate(Waypoint at) => Math.Clamp((at.Seconds - _startSeconds - offsetSeconds) / runSeconds, 0, 1);
+        return _nodes.Take(devices).Average(node => Locate(node[^1]) - Locate(node[0]));
+    }
 
     /// <summary>Returns the first line that is neither blank nor a comment; empty if there is none.</summary>
     private static string ReadFirstContentLine(StreamReader text)

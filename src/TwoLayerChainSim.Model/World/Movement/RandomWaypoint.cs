@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// Random waypoint movement (Johnson and Maltz 1996). In each <em>leg</em>, a device goes straight to a uniformly drawn
-/// point of the area at a speed drawn for that leg, and pauses there.
+/// point of the area at a speed drawn for that leg, and pauses there. No leg leaves the coverage.
 /// </summary>
 /// <remarks>
 /// The first leg is drawn with a probability proportional to its duration, and time 0 is uniform within it (Le Boudec
@@ -25,7 +25,7 @@ internal static class RandomWaypoint
         var minimumSpeed = options.SpeedMetresPerSecond * (1 - options.SpeedSpread);
         var maximumLegSeconds = pauseSeconds + (double.Hypot(area.WidthMetres, area.HeightMetres) / minimumSpeed);
 
-        // Draw the first leg by rejection sampling, weighted by its duration. With an origin, the first draw is kept.
+        // Draw the first leg by rejection sampling, weighted by its duration. An origin needs no weight.
         Position from, to;
         double travelSeconds;
         do
@@ -34,7 +34,8 @@ internal static class RandomWaypoint
             to = area.Draw(stream);
             travelSeconds = DrawTravelSeconds(from, to);
         }
-        while (origin is null && stream.NextDouble() * maximumLegSeconds >= travelSeconds + pauseSeconds);
+        while ((origin is null && stream.NextDouble() * maximumLegSeconds >= travelSeconds + pauseSeconds)
+            || area.Coverage?.Contains(from, to) == false);
 
         // Without an origin, the leg began at a random time before 0, so that the run starts within it.
         var legStart = origin is null ? -stream.NextDouble() * (travelSeconds + pauseSeconds) : 0;
@@ -49,7 +50,12 @@ internal static class RandomWaypoint
 
             legStart += travelSeconds + pauseSeconds;
             from = to;
-            to = area.Draw(stream);
+            do
+            {
+                to = area.Draw(stream);
+            }
+            while (area.Coverage?.Contains(from, to) == false);
+
             travelSeconds = DrawTravelSeconds(from, to);
         }
 

@@ -62,15 +62,17 @@ internal static class TraceUnits
     }
 
     /// <summary>Converts degrees to metres by an equirectangular projection at the trace's middle latitude.</summary>
-    public static IReadOnlyList<IReadOnlyList<Waypoint>> ToMetres(IReadOnlyList<IReadOnlyList<Waypoint>> nodes)
+    /// <param name="map">Another projection to use; null for none.</param>
+    public static IReadOnlyList<IReadOnlyList<Waypoint>> ToMetres(
+        IReadOnlyList<IReadOnlyList<Waypoint>> nodes, Func<GeoLocation, Position>? map)
     {
         double[] latitudes = [.. nodes.SelectMany(node => node).Select(waypoint => waypoint.Position.YMetres)];
         var metresPerLatitude = GeoLocation.EarthRadiusMetres * Math.PI / 180;
         var metresPerLongitude = metresPerLatitude * Math.Cos((latitudes.Min() + latitudes.Max()) / 2 * Math.PI / 180);
+        map ??= at => new Position(at.LongitudeDegrees * metresPerLongitude, at.LatitudeDegrees * metresPerLatitude);
         return [.. nodes.Select(node => node.Select(waypoint => waypoint with
         {
-            Position =
-                new(waypoint.Position.XMetres * metresPerLongitude, waypoint.Position.YMetres * metresPerLatitude),
+            Position = map(new GeoLocation(waypoint.Position.YMetres, waypoint.Position.XMetres)),
         }).ToArray())];
     }
 

@@ -18,7 +18,6 @@ public sealed class CellularNetwork
     private readonly RadioOptions _options;
     private readonly Topology _topology;
     private readonly LinkBudget _budget;
-    private readonly bool _arePositionsFixed;
     private readonly ImmutableArray<RadioChannel> _uplinks;
     private readonly ImmutableArray<RadioChannel> _downlinks;
     private readonly ImmutableArray<Occupancy> _uplinkUse;
@@ -44,17 +43,34 @@ public sealed class CellularNetwork
         _options = options;
         _topology = topology;
         _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);
-        _arePositionsFixed = whereabouts?.AreFixed ?? true;
+        if (whereabouts is { AreFixed: false })
+        {
+            Roaming = new Roaming(this, simulator, whereabouts, _budget, topology.Devices.Length);
+            foreach (var device in topology.Devices)
+            {
+                Roaming.Attach(device.Id, device.Cell);
+            }
+        }
+
         var downlinkOptions =
             options.Channel(options.DownlinkBandwidthHz, options.IsWired ? Contention.Dedicated : Contention.Fifo);
         _uplinkUse = [.. topology.Cells.Select(_ => new Occupancy(simulator))];
         _uplinks =
         [
             .. topology.Cells.Select(
-                cell => new RadioChannel(simulator, CreateUplinkOptions(cell.Id), _uplinkUse[cell.Id], AddAirtime)),
+                cell => new RadioChannel(simulator, CreateUplinkOptions(cell.Id), _uplinkUse[cell.Id], AddAirtime)
+                {
+                    FollowMovement = CreateFollower(cell.Id),
+                }),
         ];
         _downlinks =
-            [.. topology.Cells.Select(_ => new RadioChannel(simulator, downlinkOptions) { Received = AddReception })];
+        [
+            .. topology.Cells.Select(cell => new RadioChannel(simulator, downlinkOptions)
+            {
+                Received = AddReception,
+                FollowMovement = CreateFollower(cell.Id),
+            }),
+        ];
         _airtimes = new SimDuration[topology.Devices.Length];
         _cellOfDevice = [.. topology.Devices.Select(device => device.Cell)];
         _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
@@ -81,6 +97,9 @@ public sealed class CellularNetwork
     /// <summary>The cell number of a device that is not attached.</summary>
     public const int Nowhere = -1;
 
+    /// <summary>The serving stations of moving devices; null if no device moves.</summary>
+    internal Roaming? Roaming { get; }
+
     /// <summary>Returns the cell to which a device is attached, or <see cref="Nowhere"/>.</summary>
     public int CellOf(int device) => _cellOfDevice[device];
 
@@ -88,17 +107,17 @@ public sealed class CellularNetwork
     public ImmutableArray<int> DevicesOf(int cell) => _attached[cell];
 
     /// <summary>Returns the number of a device's handovers so far.</summary>
-    public int Handovers(int device) => _handovers[device];
+    public int Handovers(int device) => Roaming?.CountHandovers(device) ?? _handovers[device];
 
     /// <summary>Returns the cell with the best mean uplink from a device; ties go to the first.</summary>
     /// <param name="cells">Cells to choose from, at least one.</param>
-    public int BestCell(int device, IEnumerable<int> cells) =>
-        cells.MaxBy(cell => _budget.Uplink(device, cell).CarrierToNoiseHz);
+    public int BestCell(int device, IEnumerable<int> cells) => _budget.FindBestCell(device, cells);
 
     /// <summary>Attaches a device to a cell for all transfers that begin from now on.</summary>
     /// <param name="cell">The cell, or <see cref="Nowhere"/>.</param>
     public void Attach(int device, int cell)
     {
+        Roaming?.Attach(device, cell);
         var former = _cellOfDevice[device];
         if (cell == former)
         {
@@ -145,17 +164,18 @@ public sealed class CellularNetwork
     /// <summary>
     /// Returns the path from a device's current position to the base station to which it is attached.
     /// </summary>
-    public RadioPath UplinkPath(int device) => _arePositionsFixed
+    public RadioPath UplinkPath(int device) => Roaming is null
         ? _uplinkPaths[device] ??= UplinkPath(device, _cellOfDevice[device])
         : UplinkPath(device, _cellOfDevice[device]);
 
     /// <summary>Creates a path from a device to any base station, such as a neighbouring one.</summary>
-    public RadioPath UplinkPath(int device, int cell) => new(_budget.Uplink(device, cell));
+    public RadioPath UplinkPath(int device, int cell) =>
+        new(_budget.Uplink(device, cell)) { IsPinned = cell != _cellOfDevice[device] };
 
     /// <summary>
     /// Returns the path to a device's current position from the base station to which it is attached.
     /// </summary>
-    public RadioPath DownlinkPath(int device) => _arePositionsFixed
+    public RadioPath DownlinkPath(int device) => Roaming is null
         ? _downlinkPaths[device] ??= new RadioPath(_budget.Downlink(_cellOfDevice[device], device))
         : new RadioPath(_budget.Downlink(_cellOfDevice[device], device));
 
@@ -166,7 +186,7 @@ public sealed class CellularNetwork
         var links = ImmutableArray.CreateBuilder<RadioLink>(devices.Count);
         for (var i = 0; i < devices.Count; i++)
         {
-            var isCached = _arePositionsFixed && _cellOfDevice[devices[i]] == cell;
+            var isCached = Roaming is null && _cellOfDevice[devices[i]] == cell;
             links.Add(isCached ? DownlinkPath(devices[i]).Links[0] : _budget.Downlink(cell, devices[i]));
         }
 
@@ -243,7 +263,7 @@ public sealed class CellularNetwork
     /// <param name="done">Called when all devices have the content.</param>
     public void DistributeToAll(int cell, IReadOnlyList<int> devices, long sizeBits, IEventHandler done, long token)
     {
-        if (_options.Downlink == DownlinkMode.Multicast)
+        if (_options.Downlink == DownlinkMode.Multicast && Roaming is null)
         {
             _downlinks[cell].Start(
                 BaseStation, MulticastPath(cell, devices), sizeBits, new LastArrival(this, devices, done), token);
@@ -261,14 +281,30 @@ public sealed class CellularNetwork
     /// <summary>Aborts the unfinished uploads of some devices to a cell's base station.</summary>
     /// <returns>The bits that were not sent.</returns>
     internal long AbortUploads(int cell, IReadOnlySet<int> devices) =>
-        _uplinks[cell].Abort(transfer => devices.Contains(transfer.Sender));
+        Abort(_uplinks, cell, transfer => devices.Contains(transfer.Sender));
 
     /// <summary>
     /// Aborts a cell's unfinished <see cref="Distribute"/> transfers that would notify one of these callbacks.
     /// </summary>
     /// <returns>The bits that were not sent.</returns>
-    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
-        _downlinks[cell].Abort(transfer => transfer.Done is Arrival arrival && receivers.Contains(arrival.Receiver));
+    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers)
+    {
+        long AbortArrivals(bool areCopies) => Abort(_downlinks, cell, transfer =>
+            transfer.Done is Arrival arrival && arrival.IsCopy == areCopies && receivers.Contains(arrival.Receiver));
+        if (Roaming is not null)
+        {
+            AbortArrivals(areCopies: true);
+        }
+
+        return AbortArrivals(areCopies: false);
+    }
+
+    /// <summary>Aborts the transfers of a cell. Those of moving devices may be in any cell by now.</summary>
+    private long Abort(ImmutableArray<RadioChannel> channels, int cell, Predicate<Transfer> matches) =>
+        Roaming is null ? channels[cell].Abort(matches) : channels.Sum(channel => channel.Abort(matches));
+
+    private TransmissionUpdate? CreateFollower(int cell) =>
+        Roaming is null ? null : (ref transmission) => Roaming.Follow(cell, ref transmission);
 
     /// <summary>Returns the sender number of a download. Each cable needs one for a queue of its own.</summary>
     private int GetDownlinkSender(int device) => _options.IsWired ? device : BaseStation;
@@ -310,10 +346,13 @@ public sealed class CellularNetwork
     }
 
     /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
-    private sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver)
-        : IEventHandler
+    internal sealed class Arrival(
+        CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver, bool isCopy = false) : IEventHandler
     {
         public IReceiver Receiver => receiver;
+
+        /// <summary>True for a part of a multicast that a handover has split off. Traffic does not count it.</summary>
+        public bool IsCopy => isCopy;
 
         public void Handle(long token)
         {
@@ -354,25 +393,5 @@ public sealed class CellularNetwork
 
             network._simulator.After(latest, done, token);
         }
-    }
-
-    /// <summary>A callback that counts the arrivals and calls a handler once all devices have the message.</summary>
-    private sealed class LastReceiver(int deviceCount, IEventHandler done) : IReceiver
-    {
-        private int _missing = deviceCount;
-
-        public void Received(int receiver, long token)
-        {
-            if (--_missing == 0)
-            {
-                done.Handle(token);
-            }
-        }
-    }
-
-    /// <summary>A handler for the arrivals of one message. The token of each event is the receiving device.</summary>
-    private sealed class ReceiverAdapter(IReceiver receiver, long messageToken) : IEventHandler
-    {
-        public void Handle(long token) => receiver.Received((int)token, messageToken);
     }
 }

@@ -44,6 +44,9 @@ public sealed record ChannelOptions
     /// <summary>True if the channel consists of cables, which carry 1 bit/s/Hz on every path.</summary>
     internal bool IsWired { get; init; }
 
+    /// <summary>The formula for the rate without fading.</summary>
+    internal RateModel RateModel { get; init; }
+
     /// <summary>Returns the index of the coherence block that contains an instant.</summary>
     public long BlockAt(SimTime time) => time.Nanoseconds / CoherenceTime.Nanoseconds;
 
@@ -53,15 +56,17 @@ public sealed record ChannelOptions
     /// <summary>Returns the rate of a sender in bit/s.</summary>
     /// <param name="shareHz">The sender's share of the bandwidth in Hz.</param>
     /// <param name="block">The coherence block whose gain counts.</param>
-    public double BitsPerSecond(RadioPath path, double shareHz, long block) => Fading switch
+    public double BitsPerSecond(RadioPath path, double shareHz, long block) =>
+        IsWired || Fading is FadingMode.None or FadingMode.Ergodic
+            ? ComputeMeanRate(path, shareHz)
+            : ShannonRate.BitsPerSecond(shareHz, path.WorstSnr(shareHz, block));
+
+    /// <summary>Returns the rate of a sender in bit/s, averaged over the fading.</summary>
+    internal double ComputeMeanRate(RadioPath path, double shareHz) => Fading switch
     {
         _ when IsWired => shareHz,
-
-        FadingMode.None => ShannonRate.BitsPerSecond(shareHz, path.WorstMeanSnr(shareHz)),
-
-        FadingMode.Ergodic => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
-
-        _ => ShannonRate.BitsPerSecond(shareHz, path.WorstSnr(shareHz, block)),
+        FadingMode.None => LinkRate.Compute(RateModel, shareHz, path.WorstMeanSnr(shareHz), path.IsUplink),
+        _ => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(shareHz)),
     };
 
     /// <summary>Returns the bits sent during consecutive whole coherence blocks under block fading.</summary>

@@ -29,6 +29,10 @@ public sealed class LinkBudget(
     private readonly PathLoss _cellular = PathLoss.Of(options.PathLoss);
     private readonly PathLoss _d2d = PathLoss.Of(d2dPathLoss);
 
+    private readonly NeighbourInterference? _neighbours = options.NeighbourLoad > 0
+        ? new(topology, whereabouts ?? new(topology), PathLoss.Of(options.PathLoss), options.NeighbourLoad)
+        : null;
+
     /// <summary>
     /// Accepts the former type of the positions, for users' programs that were compiled against the first release.
     /// </summary>
@@ -44,11 +48,16 @@ public sealed class LinkBudget(
     {
     }
 
+    internal RateModel RateModel => options.RateModel;
+
     /// <summary>Returns the link from a device to a base station.</summary>
     /// <param name="cell">Any cell, not necessarily the device's own.</param>
     public RadioLink Uplink(int device, int cell) => new(
         Key: streams.Key("fading-uplink", topology.Devices[device].StableId, cell),
-        CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb))
+        CarrierToNoiseHz(options.DevicePowerDbm - CellularLossDb(device, cell), options.BsNoiseFigureDb),
+        _neighbours is null
+            ? 0
+            : _neighbours.ComputeAtStation(cell) * CarrierToNoiseHz(options.DevicePowerDbm, options.BsNoiseFigureDb))
     {
         From = device,
         To = GetStationNumber(cell),
@@ -58,7 +67,11 @@ public sealed class LinkBudget(
     /// <param name="device">The device, not necessarily of the cell.</param>
     public RadioLink Downlink(int cell, int device) => new(
         streams.Key("fading-downlink", topology.Devices[device].StableId, cell),
-        CarrierToNoiseHz(options.BsPowerDbm - CellularLossDb(device, cell), options.DeviceNoiseFigureDb))
+        CarrierToNoiseHz(options.BsPowerDbm - CellularLossDb(device, cell), options.DeviceNoiseFigureDb),
+        _neighbours is null
+            ? 0
+            : _neighbours.ComputeAtDevice(device, cell)
+                * CarrierToNoiseHz(options.BsPowerDbm, options.DeviceNoiseFigureDb))
     {
         From = GetStationNumber(cell),
         To = device,
@@ -82,6 +95,8 @@ public sealed class LinkBudget(
     /// <summary>Returns the current distance between two devices.</summary>
     public double DistanceMetres(int device, int other) => _positions.Between(device, other);
 
+    internal int FindBestCell(int device, IEnumerable<int> cells) => cells.MinBy(cell => CellularLossDb(device, cell));
+
     /// <summary>Returns the number of a base station as a link's end; negative, to differ from any device.</summary>
     private static int GetStationNumber(int cell) => -1 - cell;
 
@@ -91,7 +106,7 @@ public sealed class LinkBudget(
     private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) => Decibel.ToRatio(
         receivedDbm - ShannonRate.NoiseDbm(bandwidthHz: 1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
 
-    private double CellularLossDb(int device, int cell)
+    internal double CellularLossDb(int device, int cell)
     {
         var canCache = _homeLossDb.Length > 0 && topology.Devices[device].Cell == cell;
         return canCache

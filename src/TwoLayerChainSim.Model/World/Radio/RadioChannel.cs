@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
 /// A radio band shared by several senders. Each sender transmits its transfers first in, first out, and the active
-/// senders divide the bandwidth (see <see cref="Contention"/>). A sender's rate is the Shannon rate of its current
-/// share of the bandwidth at its current fading gain.
+/// senders divide the bandwidth (see <see cref="Contention"/>). A sender's rate follows from its current
+/// share of the bandwidth and its current fading gain.
 /// </summary>
 /// <remarks>
 /// Rates are recomputed whenever the set of active senders changes and, with block fading, when a coherence block ends.
@@ -27,6 +27,8 @@ public sealed class RadioChannel(
     /// </summary>
     internal const double MinimumAvailableFraction = 0.05;
 
+    private static readonly SimDuration MovementInterval = SimDuration.FromSeconds(1);
+
     private readonly TransferQueues _waiting = new();
 
     /// <summary>The current transmissions, in the order in which their senders became active.</summary>
@@ -38,6 +40,7 @@ public sealed class RadioChannel(
     private double _lentFraction;
     private bool _sharesChanged;
     private bool _isNotifying;
+    private SimTime _nextMovementCheck;
 
     /// <summary>The token of the latest scheduled event; events with older tokens are stale.</summary>
     private long _latestToken;
@@ -48,6 +51,11 @@ public sealed class RadioChannel(
 
     /// <summary>An optional callback for each completed transfer. It gets the path and the airtime.</summary>
     internal Action<RadioPath, SimDuration>? Received { get; init; }
+
+    /// <summary>
+    /// For moving devices, the callback that updates a transmission when it begins and then once per second.
+    /// </summary>
+    internal TransmissionUpdate? FollowMovement { get; init; }
 
     /// <summary>Number of senders that are sending now.</summary>
     public int ActiveSenders => _active.Count;
@@ -114,7 +122,8 @@ public sealed class RadioChannel(
 
         // With FIFO contention all senders share queue 0; otherwise each has its own.
         var queue = options.Contention == Contention.Fifo ? 0 : transfer.Sender;
-        var wasIdle = _waiting.Enqueue(queue, transfer with { RequestedBy = simulator.Causes?.Current });
+        var wasIdle = _waiting.Enqueue(
+            queue, transfer with { RequestedBy = simulator.Causes?.Current, PathAt = simulator.Now });
         if (wasIdle)
         {
             _woken.Add(queue);
@@ -278,9 +287,18 @@ public sealed class RadioChannel(
         var now = simulator.Now;
         var shareHz = ShareHz();
         var next = SimTime.MaxValue;
+        var checksMovement = FollowMovement is not null && _nextMovementCheck <= now;
+        _nextMovementCheck = checksMovement ? now + MovementInterval : _nextMovementCheck;
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
-            if (!transmission.InOutage && (_sharesChanged || transmission.EventAt <= now))
+            if (FollowMovement is not null && (checksMovement || transmission.StartedAt == now)
+                && transmission.Transfer.SizeBits > 0)
+            {
+                FollowMovement(ref transmission);
+            }
+
+            if (!transmission.InOutage && !transmission.HasEnded(now)
+                && (_sharesChanged || transmission.EventAt <= now))
             {
                 transmission.Reschedule(shareHz, now);
             }
@@ -297,7 +315,8 @@ public sealed class RadioChannel(
 
             // A run that explains delays keeps an event for each block, because it records every event as a step.
             var looksAhead = options.Fading == FadingMode.Block && simulator.Causes is null;
-            ScheduleAt(looksAhead ? (_lookAhead ??= new FadingLookAhead(_active)).Advance(ref _nextChange) : next);
+            next = looksAhead ? (_lookAhead ??= new FadingLookAhead(_active)).Advance(ref _nextChange) : next;
+            ScheduleAt(FollowMovement is null ? next : SimTime.Min(next, _nextMovementCheck));
         }
     }
 

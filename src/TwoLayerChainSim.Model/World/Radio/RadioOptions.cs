@@ -22,8 +22,7 @@ public enum CellularPathLoss
 }
 
 /// <summary>
-/// Settings of the cellular radio. All cells have the same bandwidths and use different carriers, so they do not
-/// interfere.
+/// Settings of the cellular radio. All cells have the same bandwidths.
 /// </summary>
 /// <remarks>
 /// Bs means base station. The <em>access delay</em> is a random delay that each cellular transfer has in addition to
@@ -43,6 +42,16 @@ public sealed record RadioOptions
     [Setting("Downlink spectrum of a cell", "[P] one LTE carrier, the same for every scheme", "1 kHz", "100 GHz",
         When = WhenRadio)]
     public double DownlinkBandwidthHz { get; init; } = 20e6;
+
+    /// <summary>The formula for the rate of cellular and D2D links.</summary>
+    [Setting("Rate of a radio link; with practical, a bandwidth is spectrum x share of time x MIMO layers", Feng,
+        When = WhenRadio, Before = "shannon", SinceRevision = 4)]
+    public RateModel RateModel { get; init; }
+
+    /// <summary>The share of time in which the neighbouring cells interfere.</summary>
+    [Setting("Share of time in which the six nearest cells send on the same carrier", "[P] Feng 2022 mentions none",
+        0, 1, When = WhenRadio, Before = "0", SinceRevision = 4)]
+    public double NeighbourLoad { get; init; }
 
     [Setting("Transmit power of a base station", Feng, "-50 dBm", "80 dBm", When = WhenRadio)]
     public double BsPowerDbm { get; init; } = 43;
@@ -126,7 +135,8 @@ public sealed record RadioOptions
         BandwidthHz = bandwidthHz,
         Contention = contention,
         IsWired = IsWired,
-        Fading = Fading,
+        RateModel = RateModel,
+        Fading = RateModel == RateModel.Practical ? FadingMode.None : Fading,
         CoherenceTime = CoherenceTime,
         OutageGain = Decibel.ToRatio(OutageGainDb),
     };

@@ -35,6 +35,9 @@ public readonly record struct RadioLink(ulong Key, double CarrierToNoiseHz, doub
         }
     }
 
+    /// <summary>The device of an uplink or a downlink.</summary>
+    internal int Device => Math.Max(From, To);
+
     private const string CellularLink = "the radio link between device {0} and MEC node {1}";
 
     /// <summary>Returns the mean signal-to-interference-plus-noise ratio over a bandwidth.</summary>
@@ -59,6 +62,11 @@ public sealed class RadioPath(ImmutableArray<RadioLink> links)
 
     /// <summary>The links to the receivers.</summary>
     public ImmutableArray<RadioLink> Links { get; } = links;
+
+    internal bool IsUplink => Links[0].To < 0;
+
+    /// <summary>True if a transfer must stay with its base station when the device moves.</summary>
+    internal bool IsPinned { get; init; }
 
     /// <summary>
     /// The label of a transfer in reports that explain delays. For a base station's multicast, it names the receiver

@@ -15,6 +15,9 @@ internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBi
     /// <summary>The event that requested the transfer; null unless causes are recorded.</summary>
     public CausalStep? RequestedBy { get; init; }
 
+    /// <summary>The time of the positions for which the path was computed.</summary>
+    public SimTime PathAt { get; init; }
+
     /// <summary>Returns a copy with a size of 0 and a callback that does nothing.</summary>
     public Transfer AsAborted() => this with { SizeBits = 0, Done = SilentHandler.Instance };
 

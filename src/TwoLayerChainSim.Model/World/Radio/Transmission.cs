@@ -103,6 +103,27 @@ internal struct Transmission
         return wholeUnsentBits;
     }
 
+    /// <summary>Ends the transmission now, so that a callback can send the unsent bits in another way.</summary>
+    public void HandOver(SimTime now, Action<long> sendRest)
+    {
+        var unsentBits = Abort(now);
+        Transfer = Transfer with { Done = new Action(() => sendRest(unsentBits)) };
+    }
+
+    /// <summary>Accounts for the bits sent so far, and takes a new path. The caller must then reschedule.</summary>
+    public void ChangePath(RadioPath path, SimTime now)
+    {
+        if (!InOutage && now > _updatedAt)
+        {
+            ChangeGain(now);
+        }
+
+        Transfer = Transfer with { Path = path, PathAt = now };
+        _boundPerBlock = null;
+        _endsAtEvent = false;
+        EventAt = InOutage ? EventAt : now;
+    }
+
     /// <summary>Accounts for the bits sent so far, then continues with the same share and the current gain.</summary>
     public void ChangeGain(SimTime now) => Reschedule(_shareHz, now);
 
@@ -182,3 +203,5 @@ internal struct Transmission
             + (_options.BitsPerSecond(path, shareHz, block) * (now - _options.BlockStart(block)).TotalSeconds);
     }
 }
+
+internal delegate void TransmissionUpdate(ref Transmission transmission);

@@ -190,4 +190,22 @@ public class BackboneNetworkTests
 
         probe.Simulator.Run();
     }
+
+    [Theory]
+    [InlineData(1_000_000, 2.1, 4.1)] // 1 Mbit per round trip of 0.2 s.
+    [InlineData(1_000_000_000, 0.12, 0.13)] // The links bind.
+    public void Messages_share_the_window_of_their_connection(long windowBits, double first, double second)
+    {
+        var graph = BackboneProbe.Line(3, 1e9, BackboneProbe.Fixed(50_000_000));
+        var probe = new BackboneProbe(graph);
+        var network = new BackboneNetwork(probe.Simulator, graph, new(1, 0)) { WindowBits = windowBits };
+        network.Send(0, 2, 10_000_000, probe, 1);
+        network.Send(0, 2, 10_000_000, probe, 2);
+        network.Send(2, 0, 10_000_000, probe, 3);
+        probe.Simulator.Run();
+
+        Assert.Equal(
+            [first, second, first], ((long[])[1, 2, 3]).Select(id => Math.Round(probe.TimeOf(id).TotalSeconds, 9)));
+        Assert.Equal(first, network.SampleTime(0, 2, 10_000_000, new RandomStream(1)).TotalSeconds, precision: 9);
+    }
 }

@@ -1,0 +1,22 @@
+# Cars between ten sites that stand 500 m apart along a road; see docs/mobility.md.
+name: road
+description: Delay against the speed of cars on a road
+environment: public-5g
+episodes: 4
+replications: 8
+
+network: {mec-nodes: 10, devices-per-mec: 8}
+backbone:
+  file: sites.csv
+  reach-radii: 20             # a car may drive the whole road
+movement:
+  model: random-waypoint
+  speed-spread: 0.2
+learning: {mode: timing-only}
+attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+
+sweep:
+  axes:
+    - movement.speed=1 km/h,10 km/h,30 km/h,50 km/h,90 km/h,130 km/h
+    - scheme=two-layer,flchain
+  metrics: [delay]

@@ -1,0 +1,88 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The statements that a real network would differ from the simulated one.</summary>
+internal static class NetworkCaveats
+{
+    public const string WindowId = "tcp-window";
+
+    private const long LinuxWindowBits = 4L * 8 << 20;
+
+    /// <summary>The share of a route's rate below which a window matters.</summary>
+    private const double BindingShare = 0.8;
+
+    /// <summary>The most sites whose routes to all others are checked. Each costs one search of the graph.</summary>
+    private const int CheckedSites = 8;
+
+    /// <summary>Returns at most one caveat of each kind.</summary>
+    /// <param name="points">The simulated scenarios, and their worlds with the files loaded.</param>
+    public static IEnumerable<StudyFinding> List(IEnumerable<(ResolvedScenario Scenario, WorldOptions World)> points)
+    {
+        IEnumerable<StudyFinding> FindFirst(string id, Func<ResolvedScenario, WorldOptions, string> describe) =>
+            StudyFinding.From(id, Importance.Caveat, points
+                .Where(point => point.Scenario.Settings.Delays == CountedDelays.All)
+                .Select(point => describe(point.Scenario, point.World))).Take(1);
+        return
+        [
+            .. FindFirst(WindowId, DescribeWindow), .. FindFirst("shannon-bound", DescribeShannonBound),
+            .. FindFirst("close-sites", DescribeCloseSites),
+        ];
+    }
+
+    private static string DescribeWindow(ResolvedScenario scenario, WorldOptions world)
+    {
+        var modelBits = ScenarioWork.Parameters(world.Learning) * ChainOptions.ModelBits(parameterCount: 1);
+        if (world.Backbone.TcpWindowBits > 0 || modelBits <= LinuxWindowBits)
+        {
+            return string.Empty;
+        }
+
+        var graph = world.BackboneGraph!;
+        var routes = new BackboneRoutes(graph, graph.Routing);
+        var sites = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0)).Distinct().ToArray();
+        var slowest = (
+            from receiver in sites.Take(CheckedSites)
+            from sender in sites
+            where sender != receiver && routes.AreConnected(sender, receiver)
+            let rate = routes.ComputeWindowRate(sender, receiver, LinuxWindowBits)
+            where rate < BindingShare * routes.Route(sender, receiver).Min(link => graph.Links[link].RateBitsPerSecond)
+            select (double?)rate).Min();
+        return slowest is null
+            ? string.Empty
+            : $"With Linux's default TCP window, one connection carries as little as {slowest / 1e6:0} Mbit/s "
+                + "between these sites; try --set backbone.tcp-window=4MiB.";
+    }
+
+    private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)
+    {
+        var environment = EnvironmentCatalog.Entries.First(entry => entry.Name == scenario.Settings.Environment);
+        bool IsOwn(string key) => scenario.IsChosen(scenario[key])
+            || scenario[key].Value.Yaml != (environment.Find(key)?.Value ?? scenario[key].Key.Default);
+        return world is { IsWired: false, Radio.RateModel: RateModel.Shannon }
+            && (IsOwn("radio.uplink-bandwidth") || IsOwn("radio.downlink-bandwidth"))
+            ? "Shannon's formula is an upper bound: LTE cells of your bandwidth are 3 to 10 times slower. "
+                + "Set radio.rate-model=practical and radio.neighbour-load."
+            : string.Empty;
+    }
+
+    private static string DescribeCloseSites(ResolvedScenario scenario, WorldOptions world)
+    {
+        if (world is not { IsWired: false, Radio.NeighbourLoad: > 0, HasCellsAtSites: true })
+        {
+            return string.Empty;
+        }
+
+        var cells = WorldLayout.CreateCellsAtSites(world, new RandomStreams(scenario.Seed, 0));
+        var metres = cells.SelectMany(
+            cell => cells.Take(cell.Id), (a, b) => (double?)a.BaseStation.DistanceMetres(b.BaseStation)).Min();
+        return metres < 0.9 * world.Placement.CellRadiusMetres
+            ? $"Two sites are only {metres:0} m apart, so their interference is overstated. Lower network.cell-radius, "
+                + "or radio.neighbour-load if they use different carriers."
+            : string.Empty;
+    }
+}

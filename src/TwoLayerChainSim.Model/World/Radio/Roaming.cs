@@ -1,0 +1,100 @@
+using Arrival = TwoLayerChainSim.Model.World.CellularNetwork.Arrival;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The base station that serves each moving device, which may change during a transfer.</summary>
+/// <remarks>
+/// A device stays attached to its MEC node meanwhile: as in an LTE handover, the stations forward its data.
+/// </remarks>
+internal sealed class Roaming(
+    CellularNetwork network, Simulator simulator, DevicePositions positions, LinkBudget budget, int devices)
+{
+    /// <summary>The distance after which a device measures its paths again.</summary>
+    private const double StepMetres = 10;
+
+    /// <summary>The gain that a handover must bring; the default of ns-3's handover algorithm A3-RSRP.</summary>
+    private const double HysteresisDb = 3;
+
+    private readonly State[] _states = new State[devices];
+
+    /// <summary>Records the cell that a device has just chosen, or <see cref="CellularNetwork.Nowhere"/>.</summary>
+    public void Attach(int device, int cell)
+    {
+        ref var state = ref _states[device];
+        state.Handovers += state.Cell is { } former && cell != former && cell != CellularNetwork.Nowhere ? 1 : 0;
+        state.Cell = cell == CellularNetwork.Nowhere ? null : cell;
+        state.MeasuredAt = simulator.Now;
+        state.Position = positions.At(device, simulator.Now);
+    }
+
+    /// <summary>Sets the cells among which a device chooses.</summary>
+    public void Allow(int device, ImmutableArray<int> cells) => _states[device].Allowed = cells;
+
+    public int CountHandovers(int device) => _states[device].Handovers;
+
+    /// <summary>Gives a transmission its current path, or hands it over to other cells.</summary>
+    public void Follow(int cell, ref Transmission transmission)
+    {
+        var transfer = transmission.Transfer;
+        if (FindNewLinks(cell, transfer) is not { } links)
+        {
+            return;
+        }
+
+        // A multicast with another callback cannot be divided.
+        if (links.Count == 1 ? links.Contains(cell) : transfer.Done is not Arrival)
+        {
+            var path = new RadioPath([.. links.SelectMany(part => part)]) { IsPinned = transfer.Path.IsPinned };
+            transmission.ChangePath(path, simulator.Now);
+        }
+        else
+        {
+            transmission.HandOver(simulator.Now, bits => SendRest(transfer with { SizeBits = bits }, links));
+        }
+    }
+
+    /// <summary>Continues a transfer in the cells that now serve its devices.</summary>
+    private void SendRest(Transfer rest, ILookup<int, RadioLink> linksByCell)
+    {
+        foreach (var (index, links) in linksByCell.Index())
+        {
+            var done = rest.Done is Arrival whole
+                ? new Arrival(network, [.. links.Select(one => one.Device)], whole.Receiver, whole.IsCopy || index > 0)
+                : rest.Done;
+            var channel = rest.Path.IsUplink ? network.Uplink(links.Key) : network.Downlink(links.Key);
+            channel.Enqueue(rest with { Path = new RadioPath([.. links]), Done = done });
+        }
+    }
+
+    /// <summary>Returns a transfer's links at the current positions, by serving cell; null if none changed.</summary>
+    /// <param name="cell">The cell that carries the transfer.</param>
+    private ILookup<int, RadioLink>? FindNewLinks(int cell, Transfer transfer)
+    {
+        var path = transfer.Path;
+        int GetCell(RadioLink link) => path.IsPinned ? cell : _states[link.Device].Cell ?? cell;
+        var hasChanged = false;
+        foreach (var link in path.Links)
+        {
+            Measure(link.Device);
+            hasChanged |= GetCell(link) != cell || _states[link.Device].MeasuredAt > transfer.PathAt;
+        }
+
+        RadioLink Renew(RadioLink link) =>
+            path.IsUplink ? budget.Uplink(link.Device, GetCell(link)) : budget.Downlink(GetCell(link), link.Device);
+        return hasChanged ? path.Links.ToLookup(GetCell, Renew) : null;
+    }
+
+    private void Measure(int device)
+    {
+        var state = _states[device];
+        if (state.Cell is { } cell && positions.At(device, simulator.Now).DistanceMetres(state.Position) >= StepMetres)
+        {
+            var best = state.Allowed.IsDefaultOrEmpty ? cell : budget.FindBestCell(device, state.Allowed);
+            var gainDb = budget.CellularLossDb(device, cell) - budget.CellularLossDb(device, best);
+            Attach(device, gainDb > HysteresisDb ? best : cell);
+        }
+    }
+
+    private record struct State(
+        int? Cell, SimTime MeasuredAt, Position Position, ImmutableArray<int> Allowed, int Handovers);
+}

@@ -1,0 +1,70 @@
+using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Papers.Ns3;
+
+/// <summary>A comparison of a cell's throughput under both rate models with stored results of ns-3.</summary>
+internal sealed class Lte() : Reproduction(
+    "ns3/lte", "Throughput of an LTE cell against the packet-level simulator ns-3", "ns-3.37, LTE module; own runs")
+{
+    private const double TolerancePercent = 15;
+
+    public override ReproductionResult Run(ReproductionSettings settings)
+    {
+        Outcome[] all =
+        [
+            .. LteLayout.ReadAll().Select(layout => new Outcome(
+                layout, layout.ToThroughput(layout.Ns3),
+                layout.ToThroughput(layout.Replay(RateModel.Practical, hasInterference: true)),
+                layout.ToThroughput(layout.Replay(RateModel.Shannon, hasInterference: false)))),
+        ];
+        Outcome[] saturated = [.. all.Where(one => one.Layout.Bytes == 0)];
+        return new ReproductionResult(
+            [DrawFigure(saturated)],
+            [
+                CreateClaim("Cells that were not fitted", saturated.Where(one => !one.Layout.IsFitted)),
+                CreateClaim("Cells with idle neighbours", saturated.Where(one => one.Layout.NeighbourLoad == 0)),
+                CreateClaim("Cells with busy neighbours", saturated.Where(one => one.Layout.NeighbourLoad > 0)),
+                CreateClaim("Files of 0.1 to 6.65 MB over TCP", all.Except(saturated)),
+            ],
+            $"{LteLayout.File} has the layouts and the results of ns-3, which is a simulator too.",
+            "Both have one antenna and no fading. The reading `shannon` has no interference, as by default.");
+    }
+
+    private static Claim CreateClaim(string subject, IEnumerable<Outcome> outcomes)
+    {
+        Finding Check(string reading, Func<Outcome, double> ours)
+        {
+            double[] errors = [.. outcomes.Select(one => 100 * ((ours(one) / one.Ns3) - 1))];
+            double[] sizes = [.. errors.Select(Math.Abs)];
+            var verdict = sizes.Median() <= TolerancePercent ? ClaimVerdict.Reproduced
+                : errors.Min() > 0 ? ClaimVerdict.LowerBound : ClaimVerdict.Contradicted;
+            return new Finding(reading, verdict, $"median {sizes.Median():0} %, worst {sizes.Max():0} %; "
+                + $"{sizes.Count(size => size <= TolerancePercent)} of {sizes.Length} within {TolerancePercent} %");
+        }
+
+        return new Claim(
+            "ns-3.37", subject, $"median error of the throughput, at most {TolerancePercent} %",
+            Check("practical", one => one.Practical), Check("shannon", one => one.Shannon));
+    }
+
+    private static Figure DrawFigure(Outcome[] outcomes)
+    {
+        static Curve Mark(string label, int color, IEnumerable<(double, double)> points) =>
+            CurveChart.Curve(label, color, CurveLine.Solid, points.Order()) with { HasLine = false };
+        var practical = outcomes.ToLookup(one => one.Layout.IsFitted, one => (one.Ns3, one.Practical));
+        double[] ends = [outcomes.Min(one => one.Ns3), outcomes.Max(one => one.Ns3)];
+        return CurveChart.Create(
+            "ns3-lte", "Throughput of a saturated LTE cell", "Each point is the uplink or the downlink of one layout.",
+            new FigureAxis("ns3", "ns-3", "Mbit/s") { IsLogarithmic = true },
+            new FigureAxis("throughput", "This simulator", "Mbit/s") { IsLogarithmic = true },
+            Mark("practical, not fitted", color: 0, practical[false]),
+            Mark("practical, fitted", color: 2, practical[true]),
+            Mark("shannon", color: 1, outcomes.Select(one => (one.Ns3, one.Shannon))),
+            CurveChart.Curve("equal", color: 4, CurveLine.Dashed, ends.Zip(ends)) with { HasMarkers = false });
+    }
+
+    /// <summary>The throughputs of one layout in Mbit/s.</summary>
+    private sealed record Outcome(LteLayout Layout, double Ns3, double Practical, double Shannon);
+}

@@ -1,0 +1,55 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>Answers say where a real network would differ.</summary>
+[Trait("Category", "EndToEnd")]
+public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--episodes 1 --replications 2 --set learning.mode=timing-only";
+    private const string Compare = $"compare --devices 80 --designs two-layer,flchain,central {Timed}";
+    private const string Plan = "plan --sites 8 --devices 320 --parameters 1.6M --quick";
+
+    [Theory]
+    [InlineData(Compare, "the answer changes: FLchain", "--environment metro-5g")]
+    [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
+    [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
+    [InlineData($"{Plan} --deadline 80s", "no D2D): no candidate is fast enough", "--environment public-5g")]
+    [InlineData($"run {Timed}", "cells with multicast and D2D", "--environment public-lte")]
+    [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
+    [InlineData($"run {Timed} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
+    public void A_statement_appears_until_the_user_decides(string command, string statement, string decision)
+    {
+        Assert.Contains(statement, Ask(command));
+        Assert.DoesNotContain(statement, Ask($"{command} {decision}"));
+    }
+
+    [Theory]
+    [InlineData("10.028,50", 200, "^An episode[^!]*$")]
+    [InlineData("10.028,50", 10, "! The trace is too short")]
+    [InlineData("10.1,50", 2000, "50 % of the positions are out of reach")]
+    [InlineData("300,50", 200, "cells lie on a grid, because the trace is in metres")]
+    public void A_trace_shares_the_map_of_the_sites(string end, int seconds, string pattern)
+    {
+        var folder = scratch.NewFolder();
+        var (sites, cars) = (Path.Combine(folder, "sites.csv"), Path.Combine(folder, "cars.csv"));
+        File.WriteAllText(sites, "lat,lon\n50,10\n50,10.014\n50,10.028\n");
+        File.WriteAllLines(cars, ["time,id,x,y", .. "abc".Select(id => $"0,{id},10,50\n{seconds},{id},{end}")]);
+
+        Assert.Matches(pattern, Ask(
+            $"run --sites 3 --devices 3 {Timed} --set movement.model=trace",
+            "--set", $"backbone.file={sites}", "--set", $"movement.trace-file={cars}"));
+    }
+
+    [Fact]
+    public void A_sweep_shows_speeds_in_the_unit_of_the_user() => Assert.Contains(
+        "movement speed 130 km/h",
+        Ask($"sweep --designs flchain {Timed} --set movement.model=gauss-markov --axis movement.speed=5km/h,130km/h"));
+
+    private string Ask(string command, params string[] more)
+    {
+        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. more, "--output", scratch.NewFolder()]);
+        Assert.True(result.ExitCode is 0 or 4, result.Out + result.Error);
+        return string.Join(' ', (result.Out + result.Error).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+    }
+}

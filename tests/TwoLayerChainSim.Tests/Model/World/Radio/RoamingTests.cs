@@ -1,0 +1,96 @@
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Model.World;
+
+/// <summary>Device 0 drives at 20 m/s from site 0 to site 1, which is 1 km away. Device 1 stays at site 0.</summary>
+public class RoamingTests : IReceiver, IEventHandler
+{
+    private readonly Simulator _simulator = new();
+    private readonly Dictionary<int, double> _seconds = [];
+
+    void IReceiver.Received(int receiver, long token) => _seconds.Add(receiver, _simulator.Now.TotalSeconds);
+
+    void IEventHandler.Handle(long token) => _seconds.Add(0, _simulator.Now.TotalSeconds);
+
+    [Theory]
+    [InlineData(FadingMode.None)]
+    [InlineData(FadingMode.Block)]
+    public void An_upload_carries_the_integral_of_the_rate_to_the_nearest_site(FadingMode fading)
+    {
+        double Rate(double x)
+        {
+            var loss = PathLoss.MacroCell.LossDb(double.Hypot(Math.Min(x, 1000 - x), 50), lineOfSight: true);
+            var snr = Decibel.ToRatio(23 - loss - ShannonRate.NoiseDbm(20e6, 5));
+            return fading == FadingMode.None
+                ? ShannonRate.BitsPerSecond(20e6, snr)
+                : ShannonRate.RayleighMeanBitsPerSecond(20e6, snr);
+        }
+
+        var network = Create(fading);
+        network.Upload(0, (long)Enumerable.Range(0, 900).Sum(metres => Rate(metres) / 20), this, 0);
+        _simulator.Run();
+
+        Assert.InRange(_seconds[0], 44, 46);
+        Assert.Equal(1, network.Handovers(0));
+        Assert.Equal(_seconds[0], network.Airtime(0).TotalSeconds, precision: 6);
+    }
+
+    [Fact]
+    public void A_multicast_divides_and_reaches_each_device_once()
+    {
+        Create(FadingMode.None).Distribute(0, [0, 1], 10_000_000_000, this, 0);
+        _simulator.Run();
+
+        Assert.InRange(_seconds[1], 27, _seconds[0] - 3);
+        Assert.InRange(_seconds[0], 40, 50);
+    }
+
+    [Fact]
+    public void An_abort_finds_a_transfer_in_its_new_cell()
+    {
+        var network = Create(FadingMode.None);
+        var unsent = 0L;
+        network.Distribute(0, [0, 1], 100_000_000_000, this, 0);
+        _simulator.After(
+            SimDuration.FromSeconds(40), () => unsent = network.AbortDistribution(0, new HashSet<IReceiver> { this }));
+        _simulator.Run();
+
+        Assert.Empty(_seconds);
+        Assert.InRange(unsent, 85e9, 95e9);
+    }
+
+    [Theory]
+    [InlineData("random-waypoint")]
+    [InlineData("gauss-markov")]
+    public void Devices_keep_to_the_cells_and_visit_others(string model)
+    {
+        var world = SchemeRuns.World("network.mec-nodes=22", $"movement.model={model}", "movement.speed=72 km/h");
+        var nearest = (
+            from device in world.Topology.Devices
+            from second in Enumerable.Range(0, 100)
+            let at = world.DevicePositions.At(device.Id, SimTime.Zero + SimDuration.FromSeconds(10 * second))
+            select (device.Id, world.Topology.Cells.Min(cell => (at.DistanceMetres(cell.BaseStation), cell.Id))))
+            .ToArray();
+
+        Assert.Equal(20, world.Options.Movement.SpeedMetresPerSecond, precision: 9);
+        Assert.InRange(nearest.Max(one => one.Item2.Item1), 490, 500);
+        Assert.True(nearest.DistinctBy(one => (one.Id, one.Item2.Id)).Count() > 4 * world.Topology.Devices.Length);
+    }
+
+    private CellularNetwork Create(FadingMode fading)
+    {
+        var topology = new Topology(
+            [new(0, default, 0), new(1, new(1000, 0), 1)], [new(0, 0, 0, default), new(1, 0, 1, default)],
+            BackboneGraph.FullMesh(2, new()));
+        var trace = new MovementTrace([[new(0, new(0, 0)), new(50, new(1000, 0))], [new(0, new(0, 0))]]);
+        var road = new Area(new(0, 50), 1000, 0);
+        var streams = new RandomStreams(1, 0);
+        var positions = new DevicePositions(
+            _simulator, topology, new(), new() { Model = MovementModel.Trace }, [road, road], trace, streams);
+        var network = new CellularNetwork(_simulator, topology, new() { Fading = fading }, streams, positions);
+        network.Roaming!.Allow(0, [0, 1]);
+        return network;
+    }
+}
