@@ -26,7 +26,7 @@ compare:
   delay-schemes: [two-layer, flchain, blockfl-pow, blockfl-bft, vanilla-ideal]
   delay-devices: [2, 5, 10, 20, 30, 50]
   delay-mec-nodes: 12         # the paper gives no number; a task needs 3 of them, so that sharding can act
-  city-sites: [4, 16, 48, 100] # the verdict is for a city that grows by sites ...
+  city-sites: [4, 16, 48, 100] # a city that grows by sites ...
   city-devices: 20            # ... with this many phones at each
   delay-replications: 4
   delay-episodes: 2
@@ -38,3 +38,35 @@ compare:
   what-if:                    # two of the alternatives with which compare --assumptions finds the lead gone
     updates of 8 bits: {compression.bits: 8}
     10 Gbit/s between sites: {backbone.rate: 10 Gbit/s}
+
+  trade-off:                  # the rows of the answer's table; the verdict compares the first two pairs
+    Two-layer: {scheme: two-layer}
+    FLchain: {scheme: flchain}
+    Two-layer tuned:          # both tuned designs send 8-bit updates and take the median of one mean per cell
+      scheme: two-layer
+      two-layer.lmuc-committee: 3     # with the MEC node, the smallest committee that tolerates a liar
+      compression.bits: 8
+      aggregation: {cell-rule: fedavg, rule: median}
+    FLchain tuned:
+      scheme: flchain-edge    # a rejected update never leaves its site
+      compression.bits: 8
+      aggregation: {cell-rule: fedavg, rule: median}
+    BlockFL (PoW): {scheme: blockfl-pow}
+    Central server: {scheme: vanilla-plain}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
+
+  studies:                    # its columns: the largest city in two networks, and a small attack
+    public 5G: {environment: public-5g, episodes: 3}
+    multicast: {environment: metro-5g, episodes: 3}
+    one bad site:             # a MEC node lets one phone of 49 send -500 times its update
+      metric: accuracy
+      episodes: 10
+      network: {mec-nodes: 7, devices-per-mec: 7}
+      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50, train-samples: 3000, test-samples: 500}
+      attacks:
+        malicious-mec-nodes: 1
+        malicious-fraction: 0.02
+        placement: together
+        label-attack: none
+        update-attack: sign-reversal
+        update-strength: 500
+        malfunctioning-mec-nodes: 0

@@ -89,7 +89,8 @@ internal static class AnswerText
 
         // The table gets the room that the other parts leave, less an empty line before and after it.
         int GetRoom(List<string> closing) => MaxLines - verdict.Length - closing.Count - 2;
-        var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, PreferredTableLines).Length;
+        var preferredLines = answer.IsTableWhole ? MaxLines : PreferredTableLines;
+        var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, preferredLines).Length;
         var caveats = Math.Min(StudyAnswer.MaxCaveats, answer.Caveats.Count);
         string[] setup = [.. answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines))];
         bool IsCrowded() => GetRoom(FormatClosing(answer, caveats, setup, report)) < neededRoom;

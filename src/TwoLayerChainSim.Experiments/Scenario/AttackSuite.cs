@@ -48,6 +48,9 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
     /// <summary>Whether the share of attackers applies to the MEC nodes. Default: false.</summary>
     public bool UsesMecNodes { get; init; }
 
+    /// <summary>Whether the MEC nodes have a single device as their accomplice. Default: false.</summary>
+    public bool HasOneDevice { get; init; }
+
     /// <summary>
     /// A setting of the system without which the attack has no effect; null for none. The attack-free run with which
     /// the attack is compared gets this setting too.
@@ -160,6 +163,13 @@ internal static class AttackSuite
         {
             Question = SuiteQuestion.Chain,
             UsesMecNodes = true,
+        },
+        new("bad-site", "Bad site", "MEC nodes collude with one device, which sends -500 times its update",
+            Collude, KeepLabels, "attacks.update-attack=sign-reversal", "attacks.update-strength=500",
+            "attacks.placement=together", "attacks.malicious-votes=true")
+        {
+            UsesMecNodes = true,
+            HasOneDevice = true,
         },
     ];
 

@@ -123,6 +123,9 @@ internal sealed record ScenarioSettings
     /// <summary>The parties that the scheme must trust with these settings; null if they are unknown.</summary>
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
 
+    /// <summary>Whether the model survives one malicious site; null if unknown, as with the user's own rules.</summary>
+    internal bool? SurvivesBadSite => HasOwnCode ? null : Trust?.SurvivesBadSite(World);
+
     /// <summary>True if the update check or a rule may read the MEC nodes' clean samples.</summary>
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))

@@ -36,6 +36,7 @@ internal sealed record CompareSettings
 {
     public const string DesignsKey = "compare.designs";
     public const string StudiesKey = "compare.studies";
+    public const string TradeOffKey = "compare.trade-off";
     public const int MaxDelayEpisodes = 10_000;
 
     [SchemeSetting(
@@ -133,6 +134,11 @@ internal sealed record CompareSettings
         "Further studies by name. Each may have designs, an axis (key=a,b,c), a metric and keys to change", "[P]",
         Before = "{}", SinceRevision = 4)]
     public ImmutableArray<Variant> Studies { get; init; } = [];
+
+    [Setting(
+        "Named designs for one table, which gives the verdict; its columns are the entries of compare.studies that "
+        + "have no designs and no axis", "[P]", Before = "{}", SinceRevision = 4)]
+    public ImmutableArray<Variant> TradeOff { get; init; } = [];
 
     [Setting(
         "Malicious members that a chain of MEC nodes should tolerate; compare says how many validators that takes, and "

@@ -35,8 +35,8 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var verdict = answer.GetProperty("verdict").GetString();
         Assert.StartsWith(
-            "Among designs that trust no single node, Two-layer is the fastest from 6 sites on, because each cell "
-                + "sends one certified mean: ",
+            "Among blockchains that record every update, Two-layer is the fastest from 6 sites on, because each cell "
+            + "sends one certified mean: ",
             verdict, StringComparison.Ordinal);
         Assert.Contains("With 1 site, FLchain is", verdict, StringComparison.Ordinal);
 
@@ -96,7 +96,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("collection.sample=0.5", "Other aggregates only")]
     [InlineData("collection.deadline=1 s", "Other aggregates no updates.")]
-    [InlineData("aggregation.at-edge=true", "Other must trust every MEC node; FLchain trusts no single node.")]
+    [InlineData("aggregation.at-edge=true, flchain.consensus=raft", "Other must trust every leader. FLchain")]
     public void A_winner_on_unequal_terms_gets_a_caveat(string change, string expected)
     {
         var (answer, _) =

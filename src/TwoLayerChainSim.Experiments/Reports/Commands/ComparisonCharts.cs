@@ -45,6 +45,11 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
             && (paper, stated, byTime, delay) is ([var a], [var b], [var c], [_])
             ? [NoteStandIn(OverviewFigure.Build(a, b, c, city.Concat(added).Concat(delay).First(), _training!))]
             : [];
+        if (!results.Settings.TradeOff.IsEmpty && (paper, stated) is ([var left], [var right]))
+        {
+            overview = [OverviewFigure.BuildPaper(left, right), .. overview];
+        }
+
         accuracy = [.. accuracy.Select(NoteStandIn)];
         Figure[] curves =
             results.Settings.HasEdge ? [.. stated, .. delay, .. accuracy] : [.. accuracy, .. stated, .. delay];

@@ -50,7 +50,7 @@ internal static class ComparisonReport
         var comparesIncentives = results.Find(StudyKind.Incentives) is not null;
         return content.Conclude(() => comparesIncentives && incentives.Figures is [var first, ..]
             ? PaymentAnswer.Build(first, legend) ?? ParetoAnswer.Conclude(first)
-            : new ComparisonAnswer(results).Build(tolerance, main?.Id));
+            : new TradeOffAnswer(results).Replace(new ComparisonAnswer(results).Build(tolerance, main?.Id)));
     }
 
     private static ReportContent Describe(CurveRanking[] rankings) => new(Figures: [], StudyAnswer.None with

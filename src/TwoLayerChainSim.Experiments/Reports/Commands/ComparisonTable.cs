@@ -6,11 +6,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The table under the verdict of a comparison: all designs in one deployment, the rivals first.</summary>
 internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict verdict)
 {
-    private static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
+    public static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
     private static readonly Metric Downlink = MetricCatalog.Find("bytes_downlink");
     private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
 
-    private static readonly Metric[] InCells =
+    public static readonly Metric[] InCells =
         [MetricCatalog.Find("bytes_uplink"), Downlink, MetricCatalog.Find("bytes_d2d")];
 
     private readonly PointResult _point = verdict.Point;
@@ -37,7 +37,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         return ResultTable.Of<string>("answer", title, [.. filled], rows);
     }
 
-    private static string? Format(double? value, string unit, int digits = 3)
+    public static string? Format(double? value, string unit, int digits = 3)
     {
         // Terabytes would hide how far a row lies above its neighbours in gigabytes.
         var readable = ReadableUnit.Choose(unit, Math.Min(value ?? 0, 1e9));
@@ -53,7 +53,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         ("Energy", id => _point.MeasureLastEpisode(id, Selected) is > 0 and var updates
             ? Format(_point.MeasureLastEpisode(id, Metrics.Energy) / updates, "J", digits: 2)
             : null),
-        ("Must trust", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
+        ("Ledger trusts", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
     ];
 
     private (string, Func<string, string?>)[] ListPlainColumns() =>

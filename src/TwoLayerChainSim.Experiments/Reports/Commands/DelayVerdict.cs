@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -21,7 +22,7 @@ internal sealed class DelayVerdict
     public DelayVerdict(ComparisonResult results, StudyKind kind, params PointResult[] points)
     {
         (_results, _kind, Point) = (results, kind, points[^1]);
-        var rivals = IsCity ? CityStudy.SelectEqualTrust(Point.Designs) : results.SelectRivals(Point);
+        var rivals = IsCity ? CityStudy.SelectRivals(Point.Designs) : results.SelectRivals(Point);
         _sizes =
         [
             .. from point in points
@@ -37,7 +38,7 @@ internal sealed class DelayVerdict
     /// <summary>The ranking of the rivals at <see cref="Point"/>.</summary>
     public Ranking Ranking => _sizes[^1].Ranking;
 
-    /// <summary>True if the deployment grows by sites. Its rivals are the designs of equal trust.</summary>
+    /// <summary>True if the deployment grows by sites.</summary>
     public bool IsCity => _kind == StudyKind.City;
 
     /// <summary>A phrase such as " with 100 sites"; empty for the scenario's own deployment.</summary>
@@ -57,7 +58,7 @@ internal sealed class DelayVerdict
         }
 
         var hasReferences = Ranking.Designs.Length < Point.Designs.Length;
-        var among = hasReferences && IsCity ? "Among designs that trust no single node, " : "";
+        var among = hasReferences && IsCity ? "Among blockchains that record every update, " : "";
         var fastest = hasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
         if (Ranking.Winner is null)
         {
@@ -100,10 +101,19 @@ internal sealed class DelayVerdict
     public string DescribeUnequalTrust()
     {
         var best = Ranking.Designs[0].Id;
-        var safer = Ranking.Designs
-            .FirstOrDefault(design => Point.GetSettings(design.Id).Trust is { IncludesSingleNode: false });
-        return Point.GetSettings(best).Trust is { IncludesSingleNode: true } trust && safer is not null
-            ? $"{Label(best)} must trust {trust.Parties}; {Label(safer.Id)} trusts no single node."
+        var settings = Point.GetSettings(best);
+        string? FindSafer(Func<ScenarioSettings, bool> isSafer) =>
+            Ranking.Designs.FirstOrDefault(design => isSafer(Point.GetSettings(design.Id)))?.Id;
+        if (settings.SurvivesBadSite == false && FindSafer(rival => rival.SurvivesBadSite == true) is { } robust)
+        {
+            return $"One malicious site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
+        }
+
+        return settings.Trust is { IncludesSingleNode: true } trust
+            && FindSafer(rival => rival.Trust is { IncludesSingleNode: false }) is { } chain
+            ? $"{Label(best)} must trust {trust.Parties}. {Label(chain)} trusts "
+                + $"{Point.GetSettings(chain).Trust!.Parties} for its ledger"
+                + (Point.GetSettings(chain).SurvivesBadSite == false ? ", but every site for its model." : ".")
             : string.Empty;
     }
 

@@ -54,7 +54,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
             }
 
             var design = new PlanDesign(study.ScenarioOf(chosen));
-            if (Recommended.Any(remedy => remedy.Step.Changes.Any(change => change.Key == "scheme"))
+            if (Recommended.Any(remedy => remedy.Lever.Name.Split('+').Contains(LeverCatalog.OtherChainName))
                 && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
             {
                 yield return new StudyFinding(

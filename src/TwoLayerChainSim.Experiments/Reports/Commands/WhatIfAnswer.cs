@@ -94,7 +94,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
                 group whatIf.Name by whatIf.Ranking.Winner into names
                 let subject = names.Key is null ? "No design is clearly" : $"{Label(names.Key)} is"
                 select $"{subject} the fastest with {string.Join(", or with ", names)}.";
-            yield return new StudyFinding(StudyAnswer.BoundaryId, Importance.Caveat, string.Join(' ', sentences));
+
+            // The verdict of a trade-off covers several networks, but a what-if only one.
+            var scope = results.Settings.TradeOff.IsEmpty ? "" : $"In {unchanged.Point.Settings.Environment}: ";
+            yield return new(StudyAnswer.BoundaryId, Importance.Caveat, scope + string.Join(' ', sentences));
         }
 
         var (best, next) = (baseline.Designs[0], baseline.Designs[1]);

@@ -19,6 +19,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the caveat that names the what-ifs with another winner.</summary>
     public const string BoundaryId = "boundary";
 
+    public const string LocalChainsId = "local-chains";
+
     public const string PublicNetworkId = "public-network";
 
     private const string GlossaryId = "glossary";
@@ -31,7 +33,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
-        BackdoorId, "tolerance", "capture", // Safety.
+        BackdoorId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         "equal-data", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
@@ -43,6 +45,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
     public string? FigureId { get; init; }
+
+    /// <summary>True if the later caveats give way to all rows of the table.</summary>
+    public bool IsTableWhole { get; init; }
 
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
@@ -111,6 +116,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
                 .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
                 .. Findings,
                 .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
+                .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
                 .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
                 .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
                 .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),

@@ -23,6 +23,16 @@ internal static class ToleranceText
         let designs = kind.Where(entry => entry.Excess == worst).Select(entry => entry.Label)
         select $"No guarantee for {Phrases.JoinFirst(designs)}: {worst.Text}.";
 
+    /// <summary>Names the designs that have a malicious MEC node and no defence against it; empty for none.</summary>
+    public static string DescribeBadSite(IEnumerable<ObservedPoint> points) => Phrases.JoinFirst(
+        from point in points
+        where point is { Attacks.MaliciousMecNodes: > 0, Attacks.MecAttack: not MecAttack.Corrupt }
+        where point.Settings is { SurvivesBadSite: false, Trust.IncludesSingleNode: false }
+        select point.Label) is [_, ..] designs
+        ? $"One malicious MEC node can ruin the model of {designs}, even if the ledger is safe: no rule "
+            + "limits what one site contributes (aggregation.rule)."
+        : string.Empty;
+
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
     {
         var entry = ConsensusCatalog.Find(point.Run.Scenario[committee.Consensus].Value.Text);

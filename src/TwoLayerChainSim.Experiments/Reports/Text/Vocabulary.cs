@@ -92,6 +92,7 @@ internal sealed partial record Vocabulary(string Device, string Node)
 
     private static IEnumerable<string> ListOwnTexts(ScenarioSettings point) =>
         point.Compare.Variants.Concat(point.Compare.WhatIf).Concat(point.Compare.Studies)
+                .Concat(point.Compare.TradeOff)
             .Select(variant => variant.Name)
             .Concat([point.Description, $"Scenario {point.Name}"]);
 

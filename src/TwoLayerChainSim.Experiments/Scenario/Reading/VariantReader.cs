@@ -22,6 +22,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         Variants = [.. _variants],
     };
 
+    private bool NamesDesigns => key.Path is Variant.Key or CompareSettings.TradeOffKey;
+
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
     /// <remarks>
     /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
@@ -189,8 +191,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     private bool IsStudyWide(ScenarioKey changed) => changed.Path switch
     {
         "seed" or "name" or "description" or InputFiles.Key => true,
-        "episodes" or "replications" or "learning.mode" or "compare.defence" => key.Path == Variant.Key,
-        "scheme" => key.Path != Variant.Key,
+        "episodes" or "replications" or "learning.mode" or "compare.defence" => NamesDesigns,
+        "scheme" => !NamesDesigns,
         CompareSettings.DesignsKey or "sweep.axes" or "sweep.metrics" => key.Path != CompareSettings.StudiesKey,
         "compare.capped-committee" => false, // A parameter of one scheme, although its section is compare.
         _ => changed.Kind == KeyKind.Folder

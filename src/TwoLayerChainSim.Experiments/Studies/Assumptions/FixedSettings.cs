@@ -25,6 +25,7 @@ internal static class FixedSettings
             "scheme", "incentive", "delays", "time-unit", "compare.accuracy-schemes", "compare.partition",
             "compare.paper-episodes", "compare.delay-schemes", "compare.warm-up", "compare.city-sites",
             "compare.city-devices", "compare.malicious-validators", "compare.designs", "compare.studies",
+            "compare.trade-off",
             "compare.incentives", "compare.target-accuracy", "compare.delay-replications", "compare.delay-episodes",
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
             "compare.edge", "compare.what-if", "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",

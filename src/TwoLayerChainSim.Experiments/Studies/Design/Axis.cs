@@ -120,12 +120,12 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// Creates an axis of the scenario's variants; null if it has none. Its key is <c>scheme</c>, because results show
     /// each variant as if it were a scheme.
     /// </summary>
-    public static Axis? FromVariants(ResolvedScenario scenario) =>
-        scenario.Settings.Compare.Variants is { IsEmpty: false } variants
+    public static Axis? FromVariants(ResolvedScenario scenario, string key = Variant.Key) =>
+        scenario[key].Value.Variants is { IsEmpty: false } variants
             ? new("scheme", [.. variants.Select(variant => variant.Id)])
             {
                 Variants = variants,
-                Source = $"{scenario[Variant.Key].Origin}: {Variant.Key}",
+                Source = $"{scenario[key].Origin}: {key}",
             }
             : null;
 

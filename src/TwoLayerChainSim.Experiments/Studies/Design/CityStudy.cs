@@ -24,13 +24,15 @@ internal static class CityStudy
         "compare.delay-devices", "compare.delay-mec-nodes", "incentive",
     ];
 
+    public static bool IsFromOption(ResolvedValue value) =>
+        value.Origin.Line == 0 && value.Origin != ValueOrigin.Default;
+
     public static bool IsPlanned(ResolvedScenario scenario) =>
         scenario.Settings.Compare is { CitySites.IsEmpty: false, DelayReplications: > 0, Incentives.Length: < 2 };
 
     /// <summary>Removes the city of a scenario file if the command line describes a deployment of its own.</summary>
     public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
     {
-        static bool IsFromOption(ResolvedValue value) => value.Origin.Line == 0 && value.Origin != ValueOrigin.Default;
         var origin = scenario[SitesKey].Origin;
         var isFromFile = origin.Line > 0 || origin.Source == "--quick";
         var hasOwnDeployment = scenario.Values
@@ -68,15 +70,16 @@ internal static class CityStudy
         };
     }
 
-    /// <summary>Returns the ids of the designs that trust no single node, or of all if fewer than two do.</summary>
-    public static string[] SelectEqualTrust(IEnumerable<PlannedRun> runs)
+    /// <summary>Returns the designs with a shared ledger of the devices' updates, or all if under two have one.</summary>
+    public static string[] SelectRivals(IEnumerable<PlannedRun> runs)
     {
         PlannedRun[] designs = [.. runs.DistinctBy(run => run.Key.Scheme)];
-        PlannedRun[] equal = [.. designs.Where(run => run.Scenario.Settings.Trust is not { IncludesSingleNode: true })];
+        PlannedRun[] equal = [.. designs.Where(run =>
+            run.Scenario.Settings.Trust is null or { IncludesSingleNode: false, RecordsOnlyMeans: false })];
         return [.. (equal.Length > 1 ? equal : designs).Select(run => run.Key.Scheme)];
     }
 
-    /// <summary>Adds FLchain with edge averaging, which shows what it costs not to trust the MEC nodes.</summary>
+    /// <summary>Adds FLchain with edge averaging, which shows what it costs to record every update.</summary>
     private static Axis AddEdgeAveraging(Axis designs) =>
         designs.Variants.IsEmpty && designs.Values.Contains(FlChainScheme.Entry.Name)
             ? designs.Only(designs.Values.Union([FlChainScheme.EdgeAveraging.Name]))

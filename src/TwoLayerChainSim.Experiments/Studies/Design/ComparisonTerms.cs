@@ -20,7 +20,7 @@ internal static class ComparisonTerms
     /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
     public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
     {
-        scenario = CityStudy.YieldToOptions(scenario);
+        scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
         var settings = scenario.Settings;
         var derived = new Dictionary<string, string>();
         if (settings.Compare.IsPlain)

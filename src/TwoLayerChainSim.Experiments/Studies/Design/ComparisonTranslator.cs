@@ -76,7 +76,9 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     /// <exception cref="InputException">The keys contradict each other.</exception>
     public Comparison Translate()
     {
-        var listed = _compare.Studies.Select(CreateListed);
+        var listed = _compare.Studies.SelectMany(entry => TradeOffStudies.IsColumn(_compare, entry)
+            ? TradeOffStudies.Create(scenario, this, entry)
+            : [CreateListed(entry)]);
         if (_compare.Incentives.Length > 1)
         {
             var grid = new Study(
@@ -131,7 +133,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
         };
         var affordable = (study with { Replications = 1 }).PlanRuns().Where(run => trains || !IsTooCostly(run));
         var rivals = IsAboutCity && !trains
-            ? CityStudy.SelectEqualTrust(affordable)
+            ? CityStudy.SelectRivals(affordable)
             : affordable.Select(run => run.Key.Scheme);
         return study with { Axes = [designs.Only(rivals)] };
     }

@@ -34,6 +34,12 @@ internal enum StudyKind
 
     /// <summary>An entry of <c>compare.studies</c>.</summary>
     Listed,
+
+    /// <summary>An entry of <c>compare.studies</c> that is a column of <c>compare.trade-off</c>.</summary>
+    TradeOff,
+
+    /// <summary>A column of accuracy without its attackers, from which the loss is measured.</summary>
+    TradeOffBaseline,
 }
 
 /// <summary>One study of a <see cref="Comparison"/>.</summary>

@@ -37,8 +37,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     /// </remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateShorterTimeout(), CreateOtherChain(), CreateFasterBackhaul(), CreateCutOff(), CreateCompression(),
-        CreateSampling(), CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(),
+        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), CreateFasterBackhaul(), CreateCutOff(),
+        CreateCompression(), CreateSampling(), CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(),
         _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
     ];
 
@@ -143,6 +143,15 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         var step = new PlanVariation(
             $"{Key}-{other.Scheme}", $"{other.Name} instead of {design.Name}", new ScenarioOverride(Key, other.Scheme));
         return new PlanLever(OtherChainName, [step]) { AffectsLearning = false };
+    }
+
+    private PlanLever CreateEdgeAveraging()
+    {
+        const string Name = "edge-averaging";
+        var step = new PlanVariation(
+            Name, "FLchain with one mean per site", [.. new PlanDesign(scenario).ListChangesToEdgeAveraging()]);
+        var applies = !step.Changes.IsEmpty && !OperatorSetup.IsVaried(scenario, "scheme");
+        return new PlanLever(Name, applies ? [step] : []) { AffectsLearning = false };
     }
 
     private PlanLever CreateFasterBackhaul()

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
@@ -40,12 +41,24 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
 
     public bool Reads(string key) => _entry.Reads(key);
 
-    private bool TrustsSingleNode => scenario.Settings.Trust?.IncludesSingleNode ?? true;
+    /// <summary>Returns the changes to edge averaging; none if it would change the model or need more trust.</summary>
+    public ScenarioOverride[] ListChangesToEdgeAveraging()
+    {
+        var (world, schemes) = (scenario.Settings.World, scenario.Settings.Schemes);
+        ScenarioOverride[] changes =
+        [
+            new("scheme", FlChainScheme.EdgeAveraging.Name),
+            new("aggregation.check", KeyChoice.Word($"{_entry.Check(world, schemes)}")),
+        ];
+        var keepsModel = world.Aggregation is { AtEdge: false, Rule: "fedavg", Mixing: UpdateMixing.None };
+        return keepsModel && FindOtherChain() is not null && scenario.With(changes).Scenario is { } changed
+            && !NeedsMoreTrust(changed.Settings) ? changes : [];
+    }
 
     /// <summary>Returns FLchain for two-layer, and two-layer for FLchain.</summary>
     /// <returns>
     /// Null for other designs, and if the scenario's settings would make the change a sacrifice: the other chain would
-    /// have to trust a single node, or one of the two has no common episodes.
+    /// need more trust for its ledger or its model, or one of the two has no common episodes.
     /// </returns>
     public PlanDesign? FindOtherChain()
     {
@@ -59,7 +72,10 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
             return null;
         }
 
-        var other = new PlanDesign(changed);
-        return other.TrustsSingleNode && !TrustsSingleNode ? null : other;
+        return NeedsMoreTrust(changed.Settings) ? null : new PlanDesign(changed);
     }
+
+    private bool NeedsMoreTrust(ScenarioSettings other) =>
+        (other.Trust!.IncludesSingleNode && !scenario.Settings.Trust!.IncludesSingleNode)
+        || (other.SurvivesBadSite != true && scenario.Settings.SurvivesBadSite == true);
 }

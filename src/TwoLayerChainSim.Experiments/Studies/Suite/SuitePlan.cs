@@ -222,7 +222,7 @@ internal sealed class SuitePlan
         {
             var nodes = Math.Max(1, requested * world.MecNodes / 100);
             var percent = (int)Math.Ceiling(100.0 * nodes / world.MecNodes);
-            return (percent, percent / 100.0, nodes);
+            return (percent, attack.HasOneDevice ? 1.0 / world.DeviceCount : percent / 100.0, nodes);
         }
 
         if (!EstimatesProbabilities)

@@ -34,7 +34,10 @@ internal static class ContractPlan
         var servers = world.CellsPerTask == 1 ? "the server" : "most servers";
         return new Trust(
             schemes.SmartContract.HasScoring ? $"{servers}, most scorers" : servers,
-            IncludesSingleNode: world.CellsPerTask == 1);
+            IncludesSingleNode: world.CellsPerTask == 1)
+        {
+            ChecksByMajority = true,
+        };
     }
 
     public static Majorities GetMajorities(WorldOptions world, SchemeOptions schemes) => new(

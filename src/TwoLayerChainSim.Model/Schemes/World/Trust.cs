@@ -1,17 +1,38 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The parties that must be honest for a design to compute the correct model.</summary>
-/// <param name="Parties">The words that complete "must trust".</param>
-/// <param name="IncludesSingleNode">True if one dishonest node can forge the model or its cell's share of it.</param>
+/// <summary>The parties that must be honest for a design's ledger, and whether one site can ruin its model.</summary>
+/// <remarks>A safe ledger only means that all members record the same updates, which may be poisoned.</remarks>
+/// <param name="Parties">The words that complete "the ledger must trust".</param>
+/// <param name="IncludesSingleNode">True if one dishonest node can decide what is recorded.</param>
 internal sealed record Trust(string Parties, bool IncludesSingleNode)
 {
+    /// <summary>The fewest sites among which a committee outvotes one.</summary>
+    private const int MinSites = 4;
+
     public static Trust Server { get; } = new("the server", IncludesSingleNode: true);
 
     public static Trust EveryMecNode { get; } = new("every MEC node", IncludesSingleNode: true);
 
     public static Trust MiningMajority { get; } = new("most mining power", IncludesSingleNode: false);
+
+    /// <summary>True if the ledger has one mean per cell, and nothing that a device has signed.</summary>
+    public bool RecordsOnlyMeans { get; init; }
+
+    /// <summary>True if no MEC node decides alone which updates pass the check.</summary>
+    public bool ChecksByMajority { get; init; }
+
+    /// <summary>Returns whether the model survives a malicious MEC node with a device; null if untested.</summary>
+    public bool? SurvivesBadSite(WorldOptions world) => world.Aggregation.Rule switch
+    {
+        _ when IncludesSingleNode => false,
+        _ when ChecksByMajority => null,
+        "fedavg" when world.Aggregation.Mixing == UpdateMixing.None => false,
+        "median" when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
+        _ => null,
+    };
 
     /// <summary>Returns the trust in the committees of a design, which the weakest protocol determines.</summary>
     /// <param name="members">The words that complete "2/3 of".</param>

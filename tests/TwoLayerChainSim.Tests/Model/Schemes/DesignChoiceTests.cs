@@ -122,7 +122,7 @@ public class DesignChoiceTests
     [InlineData("every MEC node", "scheme=two-layer", "two-layer.certificate-check=false")]
     [InlineData("every leader", "scheme=two-layer", "gmuc.consensus=raft")]
     [InlineData("2/3 of MEC nodes", "scheme=flchain")]
-    [InlineData("every MEC node", "scheme=flchain", AtEdge)]
+    [InlineData("2/3 of MEC nodes", "scheme=flchain", AtEdge)]
     [InlineData("2/3 of MEC nodes", "scheme=flchain", AtEdge, "flchain.mode=asynchronous")]
     [InlineData("every MEC node", "scheme=blockfl-bft", "blockfl.download=model")]
     [InlineData("the server", "scheme=vanilla-plain")]

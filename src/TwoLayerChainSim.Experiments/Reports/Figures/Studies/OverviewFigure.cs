@@ -21,6 +21,17 @@ internal static class OverviewFigure
             [.. panels.Select((panel, index) => panel with { Title = $"({(char)('a' + index)}) {panel.Title}" })],
             "Test accuracy after each episode, and the time of an episode with fewer and more devices.");
 
+    /// <summary>Builds the two curves of Feng et al. 2022, Fig. 5.</summary>
+    public static Figure BuildPaper(Figure accuracy, Figure delay) => Combine(
+        [
+            accuracy with { Title = "(a) Accuracy; only two-layer checks updates" },
+            delay with { Title = "(b) Delay; only the delays that the paper states" },
+        ],
+        "Fig. 5 of Feng et al. 2022, under their conditions.") with
+    {
+        Id = "paper",
+    };
+
     /// <summary>Builds four panels: the conditions of Feng et al. 2022 above a measured environment.</summary>
     /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>
     /// <param name="paperDelay">The episode delay under the paper's conditions.</param>

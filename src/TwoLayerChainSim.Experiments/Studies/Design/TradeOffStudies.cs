@@ -1,0 +1,74 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The studies that try the designs of <c>compare.trade-off</c> under several conditions.</summary>
+internal static class TradeOffStudies
+{
+    private const string Key = CompareSettings.TradeOffKey;
+
+    /// <summary>The keys with which a user asks about other designs or networks than those of the table.</summary>
+    private static readonly string[] OwnQuestionKeys =
+    [
+        Variant.Key, CompareSettings.StudiesKey, CompareSettings.DesignsKey, "compare.delay-schemes", "compare.edge",
+        ComparisonTerms.EnvironmentKey, "d2d.enabled", "network.wired-rate", "learning.program", "device-rules",
+    ];
+
+    /// <summary>Removes a file's table and its studies if the command line asks a question of its own.</summary>
+    public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
+    {
+        var hasLostCity = CityStudy.IsFromOption(scenario[CityStudy.SitesKey]) && !CityStudy.IsPlanned(scenario);
+        var yields = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0 && (hasLostCity
+            || scenario.Settings.Compare is { DelayReplications: 0 } or { Incentives.Length: > 1 }
+            || scenario.Values.Where(CityStudy.IsFromOption).Where(value => value.Origin != ValueOrigin.Derived)
+                .Any(value => value.Key.Section == "radio" || OwnQuestionKeys.Contains(value.Key.Path)));
+        string[] keys = yields ? [Key, CompareSettings.StudiesKey] : [];
+        return scenario.Changed(
+            keys.Where(key => scenario[key].Origin.Line > 0).Select(key => new ScenarioOverride(key, "{}")));
+    }
+
+    public static bool IsColumn(CompareSettings compare, Variant entry) =>
+        !compare.TradeOff.IsEmpty && !entry.Sets(CompareSettings.DesignsKey) && !entry.Sets(SweepStudy.AxesKey);
+
+    /// <summary>Creates a column: the deployment of the verdict with the changes of an entry.</summary>
+    /// <exception cref="InputException">The entry has a metric that the table cannot show.</exception>
+    public static IEnumerable<NamedStudy> Create(
+        ResolvedScenario scenario, ComparisonTranslator translator, Variant entry)
+    {
+        var metric = entry.Changes.FirstOrDefault(change => change.Key.Path == SweepStudy.MetricsKey);
+        var trains = metric?.Value.Items is ["accuracy"];
+        if (metric is { Value.Items: not ["accuracy" or "delay"] })
+        {
+            throw new InputException([new ScenarioDiagnostic(
+                Severity.Error, metric.Origin, CompareSettings.StudiesKey,
+                $"'{entry.Name}' is a column of {Key}, which cannot show its metric",
+                "delay, accuracy, or a study with its own designs")]);
+        }
+
+        if (trains && !scenario.Trains)
+        {
+            yield break;
+        }
+
+        var point = translator.FindVerdictPoint(trains);
+        var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));
+        var grid = point with
+        {
+            Base = changed,
+            Axes = [Axis.FromVariants(scenario, Key)!],
+            Replications = changed.Settings.Replications,
+            Purpose = RunPurpose.OfListed(entry.Id),
+        };
+        yield return new(StudyKind.TradeOff, trains ? Metrics.Accuracy : Metrics.Delay, grid) { Name = entry.Name };
+        if (trains)
+        {
+            grid = grid with
+            {
+                Base = changed.Changed(new("attacks.malicious-fraction", "0"), new("attacks.malicious-mec-nodes", "0")),
+                Purpose = RunPurpose.OfListed($"{entry.Id}.baseline"),
+            };
+            yield return new(StudyKind.TradeOffBaseline, Metrics.Accuracy, grid) { Name = entry.Name };
+        }
+    }
+}

@@ -1,0 +1,53 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The main job's verdict follows its runs.</summary>
+[Trait("Category", "EndToEnd")]
+public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private static readonly string[] Town =
+    [
+        "compare.city-sites=[6]", "compare.delay-devices=[2]", "compare.what-if={}", "compare.delay-replications=1",
+    ];
+
+    [Theory]
+    [InlineData("1Gbit/s", "it is slower with public 5G and about as fast with multicast.")]
+    [InlineData("5Mbit/s", "it is faster.")]
+    public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Contains(
+        $"Compared with FLchain, Two-layer moves traffic from the backbone to the radio: {expected}",
+        Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6").ReplaceLineEndings(" "));
+
+    [Fact]
+    public void One_bad_site_separates_the_published_designs_from_the_tuned_ones()
+    {
+        var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
+
+        Assert.StartsWith("Among blockchains in the paper's setting", answer);
+        Assert.Matches("Neither survives one bad site.*Both survive one bad site", answer.ReplaceLineEndings(" "));
+        Assert.Matches(@"\n Two-layer  .* 0\.1\d of 0\.8\d", answer);
+        Assert.Contains("\n Central server ", answer);
+    }
+
+    [Theory]
+    [InlineData("environment=campus")]
+    [InlineData("radio.fading=ergodic")]
+    [InlineData("network.mec-nodes=4")]
+    [InlineData("compare.delay-schemes=[two-layer, flchain]")]
+    public void Another_question_on_the_command_line_replaces_the_table(string setting)
+    {
+        Assert.Contains("two-layer-tuned", InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run").Out);
+        var other = InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run", "--set", setting);
+
+        Assert.Equal(0, other.ExitCode);
+        Assert.DoesNotContain("study-", other.Out);
+    }
+
+    private string Ask(params string[] settings)
+    {
+        var options = Town.Concat(settings).SelectMany(setting => (string[])["--set", setting]);
+        var result = InProcessCli.RunAsTyped(["compare", "feng2022", "--output", scratch.NewFolder(), .. options]);
+        Assert.True(result.ExitCode == 0, result.Out + result.Error);
+        return result.Out;
+    }
+}
