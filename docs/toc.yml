@@ -11,6 +11,7 @@ items:
       - href: install.md
       - name: Compare
       - href: choose.md
+      - href: explore.md
       - href: compare.md
       - href: map.md
       - href: assumptions.md

@@ -69,6 +69,15 @@ internal sealed class CommandLine(
         }
     }
 
+    public static ParseResult Parse(Command root, IReadOnlyList<string> args)
+    {
+        lock (SharedOptionsLock)
+        {
+            // Turn off response files (@file arguments), so that a value may start with '@'.
+            return root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        }
+    }
+
     private ParseResult Parse(string[] args)
     {
         lock (SharedOptionsLock)
@@ -87,8 +96,7 @@ internal sealed class CommandLine(
             help.Action = new HelpWithExample((HelpAction)help.Action!, commands);
             root.Add(help);
 
-            // Turn off response files (@file arguments), so that a value may start with '@'.
-            return root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
+            return Parse(root, args);
         }
     }
 

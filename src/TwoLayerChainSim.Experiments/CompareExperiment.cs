@@ -12,6 +12,18 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     public override bool ExpectsVerdicts => true;
 
+    /// <summary>True to replace the figures by <see cref="ComparisonCharts.DrawDeployment"/>.</summary>
+    public bool DrawsOnlyDeployment { get; init; }
+
+    /// <summary>The own deployment comes first, then the curves, then the replications of the verdict.</summary>
+    public override IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs)
+    {
+        var own = comparison.Studies.Where(study => study.Kind is StudyKind.Accuracy or StudyKind.Deployment)
+            .SelectMany(study => study.Runs, (_, run) => run.Key).ToHashSet();
+        return runs.GroupBy(run => (IsRepeat: run.Key.Replication > 0, IsOther: !own.Contains(run.Key)))
+            .OrderBy(batch => batch.Key).SkipLast(1).Select(batch => batch.ToArray());
+    }
+
     public override Preparation Prepare(StudyRunner runner)
     {
         if (Runs.Any(run => run.Trains && runner.Introduce(run.Scenario).Settings.HasOwnRules))
@@ -38,14 +50,16 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     private ReportContent BuildContent(StudyResults results, MetricTable table, IReadOnlyList<SummaryRow> summary)
     {
         var studies = comparison.Studies.Select(study => new StudyResult(study, results.Runs, table, summary, Legend));
-        var blockchains = results.Ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
-        var result = new ComparisonResult(comparison, [.. studies], blockchains, Legend);
+        var result = new ComparisonResult(comparison, [.. studies], results.Ledgers.Rows, Legend);
         var tolerance = new ToleranceAnswer(table, Runs, result.Settings.MaliciousValidators).Describe();
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
         var reason = ReportContent.TryBuild("why the slowest scheme is slow", () => ReportContent.FromDetails(
             "delay-reason",
             results.CanReplay ? delays.Explain(result.RankTasks(StudyKind.StatedDelay, StudyKind.Delay)) : []));
-        return ReportContent.Join(ComparisonReport.Build(result, tolerance), reason)
+        var content = ReportContent.Join(ComparisonReport.Build(result, tolerance), reason)
             .With(PaymentCaveats.CheckCurrencies(Runs, shown: [Metrics.Payment]));
+        return DrawsOnlyDeployment
+            ? content with { Figures = new ComparisonCharts(result, new OptionalSections()).DrawDeployment() }
+            : content;
     }
 }

@@ -66,6 +66,9 @@ internal abstract class Experiment(ResolvedScenario scenario)
         }
     }
 
+    /// <summary>Lists the sets of runs after which a partial answer is worth showing, in order.</summary>
+    public virtual IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs) => [];
+
     public abstract StudyAnalysis Analyse(StudyResults results);
 
     /// <param name="countCopies">Returns the number of runs for which a run stands; null for one.</param>

@@ -35,22 +35,47 @@ internal sealed class StudyReport(
             .Select(run => (run.Scenario, prepared.Factories[run.Scenario].World))),
     ];
 
-    /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
-    public ExperimentOutcome Publish(int threads)
-    {
-        var ledgers = new LedgerVerdicts(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null)
+    private LedgerVerdicts Ledgers => field ??=
+        new(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null)
         {
             NameDesign = experiment.Legend.Name,
         };
+
+    private Vocabulary Vocabulary => field ??= Vocabulary.Choose(
+        [.. _runs.DistinctBy(run => run.Scenario).Select(run => run.Scenario.Settings)],
+        quotations: FailedRuns.ListErrors(_ended));
+
+    /// <summary>Builds the answer and the figures from the runs so far, without files or further simulations.</summary>
+    public ReportContent Preview()
+    {
+        var analysis = experiment.Analyse(new StudyResults(folder, _runs, Ledgers, CanReplay: false, Threads: 1));
+        var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
+        var rows = folder.Rows((run, numbers) => analysis.Means?.Add(run, numbers)).ToList();
+        var table = MetricCsv.KeepLast(take =>
+        {
+            rows.ForEach(take);
+            return folder.Plan.SweptKeys;
+        });
+        var content = BuildContent(analysis, points, table, [.. Summary.Compute(rows)], new OptionalSections());
+        return content with
+        {
+            Figures = [.. content.Figures.Select(Vocabulary.Reword)],
+            Answer = CompleteAnswer(content, analysis, points, DescribeRuns(points), tables: []),
+        };
+    }
+
+    /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
+    public ExperimentOutcome Publish(int threads)
+    {
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel
             && _runs.DistinctBy(run => run.Scenario).All(run => !run.Scenario.Settings.HasOwnRules);
-        var analysis = experiment.Analyse(new StudyResults(folder, _runs, ledgers, canReplay, threads));
+        var analysis = experiment.Analyse(new StudyResults(folder, _runs, Ledgers, canReplay, threads));
         var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
         StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
         var facts = analysis.AdjustFacts(_facts with
         {
-            Verdicts = ledgers.Verdicts,
-            Ledgers = ledgers.Rows,
+            Verdicts = Ledgers.Verdicts,
+            Ledgers = Ledgers.Rows,
             IsInterrupted = isInterrupted,
             Notes = [.. aboutRuns.Select(finding => finding.Text), .. _facts.Notes],
         });
@@ -63,21 +88,44 @@ internal sealed class StudyReport(
         var player = analysis.HasPlayer && canReplay
             ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
             : null;
-        var vocabulary = Vocabulary.Choose(
-            [.. _runs.DistinctBy(run => run.Scenario).Select(run => run.Scenario.Settings)],
-            quotations: FailedRuns.ListErrors(_ended));
-        var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = vocabulary };
-        var content = ReportContent.TryBuild("the figures and the answer", () => BuildContent(analysis, publication));
-        if (analysis.ReportsDevices)
-        {
-            var devices = new DeviceReport(points, _ended, experiment.Legend);
-            content = optional.TryBuild("reputations and payments", () => devices.AddTo(content), content);
-        }
-
+        var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
+        var content = BuildContent(analysis, points, publication.Table, publication.SummaryRows, optional);
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
-        string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
+        content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
+        var published = publication.Finish(
+            content with { Answer = CompleteAnswer(content, analysis, points, aboutRuns, tables.Rounded) });
+        return new ExperimentOutcome
+        {
+            Folder = folder.Path,
+            Answer = published.Answer,
+            Tables = tables.Exact,
+            Digest = [.. tables.Rounded.Select(Vocabulary.Reword)],
+            Failure = analysis.ToleratesFailures
+                ? null
+                : FailedRuns.Summarise(_ended.Select(result => result.Outcome), folder.Results().Count),
+            IsAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false),
+        };
+    }
+
+    private ReportContent BuildContent(
+        StudyAnalysis analysis, ImmutableArray<ObservedPoint> points, MetricTable table,
+        IReadOnlyList<SummaryRow> summary, OptionalSections optional)
+    {
+        var content = ReportContent.TryBuild("the figures and the answer", () =>
+        {
+            var own = analysis.BuildContent(table, summary).WithLegend(experiment.Legend);
+            return analysis.CoversBackdoors ? own : new BackdoorReport(summary, experiment.Legend).AddTo(own);
+        });
+        ReportContent AddDevices() => new DeviceReport(points, _ended, experiment.Legend).AddTo(content);
+        return analysis.ReportsDevices ? optional.TryBuild("reputations and payments", AddDevices, content) : content;
+    }
+
+    private StudyAnswer CompleteAnswer(
+        ReportContent content, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points,
+        IEnumerable<StudyFinding> aboutRuns, IEnumerable<ResultTable> tables)
+    {
         var hasCounts = points.All(point => !point.Counts.IsEmpty);
         var unequalChecks = ReportLimitations.DescribeUnequalChecks(
             _runs.Where(run => !analysis.Controls.Contains(run.Key.Scheme)), experiment.Legend);
@@ -86,31 +134,12 @@ internal sealed class StudyReport(
             .. DescribeProgress(),
             .. FailedRuns.ListWarnings(_ended, experiment.Legend),
             .. aboutRuns,
-            .. StudyFinding.From("left-out", Importance.Caveat, leftOut),
+            .. StudyFinding.From("left-out", Importance.Caveat, content.LeftOut),
             .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
-            .. ledgers.Verdicts.Select(DescribeLedgers),
+            .. Ledgers.Verdicts.Select(DescribeLedgers),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
-        var published = publication.Finish(
-            content with { Answer = answer.Complete(points, tables.Rounded).Reword(vocabulary), LeftOut = leftOut });
-        return new ExperimentOutcome
-        {
-            Folder = folder.Path,
-            Answer = published.Answer,
-            Tables = tables.Exact,
-            Digest = [.. tables.Rounded.Select(vocabulary.Reword)],
-            Failure = analysis.ToleratesFailures
-                ? null
-                : FailedRuns.Summarise(_ended.Select(result => result.Outcome), folder.Results().Count),
-            IsAsExpected = facts.Verdicts.All(verdict => verdict.IsAsExpected != false),
-        };
-    }
-
-    private ReportContent BuildContent(StudyAnalysis analysis, Publication publication)
-    {
-        var summary = publication.SummaryRows;
-        var content = analysis.BuildContent(publication.Table, summary).WithLegend(experiment.Legend);
-        return analysis.CoversBackdoors ? content : new BackdoorReport(summary, experiment.Legend).AddTo(content);
+        return answer.Complete(points, tables).Reword(Vocabulary);
     }
 
     private static StudyFinding DescribeLedgers(Verdict verdict) => verdict.IsAsExpected == false

@@ -13,6 +13,7 @@ internal static class CommandCatalog
         new(
             "Compare: where does each design win, and why?",
             new CompareCommand(terminal, interruption, runner),
+            new ExploreCommand(terminal, interruption),
             new SweepCommand(terminal, interruption, runner),
             new MapCommand(terminal, interruption, runner),
             new RunCommand(terminal, interruption, runner),

@@ -81,6 +81,13 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         return command;
     }
 
+    /// <summary>Reads the scenario that a command line asks to plan.</summary>
+    public static ScenarioReadResult Read(string? file, ParseResult parsed) =>
+        Expand(ReadScenario(file, parsed), parsed);
+
+    private static ScenarioReadResult Expand(ScenarioReadResult written, ParseResult parsed) =>
+        SetCompromised(FixShards(OperatorQuestion.Expand(written), parsed), parsed);
+
     private static (Option<string?>, string) CreateKeyOption(
         string name, string description, string placeholder, string key) =>
             (SharedOptions.CreateTextOption(name, $"{description} (key {key})", placeholder), key);
@@ -293,7 +300,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var limit = ParseTimeLimit(parsed.GetValue(Time));
         stop.CancelAfter(limit);
         var written = ReadScenario(file, parsed);
-        var read = SetCompromised(FixShards(OperatorQuestion.Expand(written), parsed), parsed);
+        var read = Expand(written, parsed);
         ScenarioSource.PrintDiagnostics(read.Diagnostics);
         if (read.Scenario is not { } scenario)
         {

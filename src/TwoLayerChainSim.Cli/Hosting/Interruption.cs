@@ -32,6 +32,9 @@ internal sealed class Interruption(
     /// <summary>The exit code for the first signal (130 or 143), or null if no signal has arrived.</summary>
     public int? ExitCode => _exitCode == 0 ? null : _exitCode;
 
+    /// <summary>The line that answers the first signal.</summary>
+    public string Message { get; set; } = $"Stopping (up to {GracePeriod.TotalSeconds:0} s). Finished runs are saved.";
+
     /// <summary>Registers the signal handlers. The host calls it before it starts the command.</summary>
     public Task WaitForStartAsync(CancellationToken cancellationToken)
     {
@@ -68,8 +71,7 @@ internal sealed class Interruption(
             terminal.Error.WriteLine(); // Ends the progress line.
         }
 
-        var message = $"Stopping (up to {GracePeriod.TotalSeconds:0} s). Finished runs are saved.";
-        logger.WriteLine(LogLevel.Information, message);
+        logger.WriteLine(LogLevel.Information, Message);
         application.StopApplication();
     }
 }

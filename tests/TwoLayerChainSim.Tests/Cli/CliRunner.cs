@@ -74,7 +74,7 @@ internal sealed class CliRunner : IDisposable
         return Finish(process, Compiling);
     }
 
-    private Process StartProgram(string program, string[] arguments)
+    public Process StartProgram(string program, string[] arguments)
     {
         // Below a shell's background job SIGINT is ignored by inheritance; GNU env gives it its meaning back.
         var start = OperatingSystem.IsLinux()

@@ -17,7 +17,7 @@ public sealed class ToolPackageTests : IDisposable
     private readonly CliRunner _cli = new();
 
     [Fact]
-    public void The_package_installs_from_a_folder_alone_and_works()
+    public async Task The_package_installs_from_a_folder_alone_and_works()
     {
         var project = Path.Combine(SourceTree.Root, "src", "TwoLayerChainSim.Cli");
         var packages = Path.Combine(_cli.Folder, "nupkg");
@@ -37,6 +37,13 @@ public sealed class ToolPackageTests : IDisposable
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);
         Works(_cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "compare", "feng2022", "--dry-run"));
         Assert.Matches($@"Tool\.{VersionTests.Version}\.\d+\.nupkg$", Directory.GetFiles(packages)[0]);
+        using (var page = new ExploreProcess(
+            _cli.StartProgram(Path.Combine(_cli.Folder, "tool", "twolayerchain"), ["explore"])))
+        {
+            Assert.Contains("loadResults", await page.Client.GetStringAsync(page.Address));
+            Assert.Contains("<svg", await page.ReadFirstAsync("delay", "sites=2"));
+        }
+
         var doctor = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "doctor");
         Works(doctor);
         Assert.Contains("ok    figures have PNG files", doctor.Out, StringComparison.Ordinal);

@@ -65,7 +65,8 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "Soak")]
     public void The_commands_of_a_page_work(string page, int least)
     {
-        string[] setUp = [.. ToolPackageTests.Commands, "dotnet test ", "pip install ", RulesExample];
+        string[] setUp =
+            [.. ToolPackageTests.Commands, "dotnet test ", "pip install ", RulesExample, "twolayerchain explore"];
         var commands = Commands(page).Where(command => !setUp.Any(command.StartsWith)).ToList();
 
         Assert.InRange(commands.Count, least, 100);

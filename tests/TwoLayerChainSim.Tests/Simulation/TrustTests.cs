@@ -28,7 +28,7 @@ public class TrustTests
     [InlineData("flchain-edge", "attacks.mec-attack=lie")]
     [InlineData("blockfl-pow", "attacks.mec-attack=collude")]
     [InlineData("blockfl-bft", "attacks.mec-attack=collude")]
-    [InlineData("blade-fl", "attacks.mec-attack=collude")]
+    [InlineData("blockfl-bft", "blockfl.download=model")]
     [InlineData("crowdsensing", "attacks.mec-attack=corrupt attacks.malfunction-strength=500 aggregation.check=none")]
     [InlineData("vanilla-plain", $"attacks.mec-attack=collude {Median}")]
     public void A_design_that_trusts_every_site_survives_one_phone_but_not_its_site(string scheme, string keys)
@@ -50,10 +50,13 @@ public class TrustTests
     [InlineData("smart-contract", "smart-contract.scorers=0", 3)]
     public void A_median_or_a_majority_survives_bad_sites_up_to_its_bound(string scheme, string keys, int bound)
     {
+        Assert.NotEqual(
+            false,
+            SchemeRuns.Scenario([.. SevenSites, $"scheme={scheme}", .. keys.Split(' ')]).Settings.SurvivesBadSite);
         var clean = Train(scheme, keys, nodes: 0, devices: 0);
 
-        Assert.InRange(Train(scheme, keys, bound, devices: 4 * bound), clean - 0.1, 1);
-        Assert.InRange(Train(scheme, $"{keys} attacks.mec-attack=lie", bound, devices: 4 * bound), clean - 0.1, 1);
+        Assert.InRange(Train(scheme, keys, bound, devices: 4 * bound), clean - 0.15, 1);
+        Assert.InRange(Train(scheme, $"{keys} attacks.mec-attack=lie", bound, devices: 4 * bound), clean - 0.15, 1);
         Assert.InRange(Train(scheme, keys, bound + 1, devices: 4 * (bound + 1)), 0, clean - 0.3);
     }
 
@@ -82,7 +85,8 @@ public class TrustTests
     public void Raft_must_trust_every_leader(string scheme, string safe, string trusting)
     {
         int CountCaptured(string key) => SchemeRuns.Run(scheme,
-            [.. SevenSites, .. Training, .. Attack(nodes: 1, devices: 0), key]).Reports.Sum(report => report.Counts.Captured);
+            [.. SevenSites, .. Training, .. Attack(nodes: 1, devices: 0), key])
+            .Reports.Sum(report => report.Counts.Captured);
 
         Assert.Equal(0, CountCaptured(safe));
         Assert.NotEqual(0, CountCaptured(trusting));

@@ -36,13 +36,17 @@ internal static class MetricCsv
     /// <see cref="LastRows{TRow}"/>) and all delays, and adds the means over episodes that the file lacks.
     /// </summary>
     /// <exception cref="FormatException">The text is not a metrics table.</exception>
-    public static MetricTable ReadLast(Stream text)
+    public static MetricTable ReadLast(Stream text) => KeepLast(take => Read(text, take));
+
+    /// <summary>Reduces rows as <see cref="ReadLast"/> does.</summary>
+    /// <param name="read">Passes each row to a callback, and returns the swept keys.</param>
+    public static MetricTable KeepLast(Func<Action<MetricRow>, IReadOnlyList<string>> read)
     {
         var rows = new List<MetricRow>();
         var last = new LastRows<MetricRow>(row => row.Measurement);
         var sums = new Dictionary<(Metric Metric, string Task), (double Sum, int Count)>();
         RunKey? run = null;
-        var sweptKeys = Read(text, row =>
+        var sweptKeys = read(row =>
         {
             if (row.Run != run)
             {

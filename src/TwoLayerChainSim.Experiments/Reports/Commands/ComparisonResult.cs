@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -6,11 +7,13 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The results of all studies of a <see cref="Comparison"/>.</summary>
-/// <param name="Blockchains">The ids of the designs whose runs kept a ledger.</param>
 internal sealed record ComparisonResult(
-    Comparison Plan, ImmutableArray<StudyResult> Studies, IReadOnlySet<string> Blockchains, Legend Legend)
+    Comparison Plan, ImmutableArray<StudyResult> Studies, IEnumerable<LedgerRow> Ledgers, Legend Legend)
 {
     private readonly ConcurrentDictionary<StudyResult, CurveRanking[]> _rankings = [];
+
+    /// <summary>The ids of the designs whose runs kept a ledger.</summary>
+    public IReadOnlySet<string> Blockchains { get; } = Ledgers.Select(row => row.Run.Scheme).ToHashSet();
 
     /// <summary>The time that each trained design needs to reach an accuracy.</summary>
     public IReadOnlyList<SchemeScore> Scores => field ??= SchemeScores.Compute(Find(StudyKind.Accuracy)!.Table, Legend);

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -22,12 +21,14 @@ internal static class PaperVerdict
             ? point.Rank(result.Study.Metric, rivals)
             : null;
         var accuracy = Rank(StudyKind.PaperAccuracy);
-        var claims = string.Join(
-            " and ", Judge(accuracy, "most accurate", "1").Concat(Judge(Rank(StudyKind.StatedDelay), "fastest", "s")));
+        var devices = results.Find(StudyKind.StatedDelay)?.Points.LastOrDefault()?.Settings.World.DevicesPerMec;
+        var speed = Judge(Rank(StudyKind.StatedDelay), $"fastest in cells of {devices}", "s");
+        var claims = string.Join(" and ", Judge(accuracy, "most accurate", "1").Concat(speed));
         var cause = accuracy?.Leader == TwoLayer && results.Settings.Defence == CompareDefence.Same
             && Rank(StudyKind.Accuracy) is { Designs: [var best, .., var worst] } equal
             && equal.ComputeLead(best.Id, worst.Id) < SameAccuracyPoints
-            ? $" With its check of updates, all reach about {EstimateText.Significant(best.Mean, digits: 2)}."
+            ? $" With its check of updates, all reach about {EstimateText.Significant(best.Mean, digits: 2)} "
+                + $"by episode {results.Trained!.Settings.Episodes}."
             : string.Empty;
         return claims is "" ? "" : $"Among blockchains in the paper's setting, two-layer is {claims}.{cause}";
     }
@@ -38,9 +39,9 @@ internal static class PaperVerdict
         {
             var (own, rival) = (ranking.Find(TwoLayer), ranking.FindBestOther(TwoLayer));
             var isClear = ranking.Winner == TwoLayer || ranking.IsBetter(rival.Id, TwoLayer);
-            yield return $"{(ranking.Designs[0] == own ? "" : "not ")}the {superlative} "
+            yield return $"{(isClear ? "" : "perhaps ")}{(ranking.Designs[0] == own ? "" : "not ")}the {superlative} "
                 + $"({EstimateText.WithUnit(own.Mean, unit, digits: 2)} against "
-                + $"{EstimateText.WithUnit(rival.Mean, unit, digits: 2)}{(isClear ? "" : ", unconfirmed")})";
+                + $"{EstimateText.WithUnit(rival.Mean, unit, digits: 2)})";
         }
     }
 }

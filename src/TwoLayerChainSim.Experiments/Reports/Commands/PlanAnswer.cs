@@ -70,8 +70,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     ];
 
     /// <summary>The safety of the best candidate, as a caveat if its attackers can break a shard.</summary>
-    private StudyFinding[] Safety => (state.Best ?? state.Varied)?.Safety is { } safety
-        ? [new("capture", Weigh(safety), DescribeSafety(safety, study.HasAttackers))]
+    private StudyFinding[] Safety => (state.Best ?? state.Varied) is { Safety: { } safety } chosen
+        ? [new("capture", Weigh(safety), DescribeSafety(safety, study.HasAttackers)),
+            .. study.HasAttackers ? ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen).Settings) : []]
         : [];
 
     private ImmutableArray<StudyFinding> SurveyFindings =>

@@ -15,9 +15,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     /// <summary>The lead in percent below which two designs are about as fast.</summary>
     private const double SimilarLead = 5;
 
-    /// <summary>The share of lost updates from which the warm-up gets a caveat.</summary>
-    private const double NotableLoss = 0.1;
-
     private readonly Legend _legend = new(results.Settings.TradeOff);
     private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
 
@@ -127,13 +124,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             return string.Empty;
         }
 
-        var used = Timed[0].Summary.Where(row => row.Metric == Metrics.Aggregated && row.Episode == 1).ToArray();
-        var lost =
-            1 - (Array.Find(used, row => row.Scheme == design)?.Estimate.Mean / used.Max(row => row.Estimate.Mean));
+        var runs = Timed[0].Runs.Select(run => run.Key).Where(run => run.Scheme == design).ToHashSet();
+        var stalled = results.Ledgers.Count(row => runs.Contains(row.Run) && row.Verdict.Stalls > 0) / runs.Count;
         return $"In {_legend.Label(design)}, each voting device sees its neighbours' raw updates."
-            + (point.Designs[0].WarmUpEpisodes > 0 && lost >= NotableLoss
-                ? $" In episode 1, which is not timed, it uses {100 * lost:0} % fewer updates."
-                : string.Empty);
+            + (stalled > 1 ? $" About {stalled} chains stall at least once, which the timed episodes may hide." : "");
     }
 
     private string DescribeSetup()

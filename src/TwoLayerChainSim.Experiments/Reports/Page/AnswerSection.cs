@@ -11,7 +11,8 @@ internal static class AnswerSection
     /// <param name="figure">The figure beside the answer; null if the report has none.</param>
     public static void Add(Html html, StudyAnswer answer, Figure? figure)
     {
-        html.Add($"<section class=\"brief\" aria-label=\"Answer\"><div>");
+        var layout = figure?.Id == OverviewFigure.PaperId ? "brief stacked" : "brief";
+        html.Add($"<section class=\"{layout}\" aria-label=\"Answer\"><div>");
         html.Add($"<p class=\"verdict\">{answer.Verdict}</p>");
         if (answer.Explanation.Count > 0)
         {

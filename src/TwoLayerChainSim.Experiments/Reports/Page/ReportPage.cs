@@ -17,12 +17,18 @@ internal static class ReportPage
     /// <summary>Starts a page, up to the opening body tag. Only the given scripts are allowed to run in it.</summary>
     public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, css: default, scripts);
 
-    /// <summary>Starts a page like <see cref="Begin"/>, with additional style rules.</summary>
-    public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
+    /// <summary>Returns a content security policy that allows only these scripts, and no network access.</summary>
+    public static string WritePolicy(params Markup[] scripts)
     {
         var hashes = scripts.Select(script => SHA256.HashData(Encoding.UTF8.GetBytes(script.Text)));
         var allowedScripts = string.Join(' ', hashes.Select(hash => $"'sha256-{Convert.ToBase64String(hash)}'"));
-        var policy = $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {allowedScripts}";
+        return $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {allowedScripts}";
+    }
+
+    /// <summary>Starts a page like <see cref="Begin"/>, with additional style rules.</summary>
+    public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
+    {
+        var policy = WritePolicy(scripts);
         return new Html()
             .Add($"<!doctype html>")
             .Add($"<html lang=\"en\">")
@@ -257,6 +263,6 @@ internal static class ReportPage
         html.Add($"</ul><details><summary>config.yaml</summary><pre>{plan.ConfigYaml}</pre></details></section>");
     }
 
-    private static string ToDataUrl(string mediaType, string content) =>
+    public static string ToDataUrl(string mediaType, string content) =>
         $"data:{mediaType};base64,{Convert.ToBase64String(Encoding.UTF8.GetBytes(content))}";
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
@@ -32,6 +33,14 @@ internal static class ToleranceText
         ? $"One malicious MEC node can ruin the model of {designs}, even if the ledger is safe: no rule "
             + "limits what one site contributes (aggregation.rule)."
         : string.Empty;
+
+    /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
+    public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings) => StudyFinding.From(
+        "model-safety", Importance.Caveat,
+        settings is { SurvivesBadSite: false, World.Attacks.MaliciousMecNodes: 0 }
+            ? "The risk is that of the ledger. One compromised site can ruin the model, unless aggregation.rule is "
+                + "robust, such as median."
+            : "");
 
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
     {

@@ -70,7 +70,7 @@ internal static class CityStudy
         };
     }
 
-    /// <summary>Returns the designs with a shared ledger of the devices' updates, or all if under two have one.</summary>
+    /// <summary>Returns the designs whose shared ledger records every update; all if fewer than two do.</summary>
     public static string[] SelectRivals(IEnumerable<PlannedRun> runs)
     {
         PlannedRun[] designs = [.. runs.DistinctBy(run => run.Key.Scheme)];

@@ -50,7 +50,8 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
             new("scheme", FlChainScheme.EdgeAveraging.Name),
             new("aggregation.check", KeyChoice.Word($"{_entry.Check(world, schemes)}")),
         ];
-        var keepsModel = world.Aggregation is { AtEdge: false, Rule: "fedavg", Mixing: UpdateMixing.None };
+        var keepsModel = world.Aggregation
+            is { AtEdge: false, Rule: AggregationCatalog.Mean, Mixing: UpdateMixing.None };
         return keepsModel && FindOtherChain() is not null && scenario.With(changes).Scenario is { } changed
             && !NeedsMoreTrust(changed.Settings) ? changes : [];
     }

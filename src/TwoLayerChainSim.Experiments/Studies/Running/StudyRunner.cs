@@ -40,6 +40,9 @@ internal sealed class StudyRunner(
     /// <inheritdoc cref="RunBatch.RecordsDevices"/>
     public bool RecordsDevices { get; set; }
 
+    /// <summary>The runs of earlier studies, which are not repeated; null for none.</summary>
+    public RunCache? Cache { get; init; }
+
     public int Threads => settings.Threads;
 
     public IProgress<ExperimentProgress> Progress => progress;
@@ -138,6 +141,15 @@ internal sealed class StudyRunner(
         ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs, IProgress<ExperimentProgress> batchProgress,
         MeasureRun? measure, Action<ReplicationResult> store)
     {
+        if (Cache is { } cache)
+        {
+            var known = runs.Select(cache.Find).OfType<ReplicationResult>().ToList();
+            known.ForEach(store);
+            runs = [.. runs.ExceptBy(known.Select(result => result.Run), run => run.Key)];
+            var planned = runs.ToDictionary(run => run.Key);
+            store += result => cache.Add(planned[result.Run], result);
+        }
+
         if (runs.Count == 0)
         {
             return;

@@ -23,7 +23,7 @@ public sealed class BladeFlScheme : IScheme
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         CountUpdates = (world, schemes) => UpdateCounts.CollectByTask(world, schemes.BladeFl.Clients),
         Metrics = BladeFlReport.Rows,
-        Trust = (_, _) => Trust.MiningMajority,
+        Trust = (_, _) => Trust.MiningMajority with { ChecksByMajority = true },
     };
 
     /// <summary>Simulation events needed to send one update from one peer to the next.</summary>

@@ -29,8 +29,9 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
     {
         _ when IncludesSingleNode => false,
         _ when ChecksByMajority => null,
-        "fedavg" when world.Aggregation.Mixing == UpdateMixing.None => false,
-        "median" when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
+        AggregationCatalog.Mean when world.Aggregation.Mixing == UpdateMixing.None => false,
+        AggregationCatalog.Median
+            when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
         _ => null,
     };
 

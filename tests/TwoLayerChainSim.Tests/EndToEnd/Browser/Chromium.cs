@@ -44,6 +44,15 @@ public sealed class Chromium : IAsyncLifetime
     /// <summary>Opens an HTML file in a window as wide as a phone.</summary>
     internal async Task<PhonePage> OpenAsync(string file) => await PhonePage.OpenAsync(await _browser.Value, file);
 
+    internal async Task<IPage> OpenAddressAsync(string address)
+    {
+        var page = await (await _browser.Value).NewPageAsync();
+        page.DefaultTimeout = page.DefaultNavigationTimeout = TimeoutMilliseconds;
+        await page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
+        await page.GoToAsync(address);
+        return page;
+    }
+
     private static Task<IBrowser> LaunchAsync() => Puppeteer.LaunchAsync(new LaunchOptions
     {
         ExecutablePath = ExecutablePath ?? throw new InvalidOperationException($"This test {Missing}."),

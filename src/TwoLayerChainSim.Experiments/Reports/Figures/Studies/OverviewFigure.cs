@@ -10,6 +10,8 @@ internal static class OverviewFigure
     /// <summary>The file name of the figure.</summary>
     public const string Id = "overview";
 
+    public const string PaperId = "paper";
+
     /// <summary>The multiple of the shortest delay up to which the panel of the city shows delays.</summary>
     private const double ShownDelayFactor = 3;
 
@@ -25,11 +27,15 @@ internal static class OverviewFigure
     public static Figure BuildPaper(Figure accuracy, Figure delay) => Combine(
         [
             accuracy with { Title = "(a) Accuracy; only two-layer checks updates" },
-            delay with { Title = "(b) Delay; only the delays that the paper states" },
+            delay with
+            {
+                Title = "(b) Only the paper's delays; logarithmic axis",
+                Y = delay.Y with { IsLogarithmic = true },
+            },
         ],
         "Fig. 5 of Feng et al. 2022, under their conditions.") with
     {
-        Id = "paper",
+        Id = PaperId,
     };
 
     /// <summary>Builds four panels: the conditions of Feng et al. 2022 above a measured environment.</summary>

@@ -10,7 +10,7 @@ public class OtherChainTests
     [InlineData("flchain", "scheme: two-layer")]
     [InlineData("two-layer", "scheme: flchain")]
     [InlineData(null, "scheme: vanilla-plain")]
-    [InlineData(null, "aggregation: {at-edge: true}")]
+    [InlineData("flchain", "aggregation: {at-edge: true}")]
     [InlineData(null, "flchain: {consensus: raft}")]
     [InlineData(null, "flchain: {mode: asynchronous}")]
     [InlineData(null, "scheme: flchain\ntwo-layer: {certificate-check: false}")]
@@ -19,6 +19,18 @@ public class OtherChainTests
         var lever = ListRemedies(settings).Single(lever => lever.Name == LeverCatalog.OtherChainName);
 
         Assert.Equal(expected, lever.Steps.SingleOrDefault()?.Changes.Single().Value);
+    }
+
+    [Theory]
+    [InlineData("flchain-edge reference", "scheme: two-layer")]
+    [InlineData("flchain-edge none", "scheme: flchain")]
+    [InlineData("", "aggregation: {rule: median}")]
+    [InlineData("", "flchain: {consensus: raft}")]
+    public void Edge_averaging_is_offered_only_with_the_same_check_and_trust(string expected, string settings)
+    {
+        var steps = ListRemedies(settings).Single(lever => lever.Name == "edge-averaging").Steps;
+
+        Assert.Equal(expected, string.Join(' ', steps.SelectMany(step => step.Changes, (_, change) => change.Value)));
     }
 
     [Fact]

@@ -1,0 +1,107 @@
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Model.Schemes.BladeFl;
+using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
+
+namespace TwoLayerChainSim.Cli.Explore;
+
+internal enum ControlKind
+{
+    Slider,
+    List,
+
+    /// <summary>Any of the choices, joined by commas.</summary>
+    Boxes,
+}
+
+/// <summary>A control of the page. Its choices are the only values that a request may carry.</summary>
+/// <param name="Key">The scenario key that it sets.</param>
+/// <param name="Option">The option of <c>compare</c> for that key; null to use <c>--set</c>.</param>
+/// <param name="Initial">The value of the base scenario.</param>
+internal sealed record ExploreControl(
+    string Id, string Label, ControlKind Kind, string Key, string? Option, string Initial,
+    (string Value, string Text)[] Choices)
+{
+    /// <summary>The value that leaves a key to the scenario or its environment.</summary>
+    private const string Own = "own";
+
+    /// <summary>BlockFL is left out of the cities, because its bar would dwarf the others.</summary>
+    private const string City = "sites=16&devices=20&attackers=20%25&designs=two-layer,flchain,vanilla-plain";
+
+    /// <summary>The presets, as the values that differ from those of the base scenario.</summary>
+    public static (string Name, string Values)[] Presets { get; } =
+    [
+        ("The paper", "sites=3&devices=10&attackers=30%25&network=feng2022&check=own"),
+        ("Public 5G city", $"{City}&network=public-5g"),
+        ("City with multicast", $"{City}&network=metro-5g"),
+    ];
+
+    public bool Allows(string value) => value == Initial
+        || (Kind == ControlKind.Boxes ? value.Split(',', StringSplitOptions.RemoveEmptyEntries) : [value])
+            .All(one => Choices.Any(choice => choice.Value == one));
+
+    /// <summary>Creates all controls, each with the scenario's value among its choices.</summary>
+    public static ExploreControl[] Create(ResolvedScenario scenario)
+    {
+        ExploreControl CreateSlider(
+            string id, string label, string key, string? option, double[] steps, Func<double, string>? format = null)
+        {
+            format ??= NumberText.FormatShortest;
+            var own = scenario[key].Value is { Text: "all" } ? double.MaxValue : scenario[key].Value.Number;
+            var values = steps.Append(own).Order().Select(step => step == double.MaxValue ? "all" : format(step));
+            return new(
+                id, label, ControlKind.Slider, key, option, own == double.MaxValue ? "all" : format(own),
+                [.. values.Distinct().Select(value => (value, value))]);
+        }
+
+        ExploreControl CreateList(string id, string label, string key, string? option, params (string, string)[] items)
+        {
+            var own = scenario[key].Value.Text;
+            var choices = items.UnionBy([(own, own)], item => item.Item1);
+            return new(id, label, ControlKind.List, key, option, own, [.. choices]);
+        }
+
+        var compare = scenario.Settings.Compare;
+        var designs = !compare.Variants.IsEmpty ? [] : compare.IsPlain ? compare.Designs : compare.DelaySchemes;
+        string[] offered =
+        [
+            TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, FlChainScheme.EdgeAveraging.Name,
+            BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
+        ];
+        return
+        [
+            CreateSlider("sites", "Sites", "network.mec-nodes", "--sites", [2, 3, 4, 8, 12, 16, 24, 32, 48, 64, 100]),
+            CreateSlider("devices", "Devices per site", ComparisonTerms.DevicesKey, null, [2, 5, 10, 15, 20, 30, 50]),
+            CreateSlider("shards", "Shards", "gmuc.shards", "--shards", [1, 2, 3, 4, 5, 6, 8, 12]),
+            CreateSlider(
+                "voters", "Voters per cell", "two-layer.lmuc-committee", null, [3, 4, 7, 10, 20, double.MaxValue]),
+            CreateSlider(
+                "attackers", "Attacking devices", "attacks.malicious-fraction", "--attackers",
+                [0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6], share => $"{100 * share:0.###}%"),
+            CreateSlider(
+                "compromised", "Compromised sites", "attacks.malicious-mec-nodes", null, [0, 1, 2, 3, 5, 10, 20, 33]),
+            CreateSlider(
+                "rate", "Rate between sites", "backbone.rate", null, [1e7, 2e7, 5e7, 1e8, 2e8, 5e8, 1e9, 1e10],
+                rate => SettingText.Format("backbone.rate", rate)),
+            CreateList(
+                "network", "Network", ComparisonTerms.EnvironmentKey, "--environment", ("public-5g", "Public 5G"),
+                ("metro-5g", "5G with multicast"), ("public-lte", "Public LTE"), ("rural-lte", "LTE with multicast"),
+                ("campus", "Campus"), ("wide-area", "Worldwide sites"), ("feng2022", "The paper's")),
+            new("model", "Model size", ControlKind.List, "learning.parameters", "--parameters", Own,
+                [(Own, "Default"), ("25k", "100 kB"), ("250k", "1 MB"), ("2.5M", "10 MB"), ("25M", "100 MB")]),
+            CreateList(
+                "incentive", "Incentive", "incentive", null, ("none", "None"), ("stackelberg", "Stackelberg prices"),
+                ("contract", "Reputation contract"), ("combined", "Both")),
+            CreateList(
+                "check", "Update check", "compare.defence", null, ("same", "In every design"),
+                ("own", "As published"), ("none", "None")),
+            new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
+                ControlKind.Boxes, CompareSettings.DesignsKey, "--designs",
+                string.Join(',', offered.Union(designs).Intersect(designs)),
+                [.. offered.Union(designs).Select(name => (name, SchemeStyle.Get(name).Label))]),
+        ];
+    }
+}

@@ -1,0 +1,113 @@
+using System.Collections.Specialized;
+using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Cli.Explore;
+
+/// <summary>A command line, and the scenario that its command reads from it.</summary>
+internal sealed record Question(string[] Arguments, ResolvedScenario Scenario)
+{
+    /// <summary>The command as text for a shell.</summary>
+    public string Text => string.Join(' ', Arguments.Prepend("twolayerchain").Select(word =>
+        word.All(letter => char.IsAsciiLetterOrDigit(letter) || "-_.,/=%".Contains(letter))
+            ? word
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"));
+}
+
+/// <summary>The translation of the page's controls into command lines.</summary>
+/// <remarks>The commands' own parser reads these lines, so a displayed command gives the displayed numbers.</remarks>
+internal sealed class ExploreForm
+{
+    /// <summary>The keys that add studies which the page does not show.</summary>
+    private static readonly string[] FurtherStudyKeys =
+    [
+        CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, ComparisonTerms.DelayNodesKey,
+        "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.edge", "compare.incentives",
+        "compare.malicious-validators",
+    ];
+
+    private readonly Command _root;
+    private readonly string? _file;
+
+    /// <exception cref="InputException">The scenario file is invalid.</exception>
+    public ExploreForm(Command root, string? file)
+    {
+        (_root, _file) = (root, file);
+        Base = Ask("compare", []).Scenario;
+        Controls = ExploreControl.Create(Base);
+    }
+
+    public ResolvedScenario Base { get; }
+
+    public ExploreControl[] Controls { get; }
+
+    /// <summary>The values with which the page opens. Without a file, they fill all charts within seconds.</summary>
+    public string StartValues => _file is null ? "sites=8&devices=5&attackers=20%25" : string.Empty;
+
+    /// <summary>Returns each control's value in a request; null if the request has anything else.</summary>
+    public Dictionary<string, string>? ReadValues(NameValueCollection query)
+    {
+        var values = Controls.ToDictionary(control => control.Id, control => query[control.Id] ?? control.Initial);
+        return query.AllKeys.All(name => name is not null && values.ContainsKey(name))
+            && Controls.All(control => control.Allows(values[control.Id])) ? values : null;
+    }
+
+    /// <exception cref="InputException">The values contradict each other.</exception>
+    public Question AskComparison(Dictionary<string, string> values, bool trains)
+    {
+        var changed = ListChanged(values);
+        if (changed.FirstOrDefault(control => values[control.Id] is "") is { } empty)
+        {
+            throw new InputException([new(Severity.Error, ValueOrigin.Default, empty.Key, "choose at least one")]);
+        }
+
+        return Ask("compare",
+        [
+            .. changed.SelectMany(control => ToOptions(control, values)),
+            .. FurtherStudyKeys.Where(key => !Base.HasDefault(key))
+                .SelectMany(key => Set(key, ResolvedScenario.Default[key].Value.Yaml)),
+            .. trains == Base.Trains ? [] : Set("learning.mode", trains ? "real" : "timing-only"),
+        ]);
+    }
+
+    /// <summary>Asks how many shards suit the first design of a comparison that has any.</summary>
+    /// <exception cref="InputException">The deployment has no plan.</exception>
+    public Question AskShards(Dictionary<string, string> values, Comparison comparison)
+    {
+        var design = comparison.Runs.Select(run => new PlanDesign(run.Scenario)).FirstOrDefault(one => one.HasShards)
+            ?? throw new InputException("Only two-layer and FLchain have shards.");
+        var world = comparison.Scenario.Settings.World;
+
+        // Unless these are given, plan assumes other values than compare does.
+        string[] assumed = ["environment", "two-layer.lmuc-committee", "network.placement", "d2d.enabled"];
+        return Ask("plan",
+        [
+            "--sites", $"{world.MecNodes}", "--devices", $"{world.DeviceCount}",
+            .. values["compromised"] is "0" ? [] : (string[])["--compromised", values["compromised"]],
+            .. ListChanged(values).Where(control => control.Id is "rate" or "model" or "incentive")
+                .SelectMany(control => ToOptions(control, values)),
+            .. assumed.Where(design.Reads)
+                .SelectMany(key => Set(key, comparison.Scenario[key].Value.Yaml)),
+            .. design.Scheme == Base.Settings.Scheme ? [] : Set("scheme", design.Scheme),
+            .. _file is not null && Base.Trains ? Set("learning.mode", "timing-only") : [],
+        ]);
+    }
+
+    private static string[] Set(string key, string value) => ["--set", $"{key}={value}"];
+
+    private static string[] ToOptions(ExploreControl control, Dictionary<string, string> values) =>
+        control.Option is { } option ? [option, values[control.Id]] : Set(control.Key, values[control.Id]);
+
+    /// <summary>A question without a file always names its network, or compare would time a second one.</summary>
+    private ExploreControl[] ListChanged(Dictionary<string, string> values) =>
+        [.. Controls.Where(one => values[one.Id] != one.Initial || (_file is null && one.Id == "network"))];
+
+    private Question Ask(string command, string[] options)
+    {
+        string[] arguments = _file is null ? [command, .. options] : [command, _file, .. options];
+        var parsed = CommandLine.Parse(_root, arguments);
+        var read = command == "plan" ? PlanCommand.Read(_file, parsed) : ScenarioSource.Read(_file, parsed);
+        return new Question(arguments, read.Scenario ?? throw new InputException(
+            [.. read.Diagnostics.Where(diagnostic => diagnostic.Severity == Severity.Error)]));
+    }
+}

@@ -1,0 +1,152 @@
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Cli.Explore;
+
+/// <summary>The studies behind one setting of the controls. They fill the parts of the page as they progress.</summary>
+/// <param name="show">Gets the id of a part and its HTML. Several threads may call it.</param>
+internal sealed class ExploreJob(
+    ExploreForm form, Dictionary<string, string> values, ExperimentSettings settings, RunCache cache,
+    Action<string, string> show, CancellationToken cancellation) : IProgress<ExperimentProgress>
+{
+    /// <summary>The most estimated processor seconds of one study.</summary>
+    private const double MaxSeconds = 900;
+
+    /// <summary>The estimated seconds of waiting up to which training starts without the button.</summary>
+    private const double PromptSeconds = 10;
+
+    private string _activity = "Timing";
+
+    /// <param name="isTrainingWanted">True if the user has pressed the button.</param>
+    public void Run(bool isTrainingWanted)
+    {
+        if (TryStep("answer", () => Compare(form.AskComparison(values, trains: false))))
+        {
+            TryStep("shards", SurveyShards);
+            TryStep("accuracy", () => Train(isTrainingWanted));
+        }
+    }
+
+    /// <summary>Returns the page that plays the first episode of the first two designs.</summary>
+    /// <exception cref="InputException">The values are invalid or too large.</exception>
+    public string RecordEpisode()
+    {
+        var question = form.AskComparison(values, trains: false);
+        var comparison = Comparison.Create(question.Scenario);
+        var legend = new Legend(question.Scenario.Settings.Compare.Variants);
+        PlannedRun[] runs = [.. comparison.Studies.Where(study => study.Kind == StudyKind.Deployment)
+            .SelectMany(study => study.Runs).DistinctBy(run => run.Key.Scheme).Take(2)];
+        CheckWork(question, runs.Sum(run => run.Work));
+        if (runs is [] || EpisodePlayer.CountDevices(question.Scenario) > EpisodePlayer.MaximumDevices)
+        {
+            throw new InputException($"The player shows at most {EpisodePlayer.MaximumDevices} devices.");
+        }
+
+        var vocabulary = Vocabulary.Choose([.. runs.Select(run => run.Scenario.Settings)]);
+        var recordings = runs.Select(run => Explainer.Create(run.Scenario)
+            .Record(legend.Label(run.Key.Scheme), number: 1, task: null, EpisodePlayer.MaximumEvents, cancellation));
+        var player = new EpisodePlayer([.. recordings]) { Vocabulary = vocabulary };
+        return vocabulary.RewordHtml(ReportPage.WritePlayer(player, "Watch an episode"));
+    }
+
+    public void Report(ExperimentProgress value) => show("status", new Html()
+        .Add($"{_activity} <progress aria-hidden=\"true\" value=\"{value.Done}\" max=\"{value.Total}\"></progress>")
+        .ToString());
+
+    private static void CheckWork(Question question, double seconds)
+    {
+        if (seconds > MaxSeconds)
+        {
+            throw new InputException(
+                $"This takes about {seconds / 60:0} processor minutes, too long for the page. Run: {question.Text}");
+        }
+    }
+
+    /// <summary>Runs a step. An error of the comparison goes beside its control, and any other into the part.</summary>
+    private bool TryStep(string part, Action step)
+    {
+        try
+        {
+            cancellation.ThrowIfCancellationRequested();
+            step();
+            return true;
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            var cause = error is InputException { Diagnostics: [var first, ..] } ? first : null;
+            var control = form.Controls.FirstOrDefault(one => one.Key == cause?.Key)
+                ?? form.Controls.FirstOrDefault(one => cause is not null && one.Option == cause.Origin.Source);
+            var note = ExplorePage.WriteNote(cause is null ? error.Message : Describe(cause, control));
+            show(part, note);
+            if (part == "answer" && control is not null)
+            {
+                show($"{control.Id}-error", note);
+            }
+
+            return false;
+        }
+    }
+
+    /// <summary>Words an error with the labels of the controls in place of their keys.</summary>
+    private string Describe(ScenarioDiagnostic error, ExploreControl? control) => form.Controls
+        .Where(one => one.Key.Contains('.'))
+        .Aggregate($"{control?.Label ?? error.Key}: {error.Message}", (text, one) => text.Replace(one.Key, one.Label));
+
+    private void Compare(Question question)
+    {
+        var experiment = new CompareExperiment(Comparison.Create(question.Scenario)) { DrawsOnlyDeployment = true };
+        CheckWork(question, experiment.Runs.Sum(run => run.Work));
+        foreach (var content in StudyPreview.Run(experiment, settings, cache, this, cancellation))
+        {
+            show("answer", ExplorePage.WriteAnswer(content.Answer));
+            show("command", ExplorePage.WriteCommand(question));
+            ShowFigure(content, "reputation", "Reputations appear with two-layer and attacking devices.");
+            foreach (var id in question.Scenario.Trains ? (string[])["accuracy"] : ["stages", "delay"])
+            {
+                ShowFigure(content, id, "No run has measured this.");
+            }
+        }
+    }
+
+    private void ShowFigure(ReportContent content, string id, string ifMissing) => show(
+        id,
+        content.Figures.FirstOrDefault(figure => figure.Id == id) is { } found
+            ? ExplorePage.WriteFigure(found)
+            : ExplorePage.WriteNote(ifMissing));
+
+    private void SurveyShards()
+    {
+        _activity = "Trying shards";
+        var question = form.AskShards(values, Comparison.Create(form.AskComparison(values, trains: false).Scenario));
+        var candidates = PlanStudy.ListCandidates(question.Scenario);
+        CheckWork(question, ShardSurvey.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
+        var plan = new PlanExperiment(question.Scenario, TimeProvider.System);
+        var content = StudyPreview.Run(plan, settings, cache, this, cancellation).Last();
+        show("shards", ExplorePage.WriteShards(content, question));
+    }
+
+    private void Train(bool isWanted)
+    {
+        _activity = "Training";
+        var question = form.AskComparison(values, trains: true);
+        if (!question.Scenario.Trains)
+        {
+            throw new InputException("These devices are too many to train.");
+        }
+
+        PlannedRun[] missing = [.. Comparison.Create(question.Scenario).Runs.Where(run => cache.Find(run) is null)];
+        var seconds = missing.Sum(run => run.Work);
+        CheckWork(question, seconds);
+        if (isWanted || (seconds / settings.Threads <= PromptSeconds && !missing.Any(run => run.Size.IsTimeUnknown)))
+        {
+            Report(default);
+            Compare(question);
+        }
+        else
+        {
+            show("accuracy", ExplorePage.WriteNote("Training is too slow to follow the controls at this size.")
+                + "<button type=\"button\" id=\"train\">Train the model</button>");
+        }
+    }
+}

@@ -1,0 +1,182 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Text;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
+
+[Trait("Category", "EndToEnd")]
+public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, IDisposable
+{
+    /// <summary>A job of a minute or more.</summary>
+    private const string Large = "sites=100&devices=20&network=public-5g";
+
+    private const string IsDone = "document.querySelector('#status').textContent === 'Done.'";
+
+    private readonly CliRunner _cli = new();
+
+    [BrowserFact]
+    public async Task A_moved_slider_shows_the_numbers_of_the_displayed_commands()
+    {
+        using var server = Start();
+        await using var page = await chromium.OpenAddressAsync($"{server.Address}#sites=4&devices=2&attackers=20%25");
+        Task<string> ReadAsync(string selector) =>
+            page.EvaluateExpressionAsync<string>($"document.querySelector('{selector}').innerText");
+        await page.WaitForExpressionAsync(IsDone);
+
+        await page.FocusAsync("#sites-input");
+        await page.Keyboard.PressAsync("ArrowRight");
+        await page.WaitForExpressionAsync(IsDone);
+
+        var command = await ReadAsync("#command code");
+        Assert.Contains("--sites 8", command);
+        var (printed, folder) = Run(command);
+        Assert.Contains(Flatten(await ReadAsync("#answer .verdict")), printed);
+        Assert.Contains(Flatten(await ReadAsync("#answer tr:nth-child(3)")), printed);
+        Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run(await ReadAsync("#shards code")).Printed);
+        Assert.Equal(6, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('figure > svg').length"));
+        Assert.Equal(390, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
+
+        async Task<string> DownloadAsync(string name) => Encoding.UTF8.GetString(Convert.FromBase64String(
+            await page.EvaluateExpressionAsync<string>(
+                $"document.querySelector('[download=\"{name}\"]').href.split(',')[1]")));
+        Assert.Equal(File.ReadAllText($"{folder}/figures/reputation.csv"), await DownloadAsync("reputation.csv"));
+        _cli.Write("saved.yaml", await DownloadAsync("compare.yaml"));
+        Assert.Contains(Flatten(await ReadAsync("#answer tr:nth-child(3)")), Run("twolayerchain compare saved.yaml").Printed);
+
+        await page.ReloadAsync();
+        await page.WaitForExpressionAsync(IsDone);
+        Assert.Equal(command, await ReadAsync("#command code"));
+
+        await page.ClickAsync("#watch");
+        await page.WaitForExpressionAsync("!!frames[0]?.document.querySelector('.player button')");
+    }
+
+    [BrowserFact]
+    public async Task An_impossible_choice_gets_its_message_and_leaves_the_charts_stale()
+    {
+        using var server = Start();
+        await using var page = await chromium.OpenAddressAsync($"{server.Address}#sites=2&devices=2&shards=2");
+        await page.WaitForSelectorAsync("#delay:not(.stale) svg");
+
+        await page.FocusAsync("#shards-input");
+        await page.Keyboard.PressAsync("ArrowRight");
+        await page.WaitForExpressionAsync(IsDone);
+
+        Assert.StartsWith(
+            "Shards: found 3 (above Sites",
+            await page.EvaluateExpressionAsync<string>("document.querySelector('#shards-error').innerText"));
+        Assert.NotNull(await page.QuerySelectorAsync("#delay.stale svg"));
+    }
+
+    [Fact]
+    public async Task The_server_answers_only_its_own_page()
+    {
+        using var server = Start();
+        var port = new Uri(server.Address).Port;
+        async Task<int> AskAsync(string address, string header = "Accept", string value = "*/*", string method = "GET")
+        {
+            using var request = new HttpRequestMessage(new(method), address) { Headers = { { header, value } } };
+            using var response = await server.Client.SendAsync(request);
+            return (int)response.StatusCode;
+        }
+
+        using var own = await server.Client.GetAsync(server.Address);
+        Assert.StartsWith("default-src 'none'", own.Headers.GetValues("Content-Security-Policy").Single());
+        Assert.Equal(200, await AskAsync(server.Address, "Origin", $"http://127.0.0.1:{port}"));
+        Assert.Equal(403, await AskAsync($"http://127.0.0.1:{port}/results"));
+        Assert.Equal(403, await AskAsync(server.Address[..^1] + "x"));
+        Assert.Equal(403, await AskAsync(server.Address, "Origin", "http://example.invalid"));
+        Assert.Equal(405, await AskAsync(server.Address, method: "DELETE"));
+        Assert.Equal(404, await AskAsync(server.Locate("explore.js", "sites=4")));
+        Assert.Equal(400, await AskAsync(server.Locate("results", "learning.program=mine.py")));
+        Assert.Equal(400, await AskAsync(server.Locate("results", "network=mine.yaml")));
+        Assert.Equal(400, await AskAsync(server.Locate("results", "designs=flchain,--help")));
+        Assert.Contains(
+            "Run: twolayerchain compare --sites 100",
+            await server.ReadFirstAsync("answer", $"{Large}&designs=blade-fl"));
+        Assert.InRange(await AskAsync(server.Address, "Host", $"example.invalid:{port}"), 400, 404);
+        Assert.Equal(
+            IPAddress.Loopback,
+            IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().First(one => one.Port == port).Address);
+        Assert.Contains("choose another port", _cli.Run("explore", "--port", $"{port}").Error);
+    }
+
+    [Fact]
+    public async Task The_first_answer_names_no_winner_and_a_new_job_ends_the_running_one()
+    {
+        using var server = Start();
+        await using var first =
+            server.ReadAsync(Large).Where(part => part.Id is "answer" or "shards").GetAsyncEnumerator();
+        await first.MoveNextAsync();
+        Assert.Contains("cannot confirm the fastest", first.Current.Html);
+
+        Assert.Contains("2 MEC nodes", await server.ReadFirstAsync("answer", "sites=2"));
+        while (await first.MoveNextAsync())
+        {
+            Assert.NotEqual("shards", first.Current.Id);
+        }
+    }
+
+    [Fact]
+    public async Task A_closed_tab_stops_its_runs()
+    {
+        using var server = Start();
+        await server.ReadFirstAsync("status", Large);
+        for (var before = TimeSpan.MinValue; server.Process.TotalProcessorTime > before + TimeSpan.FromSeconds(0.05);)
+        {
+            before = server.Process.TotalProcessorTime;
+            await Task.Delay(1000);
+        }
+
+        // A job that had gone on would have cached all replications, and its first answer would name the winner.
+        Assert.Contains("cannot confirm the fastest", await server.ReadFirstAsync("answer", Large));
+    }
+
+    [Fact]
+    public async Task Two_hundred_changes_fit_into_a_small_heap()
+    {
+        _cli.Environment["DOTNET_GCHeapHardLimit"] = "6000000"; // Hexadecimal: 96 MiB.
+        using var server = Start();
+        var changes =
+            from sites in (int[])[2, 3, 4, 8, 12]
+            from percent in (int[])[0, 10, 20, 30, 40]
+            from rate in (int[])[10, 20, 50, 100]
+            from devices in (int[])[2, 5]
+            select $"sites={sites}&attackers={percent}%25&rate={rate}+Mbit/s&devices={devices}";
+        foreach (var values in changes)
+        {
+            Assert.Contains("<table", await server.ReadFirstAsync("answer", values));
+        }
+    }
+
+    [Theory]
+    [InlineData("feng2022", "3 MEC nodes")]
+    [InlineData("hospitals", "Permissioned chain")]
+    public async Task A_scenario_is_the_base_and_a_signal_ends_the_command_without_files(string name, string expected)
+    {
+        using var server = Start(name);
+        Assert.Contains(expected, await server.ReadFirstAsync("answer", "shards=1"));
+        if (!OperatingSystem.IsWindows())
+        {
+            _cli.Execute("sh", "-c", $"kill {server.Process.Id}");
+            await server.Process.WaitForExitAsync();
+            Assert.Equal(0, server.Process.ExitCode);
+        }
+
+        Assert.Empty(Directory.GetFileSystemEntries(_cli.Folder));
+    }
+
+    public void Dispose() => _cli.Dispose();
+
+    private static string Flatten(string text) => Regex.Replace(text, @"\s+", " ").Trim();
+
+    private ExploreProcess Start(params string[] file) => new(_cli.Start(["explore", "--threads", "2", .. file]));
+
+    private (string Printed, string Folder) Run(string command)
+    {
+        var folder = Path.Combine(_cli.Folder, Path.GetRandomFileName());
+        return (Flatten(_cli.Run([.. command.Split(' ')[1..], "--output", folder]).Out), folder);
+    }
+}
