@@ -61,7 +61,7 @@ compare:
       metric: accuracy
       episodes: 10
       network: {mec-nodes: 7, devices-per-mec: 7}
-      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50, train-samples: 3000, test-samples: 500}
+      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50}
       attacks:
         malicious-mec-nodes: 1
         malicious-fraction: 0.02

@@ -100,7 +100,7 @@ internal sealed class ExploreJob(
         foreach (var content in StudyPreview.Run(experiment, settings, cache, this, cancellation))
         {
             show("answer", ExplorePage.WriteAnswer(content.Answer));
-            show("command", ExplorePage.WriteCommand(question));
+            show("command", ExplorePage.WriteCommand(question with { Scenario = experiment.Scenario }));
             ShowFigure(content, "reputation", "Reputations appear with two-layer and attacking devices.");
             foreach (var id in question.Scenario.Trains ? (string[])["accuracy"] : ["stages", "delay"])
             {

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>The variants of the built-in attack suites, which any scenario can name.</summary>
+/// <summary>The variants of the built-in scenarios, which any scenario can name.</summary>
 internal static class BuiltInVariants
 {
     private const string HardenedId = "two-layer-hardened";
@@ -10,6 +10,7 @@ internal static class BuiltInVariants
     [
         .. Read("attack-suite"),
         Read("attack-suite-v1").Single() with { Id = FormerId, Name = "Two-layer hardened v1" },
+        .. Read("bad-sites").Where(variant => variant.Sets("aggregation.rule")),
     ]);
 
     public static ImmutableArray<Variant> All => Variants.Value;

@@ -24,7 +24,7 @@ internal static class ScenarioTemplate
         ("learning.parameters", null, "model size for transfers and training times"),
         ("learning.mode", null, "real also measures accuracy"),
         ("attacks.malicious-fraction", "0", "share of the devices that flip labels"),
-        ("attacks.malfunctioning-mec-nodes", "0", "faulty sites in each episode"),
+        ("attacks.malfunctioning-mec-nodes", "0", "sites that add noise; for hacked ones, see the scenario bad-sites"),
         (CompareSettings.DesignsKey, "[two-layer, flchain, blockfl-pow, vanilla-plain]", ""),
     ];
 

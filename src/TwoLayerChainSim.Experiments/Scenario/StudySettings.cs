@@ -137,7 +137,7 @@ internal sealed record CompareSettings
 
     [Setting(
         "Named designs for one table, which gives the verdict; its columns are the entries of compare.studies that "
-        + "have no designs and no axis", "[P]", Before = "{}", SinceRevision = 4)]
+        + "have no designs and no axis", "[P]", When = "compare.studies!=none", Before = "{}", SinceRevision = 4)]
     public ImmutableArray<Variant> TradeOff { get; init; } = [];
 
     [Setting(

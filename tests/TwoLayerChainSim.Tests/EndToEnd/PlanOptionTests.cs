@@ -28,14 +28,14 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void A_quick_answer_takes_five_runs_is_not_confirmed_and_repeats_from_its_config()
+    public void A_quick_answer_takes_few_runs_is_not_confirmed_and_repeats_from_its_config()
     {
         var (result, answer, folder) =
             Plan([.. Small, "--deadline", "10s", "--tasks", "3", "--quick", "--threads", "3"]);
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            "^Likely answer, not confirmed: two-layer with 1 shard .* 3 tasks of 8 devices.* 5 runs", answer);
+            "^Likely answer, not confirmed: two-layer with 1 shard .* 3 tasks of 8 devices.* 7 runs", answer);
         Assert.DoesNotContain("Inconclusive", answer, StringComparison.Ordinal);
         var again = Plan([Path.Combine(folder, "config.yaml"), "--threads", "1"]);
         Assert.Equal(

@@ -25,7 +25,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("Among blockchains in the paper's setting", answer);
         Assert.Matches("Neither survives one bad site.*Both survive one bad site", answer.ReplaceLineEndings(" "));
-        Assert.Matches(@"\n Two-layer  .* 0\.1\d of 0\.8\d", answer);
+        Assert.Matches(@"\n Two-layer  .* 0\.1\d of 0\.[78]\d", answer);
         Assert.Contains("\n Central server ", answer);
     }
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -100,4 +101,13 @@ public class TrustTests
 
     private static double Train(string scheme, string keys, int nodes, int devices) => SchemeRuns
         .Run(scheme, [.. SevenSites, .. Training, .. Attack(nodes, devices), .. keys.Split(' ')]).Last.Accuracy!.Value;
+
+    [Fact]
+    public void The_tuned_variants_are_those_of_the_main_job()
+    {
+        var rows = ScenarioReader.ReadFile("feng2022", []).Scenario!.Settings.Compare.TradeOff[2..4];
+
+        Assert.All(
+            rows, row => Assert.Equal(row.Settings, BuiltInVariants.All.Single(one => one.Id == row.Id).Settings));
+    }
 }

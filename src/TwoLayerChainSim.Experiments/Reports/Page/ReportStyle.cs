@@ -56,7 +56,7 @@ internal static class ReportStyle
         .stacked > * { max-width: none; }
         @media screen and (min-width: 70rem) {
           .stacked > div { display: grid; grid-template-columns: 1fr 1fr; gap: 0 2rem; }
-          .stacked > div > p { margin: .25rem 0; }
+          .stacked > div > :is(p, ul) { margin: .1rem 0; }
           .stacked :is(.verdict, .soft) { grid-column: 1 / -1; }
           .stacked .scroll { grid-area: 2 / 2 / span 2; }
         }

@@ -30,8 +30,8 @@ internal static class ToleranceText
         where point is { Attacks.MaliciousMecNodes: > 0, Attacks.MecAttack: not MecAttack.Corrupt }
         where point.Settings is { SurvivesBadSite: false, Trust.IncludesSingleNode: false }
         select point.Label) is [_, ..] designs
-        ? $"One malicious MEC node can ruin the model of {designs}, even if the ledger is safe: no rule "
-            + "limits what one site contributes (aggregation.rule)."
+        ? $"With a device that scales up its update, one malicious MEC node can ruin the model of {designs}, even if "
+            + "the ledger is safe. 'compare bad-sites' tries this attack and a defence."
         : string.Empty;
 
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>

@@ -72,7 +72,9 @@ internal sealed class DependentDefaults
             hasChanged = false;
             foreach (var index in Keys.Select(ScenarioKeys.IndexOf).Order())
             {
-                var isFromFile = scenario.Values[index].Origin.Line > 0;
+                // The radio keys that such a file lacks are set only by environments that it cannot name.
+                var (key, _, origin) = scenario.Values[index];
+                var isFromFile = origin.Line > 0 || (key.Section == "radio" && origin.Source == scenario.Stored!.File);
                 if (isFromFile && Unset(scenario, index) is { } unset && unset.ConfigHash == hash)
                 {
                     scenario = unset;

@@ -49,7 +49,7 @@ internal static class WorldAssumptions
 
         // With "shared", all messages that leave a MEC node wait in one queue instead of one queue per link.
         Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
-        Choose("backbone.tcp-window", "tuned connections, or Linux's default", "0 B", "4 MiB"),
+        Choose("backbone.tcp-window", "connections may be tuned or have Linux's default", "0 B", "4 MiB"),
 
         // This is the distance, in cell radii, within which a device can use the base station of another site.
         Scale("backbone.reach-radii", 0.5, 2, "terrain decides how far a neighbouring site reaches"),

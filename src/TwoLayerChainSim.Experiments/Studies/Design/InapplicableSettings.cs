@@ -24,8 +24,8 @@ internal static class InapplicableSettings
         };
 
         var injectsFaults = runs.Any(run => run.Trials is not null)
-            || points.Any(point =>
-                point.Settings.World is { Faults.Faults.Length: > 0 } or { Attacks.MaliciousMecNodes: > 0 });
+            || runs.Where(run => !run.Purpose.IsAside).Any(run =>
+                run.Scenario.Settings.World is { Faults.Faults.Length: > 0 } or { Attacks.MaliciousMecNodes: > 0 });
         bool IsRelevant(ScenarioDiagnostic diagnostic) =>
             (diagnostic.Scheme is null || schemes.Contains(diagnostic.Scheme))
             && ((injectsFaults && HaveCommittees(runs)) || !diagnostic.IsOnlyForFaults);

@@ -14,7 +14,7 @@ internal static class PublicNetwork
     public static string Name => EnvironmentCatalog.PublicCity.Name;
 
     /// <summary>The network in words that follow "with" or "in".</summary>
-    public static string Words => $"{Name} (no multicast, no D2D)";
+    public static string Words => $"{Name} (no multicast or D2D)";
 
     /// <summary>Returns false if the scenario has another environment, cables or a radio of its own.</summary>
     public static bool CanReplaceRadio(ResolvedScenario scenario) =>

@@ -8,11 +8,14 @@ internal static class TradeOffStudies
 {
     private const string Key = CompareSettings.TradeOffKey;
 
-    /// <summary>The keys with which a user asks about other designs or networks than those of the table.</summary>
+    /// <summary>The keys with which a user asks about other designs, networks or data than the table has.</summary>
     private static readonly string[] OwnQuestionKeys =
     [
         Variant.Key, CompareSettings.StudiesKey, CompareSettings.DesignsKey, "compare.delay-schemes", "compare.edge",
         ComparisonTerms.EnvironmentKey, "d2d.enabled", "network.wired-rate", "learning.program", "device-rules",
+
+        // Smaller data may not suffice for the size of a column.
+        "learning.train-samples", "learning.samples-per-device",
     ];
 
     /// <summary>Removes a file's table and its studies if the command line asks a question of its own.</summary>

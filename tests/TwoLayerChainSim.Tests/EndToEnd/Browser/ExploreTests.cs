@@ -33,7 +33,8 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Contains("--sites 8", command);
         var (printed, folder) = Run(command);
         Assert.Contains(Flatten(await ReadAsync("#answer .verdict")), printed);
-        Assert.Contains(Flatten(await ReadAsync("#answer tr:nth-child(3)")), printed);
+        var row = Flatten(await ReadAsync("#answer tr:nth-child(3)"));
+        Assert.Contains(row, printed);
         Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run(await ReadAsync("#shards code")).Printed);
         Assert.Equal(6, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('figure > svg').length"));
         Assert.Equal(390, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
@@ -43,7 +44,10 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
                 $"document.querySelector('[download=\"{name}\"]').href.split(',')[1]")));
         Assert.Equal(File.ReadAllText($"{folder}/figures/reputation.csv"), await DownloadAsync("reputation.csv"));
         _cli.Write("saved.yaml", await DownloadAsync("compare.yaml"));
-        Assert.Contains(Flatten(await ReadAsync("#answer tr:nth-child(3)")), Run("twolayerchain compare saved.yaml").Printed);
+        var saved = Run("twolayerchain compare saved.yaml").Folder;
+        Assert.Equal(File.ReadAllText($"{folder}/summary.csv"), File.ReadAllText($"{saved}/summary.csv"));
+        _cli.Write("shards.yaml", await DownloadAsync("plan.yaml"));
+        Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run("twolayerchain plan shards.yaml").Printed);
 
         await page.ReloadAsync();
         await page.WaitForExpressionAsync(IsDone);
@@ -177,6 +181,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     private (string Printed, string Folder) Run(string command)
     {
         var folder = Path.Combine(_cli.Folder, Path.GetRandomFileName());
-        return (Flatten(_cli.Run([.. command.Split(' ')[1..], "--output", folder]).Out), folder);
+        using var process = _cli.Start([.. command.Split(' ')[1..], "--output", folder]);
+        return (Flatten(CliRunner.Finish(process, TimeSpan.FromMinutes(5)).Out), folder);
     }
 }
