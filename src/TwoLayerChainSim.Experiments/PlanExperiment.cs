@@ -71,9 +71,15 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     }
 
     /// <summary>An operator's question is also answered under other assumptions, which are chosen later.</summary>
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) => (
-        StudyFacts.FormatConfig(recorded, "# Planned\n", IsOperatorQuestion ? null : prepared.Runs),
-        Study.Scenario.Configuration);
+    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared)
+    {
+        var note = OperatorQuestion.HasChosenEnvironment(Scenario)
+            ? string.Empty
+            : $"{OperatorQuestion.AssumedEnvironmentComment}\n";
+        return (
+            StudyFacts.FormatConfig(recorded, $"# Planned\n{note}", IsOperatorQuestion ? null : prepared.Runs),
+            Study.Scenario.Configuration);
+    }
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {

@@ -1,6 +1,8 @@
 using System.Collections.Specialized;
 using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Cli.Explore;
 
@@ -29,11 +31,25 @@ internal sealed class ExploreForm
     private readonly Command _root;
     private readonly string? _file;
 
+    /// <summary>
+    /// The designs for a file that names none; otherwise null. They make its comparison a plain one, because the
+    /// paper's curves need over a thousand runs.
+    /// </summary>
+    private readonly string? _addedDesigns;
+
     /// <exception cref="InputException">The scenario file is invalid.</exception>
     public ExploreForm(Command root, string? file)
     {
         (_root, _file) = (root, file);
         Base = Ask("compare", []).Scenario;
+        if (Base.Settings.Compare is { IsPlain: false } && Base.HasDefault("compare.delay-schemes")
+            && Base.HasDefault("compare.accuracy-schemes"))
+        {
+            string[] designs = [Base.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
+            _addedDesigns = string.Join(',', designs.Distinct());
+            Base = Ask("compare", Set(CompareSettings.DesignsKey, $"[{_addedDesigns}]")).Scenario;
+        }
+
         Controls = ExploreControl.Create(Base);
     }
 
@@ -64,8 +80,10 @@ internal sealed class ExploreForm
         return Ask("compare",
         [
             .. changed.SelectMany(control => ToOptions(control, values)),
-            .. FurtherStudyKeys.Where(key => !Base.HasDefault(key))
-                .SelectMany(key => Set(key, ResolvedScenario.Default[key].Value.Yaml)),
+            .. _addedDesigns is null || changed.Any(control => control.Kind == ControlKind.Boxes)
+                ? []
+                : Set(CompareSettings.DesignsKey, $"[{_addedDesigns}]"),
+            .. Reset(FurtherStudyKeys),
             .. trains == Base.Trains ? [] : Set("learning.mode", trains ? "real" : "timing-only"),
         ]);
     }
@@ -88,6 +106,7 @@ internal sealed class ExploreForm
                 .SelectMany(control => ToOptions(control, values)),
             .. assumed.Where(design.Reads)
                 .SelectMany(key => Set(key, comparison.Scenario[key].Value.Yaml)),
+            .. Reset("gmuc.shard-mec-nodes", "gmuc.strategy"),
             .. design.Scheme == Base.Settings.Scheme ? [] : Set("scheme", design.Scheme),
             .. _file is not null && Base.Trains ? Set("learning.mode", "timing-only") : [],
         ]);
@@ -95,8 +114,16 @@ internal sealed class ExploreForm
 
     private static string[] Set(string key, string value) => ["--set", $"{key}={value}"];
 
-    private static string[] ToOptions(ExploreControl control, Dictionary<string, string> values) =>
-        control.Option is { } option ? [option, values[control.Id]] : Set(control.Key, values[control.Id]);
+    private string[] ToOptions(ExploreControl control, Dictionary<string, string> values) => control switch
+    {
+        { Kind: ControlKind.Boxes } when _addedDesigns is not null =>
+            [.. Set(control.Key, $"[{values[control.Id]}]"), .. Reset(Variant.Key)],
+        { Option: { } option } => [option, values[control.Id]],
+        _ => Set(control.Key, values[control.Id]),
+    };
+
+    private IEnumerable<string> Reset(params string[] keys) =>
+        keys.Where(key => !Base.HasDefault(key)).SelectMany(key => Set(key, ResolvedScenario.Default[key].Value.Yaml));
 
     /// <summary>A question without a file always names its network, or compare would time a second one.</summary>
     private ExploreControl[] ListChanged(Dictionary<string, string> values) =>

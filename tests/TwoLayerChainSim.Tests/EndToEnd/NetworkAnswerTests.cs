@@ -41,6 +41,17 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "--set", $"backbone.file={sites}", "--set", $"movement.trace-file={cars}"));
     }
 
+    [Theory]
+    [InlineData(Plan, true)]
+    [InlineData($"{Plan} --environment metro-5g", false)]
+    public void A_stored_plan_times_the_public_network_only_if_the_first_one_did(string command, bool isTimed)
+    {
+        var folder = scratch.NewFolder();
+        InProcessCli.RunAsTyped([.. command.Split(' '), "--output", folder]);
+
+        Assert.Equal(isTimed, Ask("plan", Path.Combine(folder, "config.yaml")).Contains("public-5g"));
+    }
+
     [Fact]
     public void A_sweep_shows_speeds_in_the_unit_of_the_user() => Assert.Contains(
         "movement speed 130 km/h",

@@ -150,7 +150,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         const string Name = "edge-averaging";
         var step = new PlanVariation(
             Name, "FLchain with one mean per site", [.. new PlanDesign(scenario).ListChangesToEdgeAveraging()]);
-        var applies = !step.Changes.IsEmpty && !OperatorSetup.IsVaried(scenario, "scheme");
+        var applies = !step.Changes.IsEmpty && !OperatorSetup.IsVaried(scenario, "scheme")
+            && scenario.Stored is not { PredatesEdgeRemedy: true };
         return new PlanLever(Name, applies ? [step] : []) { AffectsLearning = false };
     }
 

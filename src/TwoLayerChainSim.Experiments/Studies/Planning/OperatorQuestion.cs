@@ -14,6 +14,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <remarks>Keys that the user has not set get assumed values.</remarks>
 internal static class OperatorQuestion
 {
+    /// <summary>The line of config.yaml that lets a rerun time the public network too.</summary>
+    public const string AssumedEnvironmentComment = "# The environment was assumed.";
+
     private const string NodesKey = "network.mec-nodes";
     private const string DevicesPerSiteKey = "network.devices-per-mec";
     private const string TargetsKey = "plan.targets";
@@ -176,8 +179,12 @@ internal static class OperatorQuestion
         scenario.Settings is { Plan.ModelSizeBits: 0, World.Learning.Parameters: AssumedParameters };
 
     /// <summary>Returns whether the user chose the environment of an expanded question.</summary>
-    public static bool HasChosenEnvironment(ResolvedScenario scenario) =>
-        scenario["environment"] is { Origin.Source: not AssumedOrigin } value && scenario.IsChosen(value);
+    public static bool HasChosenEnvironment(ResolvedScenario scenario) => scenario["environment"].Origin.Source switch
+    {
+        AssumedOrigin => false,
+        var file when file == scenario.Stored?.File => !scenario.Stored.Comments.Contains(AssumedEnvironmentComment),
+        _ => true,
+    };
 
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
     public static string FormatModelSize(double parameters)

@@ -12,7 +12,7 @@ internal sealed class Roaming(
     /// <summary>The distance after which a device measures its paths again.</summary>
     private const double StepMetres = 10;
 
-    /// <summary>The gain that a handover must bring; the default of ns-3's handover algorithm A3-RSRP.</summary>
+    /// <summary>The gain that a handover must bring, so that a device on a border does not keep switching.</summary>
     private const double HysteresisDb = 3;
 
     private readonly State[] _states = new State[devices];

@@ -157,6 +157,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
 
     [Theory]
     [InlineData("feng2022", "3 MEC nodes")]
+    [InlineData("mobility", "7 MEC nodes")]
     [InlineData("hospitals", "Permissioned chain")]
     public async Task A_scenario_is_the_base_and_a_signal_ends_the_command_without_files(string name, string expected)
     {
