@@ -16,12 +16,15 @@ internal sealed class ExploreJob(
     /// <summary>The estimated seconds of waiting up to which training starts without the button.</summary>
     private const double PromptSeconds = 10;
 
+    /// <summary>Planned on first use, so that an error belongs to the step that shows it.</summary>
+    private readonly Lazy<PlannedQuestion> _timing = new(() => Plan(form.AskComparison(values, trains: false)));
+
     private string _activity = "Timing";
 
     /// <param name="isTrainingWanted">True if the user has pressed the button.</param>
     public void Run(bool isTrainingWanted)
     {
-        if (TryStep("answer", () => Compare(form.AskComparison(values, trains: false))))
+        if (TryStep("answer", () => Compare(_timing.Value)))
         {
             TryStep("shards", SurveyShards);
             TryStep("accuracy", () => Train(isTrainingWanted));
@@ -32,8 +35,7 @@ internal sealed class ExploreJob(
     /// <exception cref="InputException">The values are invalid or too large.</exception>
     public string RecordEpisode()
     {
-        var question = form.AskComparison(values, trains: false);
-        var comparison = Comparison.Create(question.Scenario);
+        var (question, comparison) = _timing.Value;
         var legend = new Legend(question.Scenario.Settings.Compare.Variants);
         PlannedRun[] runs = [.. comparison.Studies.Where(study => study.Kind == StudyKind.Deployment)
             .SelectMany(study => study.Runs).DistinctBy(run => run.Key.Scheme).Take(2)];
@@ -53,6 +55,8 @@ internal sealed class ExploreJob(
     public void Report(ExperimentProgress value) => show("status", new Html()
         .Add($"{_activity} <progress aria-hidden=\"true\" value=\"{value.Done}\" max=\"{value.Total}\"></progress>")
         .ToString());
+
+    private static PlannedQuestion Plan(Question question) => new(question, Comparison.Create(question.Scenario));
 
     private static void CheckWork(Question question, double seconds)
     {
@@ -93,9 +97,10 @@ internal sealed class ExploreJob(
         .Where(one => one.Key.Contains('.'))
         .Aggregate($"{control?.Label ?? error.Key}: {error.Message}", (text, one) => text.Replace(one.Key, one.Label));
 
-    private void Compare(Question question)
+    private void Compare(PlannedQuestion planned)
     {
-        var experiment = new CompareExperiment(Comparison.Create(question.Scenario)) { DrawsOnlyDeployment = true };
+        var (question, comparison) = planned;
+        var experiment = new CompareExperiment(comparison) { DrawsOnlyDeployment = true };
         CheckWork(question, experiment.Runs.Sum(run => run.Work));
         foreach (var content in StudyPreview.Run(experiment, settings, cache, this, cancellation))
         {
@@ -118,7 +123,7 @@ internal sealed class ExploreJob(
     private void SurveyShards()
     {
         _activity = "Trying shards";
-        var question = form.AskShards(values, Comparison.Create(form.AskComparison(values, trains: false).Scenario));
+        var question = form.AskShards(values, _timing.Value.Comparison);
         var candidates = PlanStudy.ListCandidates(question.Scenario);
         CheckWork(question, ShardSurvey.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
         var plan = new PlanExperiment(question.Scenario, TimeProvider.System);
@@ -135,13 +140,14 @@ internal sealed class ExploreJob(
             throw new InputException("These devices are too many to train.");
         }
 
-        PlannedRun[] missing = [.. Comparison.Create(question.Scenario).Runs.Where(run => cache.Find(run) is null)];
+        var planned = Plan(question);
+        PlannedRun[] missing = [.. planned.Comparison.Runs.Where(run => cache.Find(run) is null)];
         var seconds = missing.Sum(run => run.Work);
         CheckWork(question, seconds);
         if (isWanted || (seconds / settings.Threads <= PromptSeconds && !missing.Any(run => run.Size.IsTimeUnknown)))
         {
             Report(default);
-            Compare(question);
+            Compare(planned);
         }
         else
         {
@@ -149,4 +155,6 @@ internal sealed class ExploreJob(
                 + "<button type=\"button\" id=\"train\">Train the model</button>");
         }
     }
+
+    private sealed record PlannedQuestion(Question Question, Comparison Comparison);
 }

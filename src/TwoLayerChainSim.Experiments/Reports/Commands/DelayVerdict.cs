@@ -9,7 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The verdict on delay: which design is the fastest and, for several sizes, from which size on.</summary>
 internal sealed class DelayVerdict
 {
-    private static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
     private static readonly Metric Exchange = MetricCatalog.Find("delay_cross_chain");
 
     private readonly ComparisonResult _results;
@@ -166,7 +165,8 @@ internal sealed class DelayVerdict
     {
         double MeasureSaving(Metric stage) => Point.FindMean(rival, stage) - Point.FindMean(winner, stage) ?? 0;
         var stage = Metrics.Shown.Where(metric => metric.Stage.Length > 0).MaxBy(MeasureSaving)!;
-        var savesTraffic = 2 * Point.MeasureLastEpisode(winner, Backbone) < Point.MeasureLastEpisode(rival, Backbone);
+        var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
+            < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
         return stage == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
             ? "each cell sends one certified mean"
             : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Stage}'";

@@ -60,7 +60,7 @@ internal static class NetworkCaveats
 
     private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)
     {
-        var environment = EnvironmentCatalog.Entries.First(entry => entry.Name == scenario.Settings.Environment);
+        var environment = EnvironmentCatalog.Find(scenario.Settings.Environment);
         bool IsOwn(string key) => scenario.IsChosen(scenario[key])
             || scenario[key].Value.Yaml != (environment.Find(key)?.Value ?? scenario[key].Key.Default);
         return world is { IsWired: false, Radio.RateModel: RateModel.Shannon }

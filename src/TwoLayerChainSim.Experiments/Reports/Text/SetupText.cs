@@ -36,7 +36,7 @@ internal static class SetupText
     }
 
     /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>
-    public static string? DescribeServices(params IEnumerable<ScenarioSettings> points)
+    private static string? DescribeServices(IEnumerable<ScenarioSettings> points)
     {
         var mobile = points.Where(one => one.Environment != ComparisonTerms.PaperEnvironment && !one.World.IsWired);
         var hasMulticast = mobile.Any(one => one.World.Radio.Downlink == DownlinkMode.Multicast);

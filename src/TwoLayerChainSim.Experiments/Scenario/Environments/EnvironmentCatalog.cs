@@ -258,6 +258,8 @@ internal static class EnvironmentCatalog
             ]),
         Feng2022,
     ];
+
+    internal static EnvironmentEntry Find(string name) => Entries.First(entry => entry.Name == name);
 }
 
 /// <summary>The setting that names an environment.</summary>

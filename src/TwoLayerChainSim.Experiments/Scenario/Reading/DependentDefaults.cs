@@ -135,7 +135,7 @@ internal sealed class DependentDefaults
     private static ResolvedScenario RestorePortOfEnvironment(ResolvedScenario scenario)
     {
         var port = scenario["backbone.port"];
-        var environment = EnvironmentCatalog.Entries.First(entry => entry.Name == scenario.Settings.Environment);
+        var environment = EnvironmentCatalog.Find(scenario.Settings.Environment);
         if (port.Origin != ValueOrigin.Default
             || environment.Values.FirstOrDefault(value => value.Key == port.Key.Path) is not { } preset
             || !PositionFiles.IsSiteList(scenario["backbone.file"].Value))

@@ -17,11 +17,11 @@ internal static class TraceFile
     private const double MaxUnrecordedShare = 1 / 3.0;
 
     /// <summary>Loads the trace that a scenario names.</summary>
+    /// <param name="world">The scenario's world, with its backbone loaded.</param>
     /// <returns>Null if the movement model is not <c>trace</c>.</returns>
     /// <exception cref="InputException">The file cannot be used, or does not fit the scenario.</exception>
-    public static MovementTrace? Load(ResolvedScenario scenario)
+    public static MovementTrace? Load(ResolvedScenario scenario, WorldOptions world)
     {
-        var world = scenario.Settings.World;
         if (world.Movement is not { Model: MovementModel.Trace, TraceFile: { } path })
         {
             return null;
@@ -29,8 +29,7 @@ internal static class TraceFile
 
         try
         {
-            world = world with { BackboneGraph = BackboneFile.Load(scenario) };
-            var map = world.HasMap ? SiteLayout.CreateProjection(world.BackboneGraph) : null;
+            var map = world.HasMap ? SiteLayout.CreateProjection(world.BackboneGraph!) : null;
             var trace = MovementTrace.ReadFile(path, map);
             if (trace.IsOnMap && MeasureShareOutOfReach(trace, world, scenario.Seed) == 1)
             {

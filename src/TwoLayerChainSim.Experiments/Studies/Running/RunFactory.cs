@@ -29,11 +29,7 @@ internal sealed class RunFactory(
     ResolvedScenario scenario, DigitData? data, Func<IEventCalendar>? calendar = null, CommonTraining? common = null,
     LearningPrograms? programs = null)
 {
-    private readonly WorldOptions _world = DeviceFile.Validate(scenario, scenario.Settings.World with
-    {
-        BackboneGraph = BackboneFile.Load(scenario),
-        Trace = TraceFile.Load(scenario), // The recorded movement of the devices, if any.
-    });
+    private readonly WorldOptions _world = LoadWorld(scenario);
 
     /// <summary>The scenario's world, with its files loaded.</summary>
     internal WorldOptions World => _world;
@@ -204,6 +200,12 @@ internal sealed class RunFactory(
 
     /// <summary>Creates the runner of the consensus trials of the command <c>stress</c>.</summary>
     internal TrialRunner CreateTrials() => new(_world, scenario.Settings.Schemes.TwoLayer, scenario.Seed);
+
+    private static WorldOptions LoadWorld(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
+        return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
+    }
 
     private SimulatedWorld CreateWorld(
         int replication, WorldOptions options, int threads = 1, Topology? topology = null) =>
