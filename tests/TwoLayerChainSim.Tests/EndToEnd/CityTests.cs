@@ -96,7 +96,10 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("collection.sample=0.5", "Other aggregates only")]
     [InlineData("collection.deadline=1 s", "Other aggregates no updates.")]
-    [InlineData("aggregation.at-edge=true, flchain.consensus=raft", "Other must trust every leader. FLchain")]
+    [InlineData(
+        "aggregation.at-edge=true, flchain.consensus=raft",
+        "Other must trust every leader. FLchain trusts 2/3 of MEC nodes for its ledger, "
+            + "but every site for its model.")]
     public void A_winner_on_unequal_terms_gets_a_caveat(string change, string expected)
     {
         var (answer, _) =

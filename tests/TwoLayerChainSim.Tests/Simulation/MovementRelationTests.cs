@@ -77,10 +77,13 @@ public class MovementRelationTests
     [Fact]
     public void D2d_links_break_when_devices_go_apart()
     {
-        double? Share(string speed) =>
-            SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}"]).Reports.Average(
+        double? Share(string speed, params string[] settings) =>
+            SchemeRuns.Run("two-layer", [.. Fast, $"movement.speed={speed}", .. settings]).Reports.Average(
                 report => Measurement.Collect([report]).Single(row => row.Metric.Name == "d2d_share").Value);
         Assert.InRange((Share("40 m/s") / Share("0.01 m/s"))!.Value, 0, 0.7);
+
+        // Devices stay on covered ground, so more sites let them move further apart.
+        Assert.True(Share("0.01 m/s", "network.mec-nodes=7") > 2 * Share("40 m/s", "network.mec-nodes=7"));
     }
 
     [Theory]
