@@ -163,7 +163,7 @@ public static class Metrics
             report => report.Effort.GlobalChainMessages),
         DefineMean("bytes_uplink", "B", "Bytes from devices to base stations.",
             report => report.Effort.UplinkBits / 8.0),
-        DefineMean("bytes_downlink", "B", "Bytes from base stations; a multicast counts once.", report =>
+        DefineMean("bytes_downlink", "B", "Bytes from base stations; a multicast counts once in each cell.", report =>
             report.Effort.DownlinkBits / 8.0),
         DefineMean("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.",
             report => report.Effort.D2dBits / 8.0),

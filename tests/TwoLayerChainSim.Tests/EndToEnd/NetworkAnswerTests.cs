@@ -42,6 +42,23 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("10.028", "cells at their sites")]
+    [InlineData("300", "cells on a grid")]
+    public void A_plan_says_where_a_trace_puts_the_cells(string end, string expected)
+    {
+        var folder = scratch.NewFolder();
+        var (network, cars) = (Path.Combine(folder, "road.gml"), Path.Combine(folder, "cars.csv"));
+        var nodes = Enumerable.Range(0, 4).Select(id => $"node [ id {id} Latitude 50 Longitude 10.0{id} ]");
+        var links = Enumerable.Range(0, 3).Select(id => $"edge [ source {id} target {id + 1} ]");
+        File.WriteAllLines(network, ["graph [", .. nodes, .. links, "]"]);
+        File.WriteAllLines(cars, ["time,id,x,y", .. "abcd".Select(id => $"0,{id},10,50\n200,{id},{end},50")]);
+
+        Assert.Contains(expected, Ask(
+            "plan --devices 4 --deadline 1h --quick --verbose --set movement.model=trace",
+            "--network", network, "--set", $"movement.trace-file={cars}"));
+    }
+
+    [Theory]
     [InlineData(Plan, true)]
     [InlineData($"{Plan} --environment metro-5g", false)]
     public void A_stored_plan_times_the_public_network_only_if_the_first_one_did(string command, bool isTimed)

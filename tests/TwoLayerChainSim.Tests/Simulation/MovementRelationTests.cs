@@ -75,6 +75,20 @@ public class MovementRelationTests
     }
 
     [Fact]
+    public void Traffic_counts_the_copies_of_a_multicast_once()
+    {
+        string[] slow = [.. Fast, "radio.downlink-bandwidth=10 kHz"];
+        var (moving, standing) =
+            (SchemeRuns.Run("vanilla-plain", slow), SchemeRuns.Run("vanilla-plain", [.. slow, "movement.speed=0 m/s"]));
+        var copies = moving.Run.World.Cellular.Roaming!.CountCopiedBits(Enumerable.Range(0, 12));
+        var modelBits = standing.First.Effort.DownlinkBits / 3;
+
+        // Each multicast begins as a whole model, and a copy is the rest of one.
+        Assert.NotEqual(0, copies % modelBits);
+        Assert.Equal(copies % modelBits, moving.Reports.Sum(report => report.Effort.DownlinkBits) % modelBits);
+    }
+
+    [Fact]
     public void D2d_links_break_when_devices_go_apart()
     {
         double? Share(string speed, params string[] settings) =>

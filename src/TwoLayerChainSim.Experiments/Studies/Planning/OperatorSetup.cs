@@ -107,8 +107,7 @@ internal static class OperatorSetup
     {
         if (BackboneFile.CountUnratedLinks(scenario) is not null)
         {
-            var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
-            yield return world.HasCellsAtSites ? "cells at their sites" : "cells on a grid";
+            yield return RunFactory.LoadWorld(scenario).HasCellsAtSites ? "cells at their sites" : "cells on a grid";
         }
     }
 

@@ -201,7 +201,8 @@ internal sealed class RunFactory(
     /// <summary>Creates the runner of the consensus trials of the command <c>stress</c>.</summary>
     internal TrialRunner CreateTrials() => new(_world, scenario.Settings.Schemes.TwoLayer, scenario.Seed);
 
-    private static WorldOptions LoadWorld(ResolvedScenario scenario)
+    /// <summary>Returns a scenario's world with its files loaded.</summary>
+    internal static WorldOptions LoadWorld(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });

@@ -16,6 +16,7 @@ public sealed class Episode
     private readonly IReadOnlyList<int> _devices;
     private readonly SimDuration _airtimeBefore;
     private readonly double _receivingSecondsBefore;
+    private readonly long _copiedBitsBefore;
     private Tokens _paid;
 
     /// <summary>Starts an episode now and attaches the task's devices to their cells.</summary>
@@ -30,6 +31,7 @@ public sealed class Episode
         _devices = world.DevicesOf(task);
         _airtimeBefore = world.UplinkAirtime(_devices);
         _receivingSecondsBefore = world.Cellular.Receptions?.SumSeconds(_devices) ?? 0;
+        _copiedBitsBefore = CountCopiedBits();
         Handovers = new Handovers(world, task, number);
         Clock = new EpisodeClock(world.Simulator);
         Participation = new Participation(world, task, number);
@@ -359,7 +361,7 @@ public sealed class Episode
         var radioAndIdleJoules = (World.Options.IsWired ? 0 : CountRadioJoules()) + (Energy.IdleWatts * awakeSeconds);
         return new Effort(
             Traffic.UplinkBits,
-            Traffic.DownlinkBits,
+            Traffic.DownlinkBits + CountCopiedBits() - _copiedBitsBefore,
             Traffic.D2dBits,
             Traffic.BackboneBits,
             Traffic.LocalChainMessages,
@@ -370,6 +372,8 @@ public sealed class Episode
             LedgerBits = Traffic.LedgerBits,
         };
     }
+
+    private long CountCopiedBits() => World.Cellular.Roaming?.CountCopiedBits(_devices) ?? 0;
 
     private double CountRadioJoules()
     {

@@ -106,7 +106,7 @@ public sealed record DelayParts(
 
 /// <summary>The traffic and energy of an episode.</summary>
 /// <param name="UplinkBits">Bits that devices sent to base stations.</param>
-/// <param name="DownlinkBits">Bits that base stations sent; a multicast counts once.</param>
+/// <param name="DownlinkBits">Bits that base stations sent; a multicast counts once in each cell.</param>
 /// <param name="D2dBits">Bits that devices sent to devices; a broadcast counts once.</param>
 /// <param name="BackboneBits">Bits between MEC nodes; a message counts once, however many links it crosses.</param>
 /// <param name="LocalChainMessages">Consensus messages of the local chains.</param>

@@ -13,6 +13,8 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 public sealed class D2dGroup
 {
+    private readonly LinkBudget _budget;
+    private readonly double _rangeMetres;
     private readonly RadioLink[,] _links;
     private readonly BitArray[] _hears;
     private readonly BitArray[] _conflicts;
@@ -24,7 +26,7 @@ public sealed class D2dGroup
     public D2dGroup(ImmutableArray<int> members, double rangeMetres, LinkBudget budget)
     {
         Members = members;
-        RateModel = budget.RateModel;
+        (_budget, _rangeMetres) = (budget, rangeMetres);
         var count = members.Length;
         _links = new RadioLink[count, count];
         var hearers = ImmutableArray.CreateBuilder<ImmutableArray<int>>(count);
@@ -68,10 +70,27 @@ public sealed class D2dGroup
     /// <summary>For each member, the other members in its range, in ascending order.</summary>
     public ImmutableArray<ImmutableArray<int>> Hearers { get; }
 
-    internal RateModel RateModel { get; }
+    internal RateModel RateModel => _budget.RateModel;
+
+    internal bool MembersMove => _budget.DevicesMove;
 
     /// <summary>Returns the link between two different members, without interference.</summary>
     public RadioLink Link(int from, int to) => _links[from, to];
+
+    /// <summary>Returns links with the path loss at the current positions, and their former interference.</summary>
+    /// <param name="receiver">
+    /// Tells who awaits the message. Beyond the range, such a device counts as at its limit, and others are left out.
+    /// </param>
+    internal ImmutableArray<RadioLink> UpdateLinks(ImmutableArray<RadioLink> links, IReceiver receiver) =>
+    [
+        .. from link in links
+           let metres = _budget.DistanceMetres(link.From, link.To)
+           where metres <= _rangeMetres || receiver.Listens(link.To)
+           select _budget.DeviceToDevice(link.From, link.To, Math.Min(metres, _rangeMetres)) with
+           {
+               InterferenceToNoiseHz = link.InterferenceToNoiseHz,
+           },
+    ];
 
     /// <summary>True when two members must not transmit on one channel at the same time.</summary>
     public bool Conflict(int one, int other) => _conflicts[one][other];

@@ -90,6 +90,7 @@ public sealed class D2dNetwork : IEventHandler
                     sent: (sender, airtime) => _airtimes[sender] += airtime)
                 {
                     Received = (path, airtime) => Receptions?.Add(path, airtime),
+                    FollowMovement = _group.MembersMove ? FollowMovement : null,
                 };
         }
 
@@ -179,6 +180,16 @@ public sealed class D2dNetwork : IEventHandler
         for (var i = hearers.Length - 1; i >= 0; i--)
         {
             Propagate(sent with { To = hearers[i] });
+        }
+    }
+
+    /// <summary>Gives a transmission its current path. It keeps the former one if nobody hears it any more.</summary>
+    private void FollowMovement(ref Transmission transmission)
+    {
+        var transfer = transmission.Transfer;
+        if (_group.UpdateLinks(transfer.Path.Links, _unsent[(int)transfer.Token].Receiver) is [_, ..] links)
+        {
+            transmission.ChangePath(new RadioPath(links), _simulator.Now);
         }
     }
 

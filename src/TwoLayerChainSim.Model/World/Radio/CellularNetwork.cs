@@ -287,17 +287,8 @@ public sealed class CellularNetwork
     /// Aborts a cell's unfinished <see cref="Distribute"/> transfers that would notify one of these callbacks.
     /// </summary>
     /// <returns>The bits that were not sent.</returns>
-    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers)
-    {
-        long AbortArrivals(bool areCopies) => Abort(_downlinks, cell, transfer =>
-            transfer.Done is Arrival arrival && arrival.IsCopy == areCopies && receivers.Contains(arrival.Receiver));
-        if (Roaming is not null)
-        {
-            AbortArrivals(areCopies: true);
-        }
-
-        return AbortArrivals(areCopies: false);
-    }
+    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
+        Abort(_downlinks, cell, transfer => transfer.Done is Arrival arrival && receivers.Contains(arrival.Receiver));
 
     /// <summary>Aborts the transfers of a cell. Those of moving devices may be in any cell by now.</summary>
     private long Abort(ImmutableArray<RadioChannel> channels, int cell, Predicate<Transfer> matches) =>
@@ -346,13 +337,10 @@ public sealed class CellularNetwork
     }
 
     /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
-    internal sealed class Arrival(
-        CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver, bool isCopy = false) : IEventHandler
+    internal sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver)
+        : IEventHandler
     {
         public IReceiver Receiver => receiver;
-
-        /// <summary>True for a part of a multicast that a handover has split off. Traffic does not count it.</summary>
-        public bool IsCopy => isCopy;
 
         public void Handle(long token)
         {

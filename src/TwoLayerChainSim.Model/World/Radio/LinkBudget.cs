@@ -50,6 +50,8 @@ public sealed class LinkBudget(
 
     internal RateModel RateModel => options.RateModel;
 
+    internal bool DevicesMove => !_positions.AreFixed;
+
     /// <summary>Returns the link from a device to a base station.</summary>
     /// <param name="cell">Any cell, not necessarily the device's own.</param>
     public RadioLink Uplink(int device, int cell) => new(
@@ -80,12 +82,15 @@ public sealed class LinkBudget(
     /// <summary>
     /// Returns the link between two devices. Both directions have the same mean and independent fading.
     /// </summary>
-    public RadioLink DeviceToDevice(int from, int to)
+    public RadioLink DeviceToDevice(int from, int to) => DeviceToDevice(from, to, DistanceMetres(from, to));
+
+    /// <summary>Returns the link that two devices would have at a given distance.</summary>
+    internal RadioLink DeviceToDevice(int from, int to, double metres)
     {
         // Order the ends, so that both directions draw the same shadowing and line of sight.
         var first = topology.Devices[Math.Min(from, to)];
         var second = topology.Devices[Math.Max(from, to)];
-        var loss = LossDb(_d2d, DistanceMetres(from, to), first.StableId, second.StableId);
+        var loss = LossDb(_d2d, metres, first.StableId, second.StableId);
         return new RadioLink(
             streams.Key("fading-d2d", topology.Devices[from].StableId, topology.Devices[to].StableId),
             CarrierToNoiseHz(options.DevicePowerDbm - loss, options.DeviceNoiseFigureDb))

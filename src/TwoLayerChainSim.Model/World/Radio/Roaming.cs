@@ -32,6 +32,9 @@ internal sealed class Roaming(
 
     public int CountHandovers(int device) => _states[device].Handovers;
 
+    /// <summary>Returns the bits so far of the further copies into which handovers divided multicasts.</summary>
+    public long CountCopiedBits(IEnumerable<int> devices) => devices.Sum(device => _states[device].CopiedBits);
+
     /// <summary>Gives a transmission its current path, or hands it over to other cells.</summary>
     public void Follow(int cell, ref Transmission transmission)
     {
@@ -58,8 +61,10 @@ internal sealed class Roaming(
     {
         foreach (var (index, links) in linksByCell.Index())
         {
+            // The sender has counted one copy. A further one is booked to one of its devices, and so to their task.
+            _states[links.First().Device].CopiedBits += index > 0 ? rest.SizeBits : 0;
             var done = rest.Done is Arrival whole
-                ? new Arrival(network, [.. links.Select(one => one.Device)], whole.Receiver, whole.IsCopy || index > 0)
+                ? new Arrival(network, [.. links.Select(one => one.Device)], whole.Receiver)
                 : rest.Done;
             var channel = rest.Path.IsUplink ? network.Uplink(links.Key) : network.Downlink(links.Key);
             channel.Enqueue(rest with { Path = new RadioPath([.. links]), Done = done });
@@ -96,5 +101,5 @@ internal sealed class Roaming(
     }
 
     private record struct State(
-        int? Cell, SimTime MeasuredAt, Position Position, ImmutableArray<int> Allowed, int Handovers);
+        int? Cell, SimTime MeasuredAt, Position Position, ImmutableArray<int> Allowed, int Handovers, long CopiedBits);
 }

@@ -14,6 +14,7 @@ internal struct Transmission
     private const double LongestTransferSeconds = 1e8;
 
     private readonly ChannelOptions _options;
+    private readonly double _slowness;
     private double _remainingBits;
     private double _bitsPerSecond;
     private double _shareHz;
@@ -44,6 +45,7 @@ internal struct Transmission
         Queue = queue;
         Transfer = transfer;
         _options = options;
+        _slowness = slowness;
         _remainingBits = transfer.SizeBits * slowness;
         TryStart(now);
     }
@@ -91,10 +93,11 @@ internal struct Transmission
     }
 
     /// <summary>Ends the transmission now, without delivering it.</summary>
-    /// <returns>The bits that were not sent.</returns>
+    /// <returns>The bits of the transfer that were not sent, without the factor for a faster or slower link.</returns>
     public long Abort(SimTime now)
     {
-        var unsentBits = InOutage ? _remainingBits : _remainingBits - SentBits(now, _shareHz);
+        var scaledBits = InOutage ? _remainingBits : _remainingBits - SentBits(now, _shareHz);
+        var unsentBits = _slowness == 0 ? Transfer.SizeBits : scaledBits / _slowness;
         var wholeUnsentBits = Math.Clamp((long)unsentBits, 0, Transfer.SizeBits);
         Transfer = Transfer.AsAborted();
         StartedAt = InOutage ? now : StartedAt;

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Tests.Model.World;
 /// <summary>Device 0 drives at 20 m/s from site 0 to site 1, which is 1 km away. Device 1 stays at site 0.</summary>
 public class RoamingTests : IReceiver, IEventHandler
 {
-    private readonly Simulator _simulator = new();
     private readonly Dictionary<int, double> _seconds = [];
+    private Simulator _simulator = new();
 
     void IReceiver.Received(int receiver, long token) => _seconds.Add(receiver, _simulator.Now.TotalSeconds);
 
@@ -40,11 +40,56 @@ public class RoamingTests : IReceiver, IEventHandler
     [Fact]
     public void A_multicast_divides_and_reaches_each_device_once()
     {
-        Create(FadingMode.None).Distribute(0, [0, 1], 10_000_000_000, this, 0);
+        var network = Create(FadingMode.None);
+        network.Distribute(0, [0, 1], 10_000_000_000, this, 0);
         _simulator.Run();
 
         Assert.InRange(_seconds[1], 27, _seconds[0] - 3);
         Assert.InRange(_seconds[0], 40, 50);
+        Assert.InRange(network.Roaming!.CountCopiedBits([0, 1]), 1e9, 5e9);
+    }
+
+    [Theory]
+    [InlineData(0.5)]
+    [InlineData(2)]
+    public void A_what_if_scales_a_transfer_once_although_it_is_handed_over(double slowness)
+    {
+        double Upload(double bits, double factor)
+        {
+            var link = new RadioLink { From = 0, To = -1 }.Name.Resource with { Who = Cause.Any };
+            _simulator = new(new CauseRecorder(new LadderCalendar(), new ResourceChange(link, factor)));
+            _seconds.Clear();
+            var network = Create(FadingMode.None);
+            network.Upload(0, (long)bits, this, 0);
+            _simulator.Run();
+            Assert.Equal(1, network.Handovers(0));
+            return _seconds[0];
+        }
+
+        Assert.Equal(Upload(6e9, factor: 1), Upload(6e9 / slowness, slowness), tolerance: 1e-3);
+    }
+
+    [Theory]
+    [InlineData(1000)]
+    [InlineData(100)]
+    public void A_d2d_transfer_follows_the_distance_up_to_the_range(double rangeMetres)
+    {
+        var radio = new RadioOptions { Fading = FadingMode.None };
+        var options = new D2dOptions();
+        var (topology, positions, streams) = CreateRoad();
+        var budget = new LinkBudget(topology, radio, streams, whereabouts: positions);
+        var schedule = new D2dSchedule(new D2dGroup([0, 1], rangeMetres, budget), [0, 0], options.ChannelBandwidthHz);
+        var network = new D2dNetwork(_simulator, topology, schedule, radio, options, streams, episode: 1);
+        double Rate(double metres) => ShannonRate.BitsPerSecond(
+            options.ChannelBandwidthHz,
+            budget.DeviceToDevice(0, 1, Math.Min(metres, rangeMetres)).MeanSnr(options.ChannelBandwidthHz));
+        var bits = (long)Enumerable.Range(2, 10).Sum(second => Rate(20 * second));
+
+        _simulator.After(SimDuration.FromSeconds(2), () => network.Broadcast(0, bits, this, 0));
+        _simulator.Run();
+
+        Assert.Equal(10, network.Airtime(0).TotalSeconds, tolerance: 0.01);
+        Assert.Equal([1], _seconds.Keys);
     }
 
     [Fact]
@@ -58,7 +103,7 @@ public class RoamingTests : IReceiver, IEventHandler
         _simulator.Run();
 
         Assert.Empty(_seconds);
-        Assert.InRange(unsent, 85e9, 95e9);
+        Assert.InRange(100e9 + network.Roaming!.CountCopiedBits([0, 1]) - unsent, 10e9, 20e9);
     }
 
     [Theory]
@@ -81,6 +126,14 @@ public class RoamingTests : IReceiver, IEventHandler
 
     private CellularNetwork Create(FadingMode fading)
     {
+        var (topology, positions, streams) = CreateRoad();
+        var network = new CellularNetwork(_simulator, topology, new() { Fading = fading }, streams, positions);
+        network.Roaming!.Allow(0, [0, 1]);
+        return network;
+    }
+
+    private (Topology, DevicePositions, RandomStreams) CreateRoad()
+    {
         var topology = new Topology(
             [new(0, default, 0), new(1, new(1000, 0), 1)], [new(0, 0, 0, default), new(1, 0, 1, default)],
             BackboneGraph.FullMesh(2, new()));
@@ -89,8 +142,6 @@ public class RoamingTests : IReceiver, IEventHandler
         var streams = new RandomStreams(1, 0);
         var positions = new DevicePositions(
             _simulator, topology, new(), new() { Model = MovementModel.Trace }, [road, road], trace, streams);
-        var network = new CellularNetwork(_simulator, topology, new() { Fading = fading }, streams, positions);
-        network.Roaming!.Allow(0, [0, 1]);
-        return network;
+        return (topology, positions, streams);
     }
 }
