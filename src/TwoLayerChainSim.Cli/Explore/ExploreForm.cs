@@ -28,6 +28,10 @@ internal sealed class ExploreForm
         "compare.malicious-validators",
     ];
 
+    /// <summary>The keys that plan must not take from a file: it lays out the shards and computes their risk.</summary>
+    private static readonly string[] SurveyedKeys =
+        ["gmuc.shard-mec-nodes", "gmuc.strategy", "attacks.malicious-mec-nodes"];
+
     private readonly Command _root;
     private readonly string? _file;
 
@@ -84,33 +88,46 @@ internal sealed class ExploreForm
                 ? []
                 : Set(CompareSettings.DesignsKey, $"[{_addedDesigns}]"),
             .. Reset(FurtherStudyKeys),
+            .. Base.Settings.Compare.DelayReplications == 0 ? Reset("compare.delay-replications") : [],
             .. trains == Base.Trains ? [] : Set("learning.mode", trains ? "real" : "timing-only"),
         ]);
     }
 
-    /// <summary>Asks how many shards suit the first design of a comparison that has any.</summary>
+    /// <summary>Asks how many shards suit the first design that has any, with all of that design's settings.</summary>
+    /// <param name="designs">The scenarios of the compared designs.</param>
     /// <exception cref="InputException">The deployment has no plan.</exception>
-    public Question AskShards(Dictionary<string, string> values, Comparison comparison)
+    public Question AskShards(IEnumerable<ResolvedScenario> designs)
     {
-        var design = comparison.Runs.Select(run => new PlanDesign(run.Scenario)).FirstOrDefault(one => one.HasShards)
+        var compared = designs.FirstOrDefault(one => new PlanDesign(one).HasShards)
             ?? throw new InputException("Only two-layer and FLchain have shards.");
-        var world = comparison.Scenario.Settings.World;
-
-        // Unless these are given, plan assumes other values than compare does.
-        string[] assumed = ["environment", "two-layer.lmuc-committee", "network.placement", "d2d.enabled"];
-        return Ask("plan",
+        var (design, world) = (new PlanDesign(compared), compared.Settings.World);
+        var compromised = world.Attacks.MaliciousMecNodes;
+        string[] options =
         [
             "--sites", $"{world.MecNodes}", "--devices", $"{world.DeviceCount}",
-            .. values["compromised"] is "0" ? [] : (string[])["--compromised", values["compromised"]],
-            .. ListChanged(values).Where(control => control.Id is "rate" or "model" or "incentive")
-                .SelectMany(control => ToOptions(control, values)),
-            .. assumed.Where(design.Reads)
-                .SelectMany(key => Set(key, comparison.Scenario[key].Value.Yaml)),
-            .. Reset("gmuc.shard-mec-nodes", "gmuc.strategy"),
+            "--environment", compared.Settings.Environment,
+            .. compromised == 0 ? [] : (string[])["--compromised", $"{compromised}"],
             .. design.Scheme == Base.Settings.Scheme ? [] : Set("scheme", design.Scheme),
+            .. Reset(SurveyedKeys),
             .. _file is not null && Base.Trains ? Set("learning.mode", "timing-only") : [],
-        ]);
+        ];
+
+        // Plan has other assumptions than compare, and knows neither the controls nor the variants.
+        var assumed = Ask("plan", options).Scenario;
+        var differing = compared.Values.Where(value => !IsLeftToPlan(value) && design.Reads(value.Key.Path)
+            && value.Value.Yaml != assumed[value.Key.Path].Value.Yaml);
+        return Ask("plan", [.. options, .. differing.SelectMany(value => Set(value.Key.Path, value.Value.Yaml))]);
     }
+
+    private static bool IsLeftToPlan(ResolvedValue value) => value.Key.Path switch
+    {
+        "name" or "description" or "episodes" or "replications" or "gmuc.shards" or InputFiles.Key => true,
+        "gmuc.chains" or "gmuc.shared-sending" or "load.tasks" or "load.task-cells" => true,
+
+        // Plan's own values of these keys serve its method, so only a user's choice replaces them.
+        "consensus.patience" or "radio.fading" => value.Origin == ValueOrigin.Default,
+        var key => SurveyedKeys.Contains(key) || value.Key.Section is "compare" or "plan",
+    };
 
     private static string[] Set(string key, string value) => ["--set", $"{key}={value}"];
 

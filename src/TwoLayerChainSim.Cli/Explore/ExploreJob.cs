@@ -35,12 +35,11 @@ internal sealed class ExploreJob(
     /// <exception cref="InputException">The values are invalid or too large.</exception>
     public string RecordEpisode()
     {
-        var (question, comparison) = _timing.Value;
+        var question = _timing.Value.Question;
         var legend = new Legend(question.Scenario.Settings.Compare.Variants);
-        PlannedRun[] runs = [.. comparison.Studies.Where(study => study.Kind == StudyKind.Deployment)
-            .SelectMany(study => study.Runs).DistinctBy(run => run.Key.Scheme).Take(2)];
+        PlannedRun[] runs = [.. _timing.Value.ListDesigns().Take(2)];
         CheckWork(question, runs.Sum(run => run.Work));
-        if (runs is [] || EpisodePlayer.CountDevices(question.Scenario) > EpisodePlayer.MaximumDevices)
+        if (EpisodePlayer.CountDevices(question.Scenario) > EpisodePlayer.MaximumDevices)
         {
             throw new InputException($"The player shows at most {EpisodePlayer.MaximumDevices} devices.");
         }
@@ -107,7 +106,7 @@ internal sealed class ExploreJob(
             show("answer", ExplorePage.WriteAnswer(content.Answer));
             show("command", ExplorePage.WriteCommand(question with { Scenario = experiment.Scenario }));
             ShowFigure(content, "reputation", "Reputations appear with two-layer and attacking devices.");
-            foreach (var id in question.Scenario.Trains ? (string[])["accuracy"] : ["stages", "delay"])
+            foreach (var id in (string[])["stages", question.Scenario.Trains ? "accuracy" : "delay"])
             {
                 ShowFigure(content, id, "No run has measured this.");
             }
@@ -123,7 +122,7 @@ internal sealed class ExploreJob(
     private void SurveyShards()
     {
         _activity = "Trying shards";
-        var question = form.AskShards(values, _timing.Value.Comparison);
+        var question = form.AskShards(_timing.Value.ListDesigns().Select(run => run.Scenario));
         var candidates = PlanStudy.ListCandidates(question.Scenario);
         CheckWork(question, ShardSurvey.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
         var plan = new PlanExperiment(question.Scenario, TimeProvider.System);
@@ -156,5 +155,17 @@ internal sealed class ExploreJob(
         }
     }
 
-    private sealed record PlannedQuestion(Question Question, Comparison Comparison);
+    private sealed record PlannedQuestion(Question Question, Comparison Comparison)
+    {
+        /// <summary>Returns one run of each design in the user's own deployment.</summary>
+        /// <exception cref="InputException">The comparison leaves all of them out.</exception>
+        public PlannedRun[] ListDesigns()
+        {
+            PlannedRun[] runs = [.. Comparison.Studies.Where(study => study.Kind == StudyKind.Deployment)
+                .SelectMany(study => study.Runs).DistinctBy(run => run.Key.Scheme)];
+            return runs is []
+                ? throw new InputException("These designs are too costly to simulate. Choose fewer devices per site.")
+                : runs;
+        }
+    }
 }

@@ -13,7 +13,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
     public StudyAnswer? Build(IEnumerable<string> tolerance, string? figureId)
     {
-        if (FindVerdict() is not { } delays)
+        if (results.Verdict is not { } delays)
         {
             return null;
         }
@@ -36,20 +36,6 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. delays.IsCity ? [] : DescribeOtherSizes(delays),
             ],
         };
-    }
-
-    /// <summary>Judges the planned deployment or, if none of its runs finished, the nearest one that has.</summary>
-    private DelayVerdict? FindVerdict()
-    {
-        var timed = results.List(results.Plan.VerdictKind, StudyKind.Delay).FirstOrDefault(one => one.Points is not []);
-        if (results.Trained is not { } trained || (timed is not null && !results.Plan.UsesTrainedDelays))
-        {
-            return timed is null ? null : new DelayVerdict(results, timed.Study.Kind, timed.Points);
-        }
-
-        var isComparable = timed?.Study.Kind == StudyKind.Deployment && !results.HasUnequalData;
-        return new DelayVerdict(
-            results, StudyKind.Deployment, isComparable ? trained.Complete(timed!.Points[0]) : trained);
     }
 
     /// <summary>Gives the verdict of each study of other sizes. A plain comparison shows them in its figure.</summary>

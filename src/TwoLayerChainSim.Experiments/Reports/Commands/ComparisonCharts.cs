@@ -65,21 +65,15 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         return (all, candidates.FirstOrDefault());
     }
 
-    /// <summary>Draws the first task's accuracy, its delay by devices, and its stages at its own size.</summary>
-    public Figure[] DrawDeployment()
-    {
-        var size = results.Plan.Scenario.Settings.World.DevicesPerMec;
-        Curve KeepOwnSize(Curve curve) => curve with { Points = [.. curve.Points.Where(point => point.X == size)] };
-        Figure[] delay = [.. DrawCurves(StudyKind.Delay).Take(1)];
-        var own = delay.Where(figure => figure.Positions.Contains(size))
-            .Select(figure => figure with { Curves = [.. figure.Curves.Select(KeepOwnSize)] });
-        return
-        [
-            .. DrawCurves(StudyKind.Accuracy).Take(1).Select(figure => NoteStandIn(figure) with { Id = "accuracy" }),
-            .. delay.Select(figure => CountAllDevices(figure) with { Id = "delay" }),
-            .. DrawStages(StudyKind.Delay, [.. own]).Select(figure => figure with { Id = "stages" }),
-        ];
-    }
+    /// <summary>Draws the first task's accuracy and delay by devices, and the stages of the verdict's runs.</summary>
+    public Figure[] DrawDeployment() =>
+    [
+        .. DrawCurves(StudyKind.Accuracy).Take(1).Select(figure => NoteStandIn(figure) with { Id = "accuracy" }),
+        .. DrawCurves(StudyKind.Delay).Take(1).Select(figure => CountAllDevices(figure) with { Id = "delay" }),
+        .. results.Verdict is { } verdict && StageFigures.Build(verdict.Point, results.Legend) is { } stages
+            ? [stages]
+            : Array.Empty<Figure>(),
+    ];
 
     private Figure[] TryDraw(string subject, StudyKind kind, Func<StudyResult, IEnumerable<Figure?>> draw) =>
         optional.TryBuild<Figure[]>(subject, () => [.. results.List(kind).SelectMany(draw).OfType<Figure>()], []);
@@ -100,7 +94,12 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         {
             Points = [.. curve.Points.Select(point => point with { X = totals[(curve.Scheme, $"{point.X}")] })],
         };
-        return delay with { X = new FigureAxis("devices", "Devices", "1"), Curves = [.. delay.Curves.Select(Convert)] };
+        return delay with
+        {
+            Description = delay.Description.Replace("devices per MEC node", "devices", StringComparison.Ordinal),
+            X = new FigureAxis("devices", "Devices", "1"),
+            Curves = [.. delay.Curves.Select(Convert)],
+        };
     }
 
     /// <summary>

@@ -23,6 +23,9 @@ internal sealed record ComparisonResult(
     /// <summary>The training runs in the scenario's own deployment; null if none finished.</summary>
     public PointResult? Trained => Find(StudyKind.Accuracy)?.Points.FirstOrDefault();
 
+    /// <summary>The verdict on delay; null if no run gave a result.</summary>
+    public DelayVerdict? Verdict => field ??= FindVerdict();
+
     public bool HasUnequalData => Studies[0].Runs.Any(run => run.Scenario.Settings.HasUnequalData);
 
     public StudyResult? Find(StudyKind kind) => List(kind).FirstOrDefault();
@@ -40,6 +43,20 @@ internal sealed record ComparisonResult(
     /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>
     public CurveRanking[] RankTasks(params StudyKind[] kinds) =>
         [.. List(kinds).SelectMany(result => _rankings.GetOrAdd(result, RankTasks))];
+
+    /// <summary>Judges the planned deployment or, if none of its runs finished, the nearest one that has.</summary>
+    private DelayVerdict? FindVerdict()
+    {
+        var timed = List(Plan.VerdictKind, StudyKind.Delay).FirstOrDefault(one => one.Points is not []);
+        if (Trained is not { } trained || (timed is not null && !Plan.UsesTrainedDelays))
+        {
+            return timed is null ? null : new DelayVerdict(this, timed.Study.Kind, timed.Points);
+        }
+
+        var isComparable = timed?.Study.Kind == StudyKind.Deployment && !HasUnequalData;
+        var point = isComparable ? trained.Complete(timed!.Points[0]) : trained;
+        return new DelayVerdict(this, StudyKind.Deployment, point);
+    }
 
     private CurveRanking[] RankTasks(StudyResult result)
     {

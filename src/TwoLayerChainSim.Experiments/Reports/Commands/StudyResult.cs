@@ -73,8 +73,10 @@ internal sealed class PointResult
 
     public DesignResult[] Measure(Metric metric) => MetricRanking.Collect(_rows, metric);
 
-    /// <summary>Returns a design's mean over the replications; null if it did not measure the metric.</summary>
-    public double? FindMean(string design, Metric metric) => Array.Find(Measure(metric), one => one.Id == design)?.Mean;
+    /// <summary>Returns a design's values in the replications; null if it did not measure the metric.</summary>
+    public DesignResult? Find(string design, Metric metric) => Array.Find(Measure(metric), one => one.Id == design);
+
+    public double? FindMean(string design, Metric metric) => Find(design, metric)?.Mean;
 
     /// <summary>Returns a design's mean over the replications in the last episode.</summary>
     public double MeasureLastEpisode(string design, Metric metric) => MetricRanking.Collect(

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Text;
@@ -173,9 +174,72 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Empty(Directory.GetFileSystemEntries(_cli.Folder));
     }
 
+    [Fact]
+    public async Task The_shards_and_the_stages_are_those_of_the_design_in_the_verdict()
+    {
+        _cli.Write("mine.yaml", """
+            environment: metro-5g
+            episodes: 1
+            replications: 4
+            network: {mec-nodes: 4, devices-per-mec: 3}
+            backbone: {rate: 20 Mbit/s}
+            attacks: {malicious-fraction: 0.3, malicious-mec-nodes: 1, malfunctioning-mec-nodes: 0}
+            learning: {mode: timing-only}
+            compare:
+              defence: own
+              delay-replications: 0
+              variants:
+                Small: {scheme: flchain, compression.bits: 8, backbone.rate: 10 Mbit/s}
+            """);
+        using var server = Start("mine.yaml");
+        var parts = await ReadLastAsync(server, "attackers=0%25&compromised=0");
+
+        var seconds = FindNumber(parts["answer"], @"takes ([\d.]+) s");
+        Assert.Equal(seconds, FindNumber(parts["shards"], @"takes ([\d.]+) s"), tolerance: 0.02 * seconds);
+        Assert.Equal(seconds, SumStages(parts["stages"]), tolerance: 0.01 * seconds);
+        Assert.Contains("compression.bits=8", parts["shards"]);
+        Assert.Contains("no attackers", parts["shards"]);
+    }
+
+    [Fact]
+    public async Task The_stages_include_a_late_fault()
+    {
+        _cli.Write("late.yaml", """
+            episodes: 14
+            replications: 2
+            network: {mec-nodes: 2, devices-per-mec: 2}
+            learning: {mode: timing-only}
+            compare: {delay-schemes: [flchain], accuracy-schemes: [flchain], delay-devices: [2], delay-replications: 2}
+            faults: [{kind: slow-device, on: devices, fraction: 1, factor: 1000, from-episode: 13}]
+            """);
+        using var server = Start("late.yaml");
+        var parts = await ReadLastAsync(server, "shards=1");
+
+        var seconds = FindNumber(parts["answer"], @"takes ([\d.]+) s");
+        Assert.True(seconds > 4, $"{seconds}");
+        Assert.Equal(seconds, SumStages(parts["stages"]), tolerance: 0.01 * seconds);
+    }
+
     public void Dispose() => _cli.Dispose();
 
     private static string Flatten(string text) => Regex.Replace(text, @"\s+", " ").Trim();
+
+    private static async Task<Dictionary<string, string>> ReadLastAsync(ExploreProcess server, string values) =>
+        (await server.ReadAsync(values).ToListAsync()).GroupBy(part => part.Id)
+            .ToDictionary(parts => parts.Key, parts => WebUtility.HtmlDecode(parts.Last().Html));
+
+    private static double FindNumber(string html, string pattern) =>
+        double.Parse(Regex.Match(html, pattern).Groups[1].Value, CultureInfo.InvariantCulture);
+
+    /// <summary>Adds up the first bar in the CSV file that the chart offers.</summary>
+    private static double SumStages(string html)
+    {
+        var encoded = Regex.Match(html, "stages.csv\" href=\"[^,]*,([^\"]*)").Groups[1].Value;
+        var lines = Encoding.UTF8.GetString(Convert.FromBase64String(encoded)).Split('\n');
+        return lines[0].Split(',').Zip(lines[1].Split(','))
+            .Where(cell => cell.First.EndsWith("_time_s", StringComparison.Ordinal))
+            .Sum(cell => double.Parse(cell.Second, CultureInfo.InvariantCulture));
+    }
 
     private ExploreProcess Start(params string[] file) => new(_cli.Start(["explore", "--threads", "2", .. file]));
 

@@ -45,61 +45,78 @@ internal static class StageFigures
     {
         foreach (var delay in delays)
         {
-            var x = delay.Positions[^1];
-            Curve[] designs = [.. delay.Curves.Where(design => design.At(x) is { Y: > 0 })];
-            double[] totals = [.. designs.Select(design => design.At(x)!.Value.Y)];
-            string[] schemes =
-                [.. designs.Select(design => schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme))];
-            Curve[] stages = [.. BuildStages(delay, designs, summary).Where(stage => IsVisible(stage, totals))];
-
-            // A stage that the schemes use for different work is split, and a part may then be too small to show.
-            var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
-            var chart = BuildChart(delay, designs, [.. labelled.Where(stage => IsVisible(stage, totals))]);
-
-            var shares = chart with
+            var (rows, x) = (delay.Rows!, delay.Positions[^1]);
+            var points = AllStages
+                .SelectMany(stage => FigureRows.GroupIntoPanels(summary, stage, rows.XKey))
+                .Where(panel => panel.Rows.Panel == rows.Panel)
+                .SelectMany(panel => panel.Curves, (panel, curve) => (Key: (curve.Scheme, panel.Rows.Metric), curve))
+                .ToDictionary(one => one.Key, one => one.curve.At(x));
+            var bars =
+                from design in delay.Curves
+                where design.At(x) is { Y: > 0 }
+                select new Bar(
+                    design.Style.Label, schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme),
+                    design.At(x)!.Value.Y, stage => points.GetValueOrDefault((design.Scheme, stage)));
+            if (Draw($"{delay.Id}-stages", delay.Words!.DescribePlace(x), [.. bars]) is { } chart)
             {
-                Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
-                Curves = [.. stages.Select(stage => ConvertToShares(stage, totals))],
-            };
-            if (chart.Curves.Count > 0)
-            {
-                yield return chart with { Companion = shares };
+                yield return chart;
             }
         }
     }
 
-    private static Figure BuildChart(Figure delay, Curve[] designs, Curve[] stages) => new()
+    /// <summary>Builds the chart for the designs of one deployment; null if no stage takes time.</summary>
+    public static Figure? Build(PointResult point, Legend legend)
     {
-        Id = $"{delay.Id}-stages",
-        Title = $"Stages of the delay {delay.Words!.DescribePlace(delay.Positions[^1])}",
-        Description = "Mean time of each stage of an episode, one bar per scheme. "
-            + "Each stage is counted from the end of the previous one.",
-        WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.
-        Form = FigureForm.Stacks,
-        X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. designs.Select(design => design.Style.Label)] },
-        Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
-        Curves = stages,
-    };
+        CurvePoint? Measure(string design, Metric stage) => point.Find(design, stage) is { } result
+            ? new CurvePoint(X: 0, Estimate.OfMean([.. result.Values.Values]), Censored: 0)
+            : null;
+        var bars =
+            from run in point.Designs
+            let design = run.Key.Scheme
+            let total = point.FindMean(design, Metrics.Delay)!.Value
+            where total > 0
+            select new Bar(legend.Label(design), run.Scenario.Settings.Scheme, total, stage => Measure(design, stage));
+        return Draw("stages", $"with {point.Size}", [.. bars]);
+    }
+
+    private static Figure? Draw(string id, string place, Bar[] bars)
+    {
+        double[] totals = [.. bars.Select(bar => bar.TotalSeconds)];
+        string[] schemes = [.. bars.Select(bar => bar.Scheme)];
+        Curve[] stages = [.. BuildStages(bars).Where(stage => IsVisible(stage, totals))];
+
+        // A stage that the schemes use for different work is split, and a part may then be too small to show.
+        var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
+        var chart = new Figure
+        {
+            Id = id,
+            Title = $"Stages of the delay {place}",
+            Description = "Mean time of each stage of an episode, one bar per scheme. "
+                + "Each stage is counted from the end of the previous one.",
+            WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.
+            Form = FigureForm.Stacks,
+            X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. bars.Select(bar => bar.Label)] },
+            Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
+            Curves = [.. labelled.Where(stage => IsVisible(stage, totals))],
+        };
+        var shares = chart with
+        {
+            Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
+            Curves = [.. stages.Select(stage => ConvertToShares(stage, totals))],
+        };
+        return chart.Curves.Count > 0 ? chart with { Companion = shares } : null;
+    }
 
     /// <summary>
     /// Builds one curve per stage. Its points are the stage's seconds in the designs, at x = 1, 2 and so on.
     /// </summary>
-    private static IEnumerable<Curve> BuildStages(Figure delay, Curve[] designs, IReadOnlyList<SummaryRow> summary)
+    private static IEnumerable<Curve> BuildStages(Bar[] bars)
     {
-        var rows = delay.Rows!;
-        var x = delay.Positions[^1];
         foreach (var (index, metric) in AllStages.Index())
         {
-            var secondsByDesign = FigureRows.GroupIntoPanels(summary, metric, rows.XKey)
-                .Where(panel => panel.Rows.Panel == rows.Panel)
-                .SelectMany(panel => panel.Curves)
-                .ToDictionary(curve => curve.Scheme, curve => curve.At(x));
-            var points = designs.Select((design, i) =>
-            {
-                var seconds = secondsByDesign.GetValueOrDefault(design.Scheme);
-                var barX = i + 1;
-                return seconds?.Y > 0 ? seconds.Value with { X = barX } : CreateExactPoint(barX, y: 0);
-            });
+            var points = bars.Select((bar, i) => bar.FindSeconds(metric) is { Y: > 0 } seconds
+                ? seconds with { X = i + 1 }
+                : CreateExactPoint(i + 1, y: 0));
             var style =
                 new PlotStyle(metric.Stage, Colors[index % Colors.Length], Dash: "", Marker.Square, IsOpen: false);
             yield return new Curve(metric.Name, [.. points]) { Style = style };
@@ -150,6 +167,9 @@ internal static class StageFigures
 
     private static CurvePoint CreateExactPoint(double x, double y) =>
         new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);
+
+    /// <summary>The delay of one design, and the lookup of its stages.</summary>
+    private sealed record Bar(string Label, string Scheme, double TotalSeconds, Func<Metric, CurvePoint?> FindSeconds);
 
     /// <summary>The label and the colour that a stage's metric has in one scheme.</summary>
     private sealed record SpecialStage(string Scheme, string Metric, string Label, string Color);
