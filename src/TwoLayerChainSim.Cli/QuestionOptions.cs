@@ -139,7 +139,11 @@ internal static class QuestionOptions
     {
         static string FindScheme(string name) => SchemeCatalog.Entries.Any(scheme => scheme.Name == name)
             ? name
-            : DesignNames.GetValueOrDefault(name.ToLowerInvariant(), name.ToLowerInvariant());
+            : DesignNames.GetValueOrDefault(name.ToLowerInvariant()) ?? RejectVariant(name.ToLowerInvariant());
+        static string RejectVariant(string name) => BuiltInVariants.All.Any(variant => variant.Id == name)
+            ? throw new InputException($"--designs: {name} is a variant; name each design with --variant instead, "
+                + $"as in --variant {name} --variant flchain")
+            : name;
         return parsed.GetValue(Designs) is not { } names ? null
             : parsed.GetValue(SharedOptions.Variant) is [_, ..]
                 ? throw new InputException("--designs and --variant both say what to compare; keep one")

@@ -45,7 +45,7 @@ internal static class SharedOptions
 
     public static Option<string[]> Variant { get; } = new("--variant")
     {
-        Description = "A named curve to compare, or the name of one in compare.variants; repeatable",
+        Description = "A named curve to compare, a scheme, or a name in compare.variants; repeatable",
         HelpName = "\"NAME: key=value, ...\"",
     };
 

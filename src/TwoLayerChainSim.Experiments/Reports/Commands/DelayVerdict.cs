@@ -91,7 +91,7 @@ internal sealed class DelayVerdict
         {
             [0, ..] => $"{best} aggregates no updates.",
             [var own, var next, ..] when own < AssumptionAnswer.MinUpdateShare * next =>
-                FormattableString.Invariant($"{best} aggregates only {own:0} updates instead of {next:0}."),
+                $"{best} aggregates only {Phrases.Count([Rounding.Nearest(own)], "update")} instead of {next:0}.",
             _ => string.Empty,
         };
     }

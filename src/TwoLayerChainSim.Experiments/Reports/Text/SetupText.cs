@@ -183,7 +183,17 @@ internal static class SetupText
         var attacks = points.Select(point => point.Attacks).ToArray();
         if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
         {
-            yield return Count(attacks.Select(attack => attack.MaliciousMecNodes), "malicious MEC node");
+            var kinds = attacks.Where(attack => attack.MaliciousMecNodes > 0).Select(attack => attack.MecAttack);
+            yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "malicious MEC node")} "
+                + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))})";
         }
     }
+
+    private static string DescribeAttack(MecAttack attack) => attack switch
+    {
+        MecAttack.Collude => "colluding",
+        MecAttack.Lie => "lying",
+        MecAttack.PoisonReference => "poisoning the reference",
+        _ => "malfunctioning",
+    };
 }

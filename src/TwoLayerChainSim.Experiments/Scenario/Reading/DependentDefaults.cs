@@ -117,7 +117,7 @@ internal sealed class DependentDefaults
             Set(TrainSamples, Math.Max(Number(TrainSamples), needed));
 
             // A file's number was meant for the file's size, so it also grows if an option or an axis sets another.
-            var isResized = SizeKeys.Any(key => _scenario[key].Origin is { Line: 0 } own && own != ValueOrigin.Default);
+            var isResized = SizeKeys.Any(key => _scenario[key].Origin.IsCommandLine);
             if (isResized && _scenario[TrainSamples].Origin.Line > 0 && needed > Number(TrainSamples))
             {
                 _changed[TrainSamples] = needed;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
@@ -29,7 +30,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
     /// line are added after them, unless <c>stress.schemes</c> is empty. One with the same id replaces the scenario's.
     /// </remarks>
-    /// <param name="texts">Each <c>NAME: key=value, ...</c>, or the name of an existing or a built-in variant.</param>
+    /// <param name="texts">Each <c>NAME: key=value, ...</c>, a scheme, or an existing or a built-in variant.</param>
     public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
     {
         var diagnostics = new DiagnosticList();
@@ -51,11 +52,13 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         foreach (var text in texts)
         {
             var known = Find(existing.Value.Variants, text) ?? Find(BuiltInVariants.All, text);
+            var scheme = SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == text);
+            var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
             {
                 reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
             }
-            else if (NameAndChanges().Match(text) is { Success: true, Groups: var parts })
+            else if (NameAndChanges().Match(definition) is { Success: true, Groups: var parts })
             {
                 var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
                 var overrides = ChangeSeparator().Split(parts["changes"].Value.TrimEnd(',', ' '))
@@ -70,7 +73,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             {
                 diagnostics.Error(
                     origin, key: "", $"found '{TextNode.Printable(text)}'",
-                    allowed: $"\"NAME: key=value, key=value\", \"NAME:\" for no change, or a name from {Variant.Key}",
+                    allowed: "\"NAME: key=value, key=value\", \"NAME:\" for no change, a scheme, or a name from "
+                        + Variant.Key,
                     Suggestion.FindClosest(
                         text, existing.Value.Variants.Concat(BuiltInVariants.All).Select(variant => variant.Name)));
             }

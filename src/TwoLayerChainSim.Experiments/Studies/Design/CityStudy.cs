@@ -24,9 +24,6 @@ internal static class CityStudy
         "compare.delay-devices", "compare.delay-mec-nodes", "incentive",
     ];
 
-    public static bool IsFromOption(ResolvedValue value) =>
-        value.Origin.Line == 0 && value.Origin != ValueOrigin.Default;
-
     public static bool IsPlanned(ResolvedScenario scenario) =>
         scenario.Settings.Compare is { CitySites.IsEmpty: false, DelayReplications: > 0, Incentives.Length: < 2 };
 
@@ -37,7 +34,7 @@ internal static class CityStudy
         var isFromFile = origin.Line > 0 || origin.Source == "--quick";
         var hasOwnDeployment = scenario.Values
             .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
-            .Any(value => IsFromOption(value) && OwnDeploymentKeys.Contains(value.Key.Path));
+            .Any(value => value.Origin.IsCommandLine && OwnDeploymentKeys.Contains(value.Key.Path));
         return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
     }
 

@@ -21,10 +21,10 @@ internal static class TradeOffStudies
     /// <summary>Removes a file's table and its studies if the command line asks a question of its own.</summary>
     public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
     {
-        var hasLostCity = CityStudy.IsFromOption(scenario[CityStudy.SitesKey]) && !CityStudy.IsPlanned(scenario);
+        var hasLostCity = scenario[CityStudy.SitesKey].Origin.IsCommandLine && !CityStudy.IsPlanned(scenario);
         var yields = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0 && (hasLostCity
             || scenario.Settings.Compare is { DelayReplications: 0 } or { Incentives.Length: > 1 }
-            || scenario.Values.Where(CityStudy.IsFromOption).Where(value => value.Origin != ValueOrigin.Derived)
+            || scenario.Values.Where(value => value.Origin.IsCommandLine && value.Origin != ValueOrigin.Derived)
                 .Any(value => value.Key.Section == "radio" || OwnQuestionKeys.Contains(value.Key.Path)));
         string[] keys = yields ? [Key, CompareSettings.StudiesKey] : [];
         return scenario.Changed(
