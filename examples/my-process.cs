@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.5.*
+#:package TwoLayerChainSim@0.6.*
 #:property PublishAot=false
 using SimSharp;
 using TwoLayerChainSim;
