@@ -23,6 +23,24 @@ public class MovementRelationTests
     public static TheoryData<string> SchemesOfDevices =>
         [.. SchemeRuns.AllSchemes.Where(scheme => scheme != "crowdsensing")];
 
+    [Fact]
+    public void The_rate_of_handovers_follows_from_the_journeys_in_every_design()
+    {
+        static double MeasureRate(string scheme, string speed)
+        {
+            var reports = SchemeRuns.Run(scheme, [.. Fast, $"movement.speed={speed}"]).Reports;
+            return reports.Sum(report => report.Handovers!.Count) / reports[^1].EndedAt.TotalSeconds;
+        }
+
+        var ofServer = MeasureRate("vanilla-plain", "20 m/s");
+
+        // Each of 12 devices crosses a cell in some 10 to 20 s.
+        Assert.InRange(ofServer, 0.5, 1.5);
+        Assert.All(["two-layer", "flchain", "blade-fl"], scheme =>
+            Assert.Equal(1, MeasureRate(scheme, "20 m/s") / ofServer, tolerance: 0.15));
+        Assert.Equal(0, MeasureRate("two-layer", "0.00001 m/s"));
+    }
+
     [Theory]
     [MemberData(nameof(Schemes))]
     public void Without_speed_nothing_changes(string scheme)

@@ -168,8 +168,8 @@ internal static class EnvironmentCatalog
         "5G as an ordinary app gets it: busy neighbouring cells, no multicast and no D2D; otherwise like metro-5g",
         MeasuredSource,
         [
-            new("radio.uplink-bandwidth", "60 MHz", "[P] tuned: a median of 45 Mbit/s; Narayanan 2021 measured 72"),
-            new("radio.downlink-bandwidth", "100 MHz", "[P] tuned: a median of 112 Mbit/s; Narayanan 2021: 118"),
+            new("radio.uplink-bandwidth", "60 MHz", "[P] tuned: a median of 56 Mbit/s; Narayanan 2021 measured 72"),
+            new("radio.downlink-bandwidth", "100 MHz", "[P] tuned: a median of 141 Mbit/s; Narayanan 2021: 118"),
             new("radio.device-power", "26 dBm", "3GPP TS 38.101-3, Table 6.2B.1.1-1: power class 2 in band n41"),
             new("radio.neighbour-load", "0.4", "[P] tuned"),
             new("network.cell-radius", "289 m", "[P] urban sites are 500 m apart"),
@@ -247,8 +247,8 @@ internal static class EnvironmentCatalog
             "LTE as an ordinary app gets it: large cells, no multicast and no D2D; otherwise like rural-lte",
             MeasuredSource,
             [
-                new("radio.uplink-bandwidth", "10 MHz", "[P] tuned: a mean of 4.6 Mbit/s; Opensignal 2019: 4.5"),
-                new("radio.downlink-bandwidth", "10 MHz", "[P] tuned: a mean of 16 Mbit/s; Opensignal 2019: 15"),
+                new("radio.uplink-bandwidth", "10 MHz", "[P] tuned: a mean of 5.5 Mbit/s; Opensignal 2019: 4.5"),
+                new("radio.downlink-bandwidth", "10 MHz", "[P] tuned: a mean of 18 Mbit/s; Opensignal 2019: 15"),
                 new("radio.neighbour-load", "0.3", "[P] tuned"),
                 new("network.cell-radius", "1000 m", "[P] rural sites are 1732 m apart"),
                 .. OrdinaryApp,

@@ -45,8 +45,8 @@ public sealed class SimulatedWorld
             : double.PositiveInfinity;
         _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
         DevicePositions = new DevicePositions(
-            simulator, Topology, options.Placement, options.Movement, CreateMovementAreas(options), options.Trace,
-            streams);
+            simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, CreateMovementAreas(options),
+            options.Trace, streams);
 
         // Networks and the resources of nodes.
         Checkers = new EntryCheckers(simulator, options);

@@ -17,18 +17,22 @@ internal static class WorldLayout
 
         if (!options.HasCellsAtSites)
         {
-            return Topology.OnHexagonalGrid(options.Placement, devicesPerCell, graph, streams, options.Sites);
+            return Topology.OnHexagonalGrid(GetPlacement(options), devicesPerCell, graph, streams, options.Sites);
         }
 
         var cells = CreateCellsAtSites(options, streams);
         if (options.DeviceList is not { } list)
         {
-            return Topology.Create(options.Placement, cells, devicesPerCell, graph, streams);
+            return Topology.Create(GetPlacement(options), cells, devicesPerCell, graph, streams);
         }
 
         Cell[] cellsWithTasks = [.. cells.Where(cell => !tasksByCell[cell.Id].IsEmpty)];
         return new Topology(cells, list.AssignToNearestCells(graph, cellsWithTasks), graph);
     }
+
+    /// <summary>Returns the rules for drawing devices. Where cells interfere, a nearer site would jam one.</summary>
+    public static PlacementOptions GetPlacement(WorldOptions options) =>
+        options.Placement with { KeepsToOwnCell = options.Radio.NeighbourLoad > 0 };
 
     /// <summary>Creates the cells of a world whose sites have positions.</summary>
     public static ImmutableArray<Cell> CreateCellsAtSites(WorldOptions options, RandomStreams streams)

@@ -16,16 +16,33 @@ public static class Placement
     /// </param>
     /// <exception cref="ArgumentException">The devices do not fit at the minimum spacing.</exception>
     public static ImmutableArray<Position> Draw(
-        PlacementOptions options, int cell, Position baseStation, int devices, RandomStreams streams)
+        PlacementOptions options, int cell, Position baseStation, int devices, RandomStreams streams) =>
+        Draw(options, cell, new CellBorder(baseStation), devices, streams);
+
+    /// <summary>Draws the positions of the devices of one cell inside its border.</summary>
+    internal static ImmutableArray<Position> Draw(
+        PlacementOptions options, int cell, CellBorder border, int devices, RandomStreams streams)
     {
-        var hotSpot = DrawHotSpotCentre(options, baseStation, streams.Stream("hot-spot", cell));
+        var baseStation = border.Station;
+        var stream = streams.Stream("hot-spot", cell);
+        var hotSpot = border.DrawInside(() => DrawHotSpotCentre(options, baseStation, stream));
         var positions = ImmutableArray.CreateBuilder<Position>(devices);
 
         // The positions so far, by the square of a fine grid in which they lie, so that close ones are found quickly.
         var squares = new Dictionary<long, Position>(devices);
+        var draw = DrawFreePosition;
         for (var index = 0; index < devices; index++)
         {
-            var stream = streams.Stream("placement", cell, index);
+            stream = streams.Stream("placement", cell, index);
+            var position = border.DrawInside(draw);
+            positions.Add(position);
+            squares[GetSquareKey(options, position)] = position;
+        }
+
+        return positions.MoveToImmutable();
+
+        Position DrawFreePosition()
+        {
             var attempts = 0;
             Position position;
             do
@@ -36,7 +53,7 @@ public static class Placement
                     var distance = options.MinDistanceMetres;
                     throw new ArgumentException(string.Create(
                         CultureInfo.InvariantCulture,
-                        $"only {index} of {devices} devices fit into cell {cell}, "
+                        $"only {positions.Count} of {devices} devices fit into cell {cell}, "
                         + $"{gap} m apart and {distance} m from its station"));
                 }
 
@@ -46,11 +63,9 @@ public static class Placement
             }
             while (position.DistanceMetres(baseStation) < options.MinDistanceMetres
                 || IsTooClose(options, position, squares));
-            positions.Add(position);
-            squares[GetSquareKey(options, position)] = position;
-        }
 
-        return positions.MoveToImmutable();
+            return position;
+        }
     }
 
     /// <summary>

@@ -37,4 +37,7 @@ public sealed record PlacementOptions
     [Setting("Maximum distance from the hot spot's centre to the base station", "[P]", "0 m", "50 km",
         When = "network.placement=hot-spot")]
     public double HotSpotDistanceMaxMetres { get; init; } = 400;
+
+    /// <summary>True if no device may be drawn nearer to another base station than to its own.</summary>
+    internal bool KeepsToOwnCell { get; init; }
 }

@@ -110,9 +110,12 @@ public sealed class Topology
         Require.That(cells.Length == devicesPerCell.Count, "the number of devices is needed for every cell");
         var devices = ImmutableArray.CreateBuilder<Device>(devicesPerCell.Sum());
 
+        CellBorder FindBorder(int cell) => placement.KeepsToOwnCell
+            ? CellBorder.Create(cells[cell], cells, placement.CellRadiusMetres)
+            : new CellBorder(cells[cell].BaseStation);
         var positions = ParallelLoop.Array(
             cells.Length,
-            cell => Placement.Draw(placement, cell, cells[cell].BaseStation, devicesPerCell[cell], streams),
+            cell => Placement.Draw(placement, cell, FindBorder(cell), devicesPerCell[cell], streams),
             small: 100);
         for (var cell = 0; cell < cells.Length; cell++)
         {

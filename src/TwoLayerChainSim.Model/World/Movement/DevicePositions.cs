@@ -11,8 +11,8 @@ public class DevicePositions
     private readonly Simulator? _simulator;
 
     /// <summary>
-    /// True if even stationary devices may be closer than the minimum distances. This holds for listed devices, and for
-    /// sybils, which are at their owner's position.
+    /// True if even stationary devices may be closer than the minimum distances. This holds for listed devices, for
+    /// sybils, which are at their owner's position, and in cells that their neighbours leave no room.
     /// </summary>
     private readonly bool _mayBeTooClose;
 
@@ -52,7 +52,7 @@ public class DevicePositions
             ? [.. topology.Devices.Select(device => new Track(Walk(topology.GetPhysicalDevice(device.Id))))]
             : [];
         var areFromUsersList = topology.Devices.Length > 0 && topology.Devices[0].Listed is not null;
-        _mayBeTooClose = areFromUsersList || topology.HasSybils;
+        _mayBeTooClose = areFromUsersList || topology.HasSybils || placement.KeepsToOwnCell;
 
         IEnumerable<Waypoint> Walk(Device device) => options.Model == MovementModel.Trace
             ? trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds)
@@ -84,9 +84,11 @@ public class DevicePositions
     /// If devices move, come from the user's list or include sybils, the result is at least the minimum placement
     /// distance. Path-loss models are invalid below that distance.
     /// </remarks>
-    public double ToStation(int device, int cell) =>
-        ClampDistance(
-            _placement.MinDistanceMetres, GetCurrentPosition(device).DistanceMetres(_topology.Cells[cell].BaseStation));
+    public double ToStation(int device, int cell) => MeasureToStation(GetCurrentPosition(device), cell);
+
+    /// <summary>Returns the distance that <see cref="ToStation"/> gives for a device at a position.</summary>
+    internal double MeasureToStation(Position position, int cell) =>
+        ClampDistance(_placement.MinDistanceMetres, position.DistanceMetres(_topology.Cells[cell].BaseStation));
 
     /// <summary>
     /// Returns the current distance in metres between two devices. If devices move, come from the user's list or

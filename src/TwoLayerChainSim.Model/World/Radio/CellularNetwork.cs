@@ -29,7 +29,6 @@ public sealed class CellularNetwork
 
     private readonly SimDuration[] _airtimes;
     private readonly ImmutableArray<int>[] _attached;
-    private readonly int[] _handovers;
     private readonly Func<int, RandomStream> _createAccessStream;
     private readonly RandomStream?[] _accessStreams;
 
@@ -43,6 +42,7 @@ public sealed class CellularNetwork
         _options = options;
         _topology = topology;
         _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);
+        Serving = new ServingCells(simulator, topology);
         if (whereabouts is { AreFixed: false })
         {
             Roaming = new Roaming(this, simulator, whereabouts, _budget, topology.Devices.Length);
@@ -76,7 +76,6 @@ public sealed class CellularNetwork
         _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
         _downlinkPaths = new RadioPath?[_cellOfDevice.Length];
         _attached = [.. topology.Cells.Select(cell => topology.DevicesOf(cell.Id))];
-        _handovers = new int[topology.Devices.Length];
         _createAccessStream = device => streams.Stream("cellular-access", topology.Devices[device].StableId);
         _accessStreams = new RandomStream?[topology.Devices.Length];
     }
@@ -97,7 +96,9 @@ public sealed class CellularNetwork
     /// <summary>The cell number of a device that is not attached.</summary>
     public const int Nowhere = -1;
 
-    /// <summary>The serving stations of moving devices; null if no device moves.</summary>
+    internal ServingCells Serving { get; }
+
+    /// <summary>The handovers of moving devices; null if no device moves.</summary>
     internal Roaming? Roaming { get; }
 
     /// <summary>Returns the cell to which a device is attached, or <see cref="Nowhere"/>.</summary>
@@ -107,7 +108,11 @@ public sealed class CellularNetwork
     public ImmutableArray<int> DevicesOf(int cell) => _attached[cell];
 
     /// <summary>Returns the number of a device's handovers so far.</summary>
-    public int Handovers(int device) => Roaming?.CountHandovers(device) ?? _handovers[device];
+    public int Handovers(int device)
+    {
+        Roaming?.CatchUp(device);
+        return Serving.CountHandovers(device);
+    }
 
     /// <summary>Returns the cell with the best mean uplink from a device; ties go to the first.</summary>
     /// <param name="cells">Cells to choose from, at least one.</param>
@@ -118,6 +123,7 @@ public sealed class CellularNetwork
     public void Attach(int device, int cell)
     {
         Roaming?.Attach(device, cell);
+        Serving.Set(device, cell);
         var former = _cellOfDevice[device];
         if (cell == former)
         {
@@ -125,7 +131,6 @@ public sealed class CellularNetwork
         }
 
         _cellOfDevice[device] = cell;
-        _handovers[device] += former != Nowhere && cell != Nowhere ? 1 : 0;
         if (former != Nowhere)
         {
             _attached[former] = _attached[former].Remove(device);

@@ -50,6 +50,9 @@ public sealed class LinkBudget(
 
     internal RateModel RateModel => options.RateModel;
 
+    /// <summary>True if the nearest base station always has the best path, because no loss is drawn.</summary>
+    internal bool IsNearestBest => options.ShadowingDb == 0 && _cellular == PathLoss.MacroCell;
+
     internal bool DevicesMove => !_positions.AreFixed;
 
     /// <summary>Returns the link from a device to a base station.</summary>
@@ -111,16 +114,16 @@ public sealed class LinkBudget(
     private double CarrierToNoiseHz(double receivedDbm, double noiseFigureDb) => Decibel.ToRatio(
         receivedDbm - ShannonRate.NoiseDbm(bandwidthHz: 1, noiseFigureDb, options.NoiseDensityDbmPerHertz));
 
-    internal double CellularLossDb(int device, int cell)
-    {
-        var canCache = _homeLossDb.Length > 0 && topology.Devices[device].Cell == cell;
-        return canCache
-            ? _homeLossDb[device] ??= ComputeCellularLossDb(device, cell)
-            : ComputeCellularLossDb(device, cell);
-    }
+    /// <summary>Returns the loss between a device and a base station at a given distance.</summary>
+    internal double ComputeCellularLossDb(int device, int cell, double metres) =>
+        LossDb(_cellular, metres, topology.Devices[device].StableId, GetStationNumber(cell));
 
-    private double ComputeCellularLossDb(int device, int cell) => LossDb(
-        _cellular, _positions.ToStation(device, cell), topology.Devices[device].StableId, GetStationNumber(cell));
+    private double CellularLossDb(int device, int cell)
+    {
+        double Compute() => ComputeCellularLossDb(device, cell, _positions.ToStation(device, cell));
+        var canCache = _homeLossDb.Length > 0 && topology.Devices[device].Cell == cell;
+        return canCache ? _homeLossDb[device] ??= Compute() : Compute();
+    }
 
     private double LossDb(PathLoss model, double distanceMetres, long oneEnd, long otherEnd)
     {

@@ -15,9 +15,8 @@ internal sealed class NeighbourInterference(Topology topology, DevicePositions p
 
     public double ComputeAtDevice(int device, int cell)
     {
-        // A device that chooses its cell takes the best running one, so nearer sites are down and silent.
-        var hasChosen = !positions.AreFixed || topology.Devices[device].Cell != cell;
-        var silentMetres = hasChosen ? positions.ToStation(device, cell) : 0;
+        // A device uses the best site that serves its task, so nearer sites are taken to be down and silent.
+        var silentMetres = positions.ToStation(device, cell);
         var gain = 0.0;
         foreach (var other in GetNeighbourhood(cell).Cells)
         {

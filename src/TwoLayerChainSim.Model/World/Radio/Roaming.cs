@@ -15,22 +15,29 @@ internal sealed class Roaming(
     /// <summary>The gain that a handover must bring, so that a device on a border does not keep switching.</summary>
     private const double HysteresisDb = 3;
 
+    /// <summary>The interval at which a device without a transfer checks how far it has moved.</summary>
+    private static readonly SimDuration IdleInterval = SimDuration.FromSeconds(1);
+
     private readonly State[] _states = new State[devices];
 
     /// <summary>Records the cell that a device has just chosen, or <see cref="CellularNetwork.Nowhere"/>.</summary>
     public void Attach(int device, int cell)
     {
-        ref var state = ref _states[device];
-        state.Handovers += state.Cell is { } former && cell != former && cell != CellularNetwork.Nowhere ? 1 : 0;
-        state.Cell = cell == CellularNetwork.Nowhere ? null : cell;
-        state.MeasuredAt = simulator.Now;
-        state.Position = positions.At(device, simulator.Now);
+        CatchUp(device);
+        Serve(device, cell, simulator.Now);
     }
 
     /// <summary>Sets the cells among which a device chooses.</summary>
     public void Allow(int device, ImmutableArray<int> cells) => _states[device].Allowed = cells;
 
-    public int CountHandovers(int device) => _states[device].Handovers;
+    /// <summary>Makes the handovers of a device's journey up to now, so that they do not depend on traffic.</summary>
+    public void CatchUp(int device)
+    {
+        for (ref var state = ref _states[device]; state.NextCheck < simulator.Now; state.NextCheck += IdleInterval)
+        {
+            Measure(device, state.NextCheck);
+        }
+    }
 
     /// <summary>Returns the bits so far of the further copies into which handovers divided multicasts.</summary>
     public long CountCopiedBits(IEnumerable<int> devices) => devices.Sum(device => _states[device].CopiedBits);
@@ -76,11 +83,12 @@ internal sealed class Roaming(
     private ILookup<int, RadioLink>? FindNewLinks(int cell, Transfer transfer)
     {
         var path = transfer.Path;
-        int GetCell(RadioLink link) => path.IsPinned ? cell : _states[link.Device].Cell ?? cell;
+        int GetCell(RadioLink link) => path.IsPinned ? cell : network.Serving.Find(link.Device) ?? cell;
         var hasChanged = false;
         foreach (var link in path.Links)
         {
-            Measure(link.Device);
+            CatchUp(link.Device);
+            Measure(link.Device, simulator.Now);
             hasChanged |= GetCell(link) != cell || _states[link.Device].MeasuredAt > transfer.PathAt;
         }
 
@@ -89,17 +97,40 @@ internal sealed class Roaming(
         return hasChanged ? path.Links.ToLookup(GetCell, Renew) : null;
     }
 
-    private void Measure(int device)
+    private void Measure(int device, SimTime time)
     {
-        var state = _states[device];
-        if (state.Cell is { } cell && positions.At(device, simulator.Now).DistanceMetres(state.Position) >= StepMetres)
+        var position = positions.At(device, time);
+        if (network.Serving.Find(device) is { } cell
+            && position.DistanceMetres(_states[device].Position) >= StepMetres)
         {
-            var best = state.Allowed.IsDefaultOrEmpty ? cell : budget.FindBestCell(device, state.Allowed);
-            var gainDb = budget.CellularLossDb(device, cell) - budget.CellularLossDb(device, best);
-            Attach(device, gainDb > HysteresisDb ? best : cell);
+            Serve(device, _states[device].Allowed.IsDefault ? cell : ChooseCell(device, cell, position), time);
         }
     }
 
+    private int ChooseCell(int device, int serving, Position position)
+    {
+        var servingMetres = positions.MeasureToStation(position, serving);
+        var limitMetres = budget.IsNearestBest ? servingMetres : double.PositiveInfinity;
+        var (best, bestDb) = (serving, budget.ComputeCellularLossDb(device, serving, servingMetres) - HysteresisDb);
+        foreach (var cell in _states[device].Allowed)
+        {
+            var metres = positions.MeasureToStation(position, cell);
+            if (metres < limitMetres && budget.ComputeCellularLossDb(device, cell, metres) is var db && db < bestDb)
+            {
+                (best, bestDb) = (cell, db);
+            }
+        }
+
+        return best;
+    }
+
+    private void Serve(int device, int cell, SimTime time)
+    {
+        network.Serving.Set(device, cell);
+        _states[device].MeasuredAt = time;
+        _states[device].Position = positions.At(device, time);
+    }
+
     private record struct State(
-        int? Cell, SimTime MeasuredAt, Position Position, ImmutableArray<int> Allowed, int Handovers, long CopiedBits);
+        SimTime MeasuredAt, Position Position, SimTime NextCheck, ImmutableArray<int> Allowed, long CopiedBits);
 }

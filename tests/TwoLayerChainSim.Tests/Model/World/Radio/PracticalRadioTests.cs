@@ -30,8 +30,8 @@ public class PracticalRadioTests
     }
 
     [Theory]
-    [InlineData("public-5g", 45, 112)]
-    [InlineData("public-lte", 1.5, 11.9)]
+    [InlineData("public-5g", 56.1, 141)] // Integrals of the rate over the hexagonal cell.
+    [InlineData("public-lte", 2.08, 14.8)]
     public void A_phone_in_the_middle_cell_has_the_median_rates(string environment, double up, double down)
     {
         var world = SchemeRuns.World(
