@@ -26,18 +26,14 @@ internal sealed class EnergyMeter(WorldOptions options)
         _ => 0,
     };
 
-    private double ComputingWatts => options.Devices.Power == PowerModel.Accelerator
-        ? MeasuredHardware.AcceleratorComputingWatts
-        : MeasuredHardware.ComputingWatts;
-
     private bool UsesMeasuredPower => options.Devices.Power != PowerModel.Radiated && _coefficient == 0;
 
     /// <summary>Adds the energy of a computation on a device.</summary>
-    /// <param name="fullSpeedHz">The device's own speed. Below it, power falls with the cube of the frequency.</param>
+    /// <param name="fullSpeedHz">The device's own speed, at which it draws its full measured power.</param>
     public void Compute(int device, double cycles, double frequencyHz, double fullSpeedHz)
     {
         var joules = UsesMeasuredPower
-            ? ComputingWatts * Math.Pow(Math.Min(1, frequencyHz / fullSpeedHz), 3) * cycles / frequencyHz
+            ? GetComputingWatts(frequencyHz / fullSpeedHz) * cycles / frequencyHz
             : _coefficient * cycles * frequencyHz * frequencyHz;
         DeviceJoules += joules;
         JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
@@ -54,7 +50,12 @@ internal sealed class EnergyMeter(WorldOptions options)
     public void Process(double deviceSeconds, double mecSeconds)
     {
         var watts = _coefficient * Math.Pow(options.Devices.ReferenceFrequencyHz, 3);
-        DeviceJoules += (UsesMeasuredPower ? ComputingWatts : watts) * deviceSeconds;
+        DeviceJoules += (UsesMeasuredPower ? GetComputingWatts(speedShare: 1) : watts) * deviceSeconds;
         MecJoules += (UsesMeasuredPower ? MeasuredHardware.ServerWatts : watts) * mecSeconds;
     }
+
+    /// <remarks>There is no profile of the GPU by frequency, so its energy per cycle is taken as constant.</remarks>
+    private double GetComputingWatts(double speedShare) => options.Devices.Power == PowerModel.Accelerator
+        ? MeasuredHardware.AcceleratorComputingWatts * Math.Min(1, speedShare)
+        : MeasuredHardware.GetComputingWatts(speedShare);
 }
