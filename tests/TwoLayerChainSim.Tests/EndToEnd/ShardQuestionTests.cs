@@ -21,6 +21,8 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*stage 'training' .[5-9]. %")]
     [InlineData("--sites 8 --devices 8 --compromised 1 --set gmuc.consensus=raft", 4, "No number of shards is safe")]
     [InlineData("--sites 8 --devices 8 --deadline 1h --set plan.byzantine-mec-nodes=3", 4, "No number of shards is")]
+    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1 --shards 2", 4, "1 failed site .* is 43 %")] // 3/7
+    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1", 0, "Use 1 shard.* and 1 failed site cannot")]
     [InlineData("--sites 8 --devices 8 --compromised 9", 2, "up to 8 sites")]
     [InlineData("--sites 8 --devices 8 --backhaul least", 2, "plan.deadline: is missing")]
     public void The_answer_follows_from_delay_and_risk(string options, int exitCode, string expected)

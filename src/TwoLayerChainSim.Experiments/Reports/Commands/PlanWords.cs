@@ -54,12 +54,18 @@ internal static class PlanWords
         ? Invariant($"{target.Least:0.# %} of episodes finish within {Measured(target, candidate)}")
         : $"the {(target.IsMean ? "mean delay" : target.Name)} is {Measured(target, candidate)}";
 
+    /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
+    public static string CountFaultySites(params ChainSafety[] safeties) =>
+        Phrases.Count(safeties.Select(one => one.Compromised), "compromised site")
+        + (safeties.Max(one => one.Down) is > 0 and var down ? $" and {Phrases.Count([down], "failed site")}" : "");
+
     /// <summary>Says how many chosen sites break a shard and, with attackers, how likely random ones do.</summary>
     public static string DescribeSafety(ChainSafety safety, bool hasAttackers)
     {
         var needed = safety.Capture.NodesToBreakOne;
-        var chosen = $"An attacker who chooses the sites needs {needed} to break a shard.";
-        var sites = Phrases.Count([safety.Compromised], "compromised site");
+        var duringOutage = safety.Down > 0 ? ", less any of its sites that are down" : string.Empty;
+        var chosen = $"An attacker who chooses the sites needs {needed} to break a shard{duringOutage}.";
+        var sites = CountFaultySites(safety);
         return !hasAttackers ? chosen
             : safety.Risk.Probability == 0 ? $"{sites} cannot break a shard; that takes {needed}."
             : $"With {sites} at random places, the risk that a shard breaks is {FormatRisk(safety.Risk)}. {chosen}";

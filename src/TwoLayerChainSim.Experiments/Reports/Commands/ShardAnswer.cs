@@ -27,7 +27,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
     public StudyAnswer Build()
     {
         var scenario = study.Scenario;
-        var outages = scenario.Settings.Plan.Outages > 0
+        var outages = scenario.Settings.Plan.Outages > 0 && _survey.Runs > 0
             ? "The delays are with all sites up. With --deadline, the outages are simulated too."
             : string.Empty;
         var isModelAssumed = OperatorQuestion.HasAssumedModel(scenario) && _survey.Runs > 0;
@@ -66,8 +66,8 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var instead = best != fewest && _survey.HasDelay(fewest)
             ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
             : string.Empty;
-        var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0, Compromised: var sites }
-            ? $", and {Phrases.Count([sites], "compromised site")} cannot break a shard"
+        var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0 }
+            ? $", and {CountFaultySites(best.Safety)} cannot break a shard"
             : string.Empty;
         return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{instead}{safety}.";
     }

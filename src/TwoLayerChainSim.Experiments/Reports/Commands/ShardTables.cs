@@ -13,7 +13,7 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
     [
         new("compromised_sites", "integer", "The Byzantine MEC nodes that the risk assumes.",
             row => row.Safety?.Compromised),
-        new("capture_risk", "number", "Probability that they break some chain if they lie at random.",
+        new("capture_risk", "number", "Probability that they and any plan.outages, at random, break some chain.",
             row => row.Safety?.Risk.Probability),
         new("capture_risk_kind", "string", "exact, or upper-bound if too many chains overlap.",
             row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
@@ -46,7 +46,9 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
                     ? PlanWords.Number(RoundToThreeDigits(episodes))
                     : null),
             ];
-            var sites = Phrases.Count([CompromisedSites.Count(study.Scenario.Settings)], "random site");
+            var down = survey.Rows.Max(row => row.Safety?.Down);
+            var sites = Phrases.Count([CompromisedSites.Count(study.Scenario.Settings)], "random site")
+                + (down > 0 ? $" and {down} down" : string.Empty);
             Column<PlanCandidate>[] risk =
                 [new("Risk", row => row.Safety is { } own ? PlanWords.FormatRisk(own.Risk) : null)];
             string?[] title =

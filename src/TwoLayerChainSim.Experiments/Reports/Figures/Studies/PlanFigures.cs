@@ -75,7 +75,7 @@ internal static class PlanFigures
                 return fewNodes;
             }
 
-            var label = Phrases.Count(known.Select(one => one.Safety!.Compromised), "compromised site");
+            var label = PlanWords.CountFaultySites([.. known.Select(one => one.Safety!)]);
             var yTitle = known.Any(one => one.Safety!.Risk.IsUpperBound) ? "Probability, at most" : "Probability";
             var asked = Merge("risk", CaptureTitle, yTitle, DrawSweep(rows, [AskedRisk]), _ => label).First();
             return asked with { Id = fewNodes.Id, Companion = fewNodes };

@@ -40,7 +40,7 @@ internal static class ShardFigure
 
     private static Figure DrawRisk(PlanCandidate[] rows, double limit)
     {
-        var sites = Phrases.Count([rows[0].Safety!.Compromised], "compromised site");
+        var sites = PlanWords.CountFaultySites(rows[0].Safety!);
         var title = rows.Any(row => row.Safety!.Risk.IsUpperBound) ? "Upper bound of the risk" : "Risk";
 
         // The axis shows 0, the limit and 100 % at once.
