@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.BladeFl;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
@@ -12,7 +13,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <remarks>
 /// It repairs pairs of minimum and maximum, the deviations of link delays, the number of generated samples, and the hot
 /// spot, each only if it would be invalid. It also scales the CPU frequencies that incentives ask for to the measured
-/// speeds of the devices.
+/// speeds of the devices, and lets BLADE-FL tune its block time.
 /// </remarks>
 internal sealed class DependentDefaults
 {
@@ -23,6 +24,7 @@ internal sealed class DependentDefaults
     private const string HotSpotDistanceMax = "network.hot-spot-distance-max";
     private const string StackelbergPace = "stackelberg.pace";
     private const string ContractFrequencyUnit = "contract.frequency-unit";
+    private const string BladeBlockTime = "blade-fl.block-time";
     private const string TrainSamples = "learning.train-samples";
 
     private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
@@ -41,7 +43,7 @@ internal sealed class DependentDefaults
     [
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
-        StackelbergPace, ContractFrequencyUnit, "radio.fading",
+        StackelbergPace, ContractFrequencyUnit, BladeBlockTime, "radio.fading",
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
     ];
@@ -104,6 +106,11 @@ internal sealed class DependentDefaults
         FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
         FitIncentives(world);
         FitTrainingSamples(world);
+        if (_scenario.Settings.Scheme == BladeFlScheme.Entry.Name)
+        {
+            Set(BladeBlockTime, 0);
+        }
+
         return _changed;
     }
 

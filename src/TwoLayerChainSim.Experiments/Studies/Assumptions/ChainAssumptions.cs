@@ -122,7 +122,7 @@ internal static class ChainAssumptions
     private static IEnumerable<Assumption> BladeFl => RestrictToSchemes(
         [BladeFlScheme.Entry],
         Scale("blade-fl.peers", 0.5, 2, Tuning),
-        Scale("blade-fl.block-time", 0.25, 10, Tuning));
+        Choose("blade-fl.block-time", "the tuned time or a cautious one", "0 s", "10 min"));
 
     private static IEnumerable<Assumption> Crowdsensing => RestrictToSchemes(
         [CrowdsensingFl.Entry],

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// </remarks>
 public sealed record BladeFlOptions
 {
+    internal static readonly SimDuration PaperBlockTime = SimDuration.FromSeconds(2);
+
     // The best bid has the highest CPU frequency per cost of a sample. Null, the default, picks all bidders.
     [Setting("Number of clients the contract picks per episode, best bids first",
         "Ma 2022, Sec. II-B; [P] number", 1, 1e6)]
@@ -19,9 +21,9 @@ public sealed record BladeFlOptions
 
     // The race forks if a second client finds a block before the first block has reached it.
     [Setting(
-        "Mean time until some client finds a block; keep it above the time a block takes to spread, or most races fork",
-        "Ma 2022, Sec. IV-A: t_B = 2", "0.001 s", "1 h")]
-    public SimDuration BlockTime { get; init; } = SimDuration.FromSeconds(2);
+        "Mean time until some client finds a block; if unset or 0 s, it is 2 s, or more if blocks spread slowly",
+        "Ma 2022, Sec. IV-A: t_B = 2; [P] tuning", "0 s", "1 h")]
+    public SimDuration BlockTime { get; init; } = PaperBlockTime;
 
     [Setting("Tokens a client starts with and stakes each episode; it loses them if its update is rejected",
         "Ma 2022, Sec. II-B; [P] amount", 0, 10_000)]

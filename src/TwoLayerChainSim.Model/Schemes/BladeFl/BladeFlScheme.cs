@@ -44,6 +44,9 @@ public sealed class BladeFlScheme : IScheme
     private readonly TaskContract _contract;
     private readonly Chain _chain;
 
+    /// <summary>The mean time until some client finds the current episode's block.</summary>
+    private double _blockSeconds;
+
     /// <summary>Creates the chain and the contract of one task.</summary>
     public BladeFlScheme(SimulatedWorld world, FederatedTask task, BladeFlOptions options)
     {
@@ -69,7 +72,9 @@ public sealed class BladeFlScheme : IScheme
     {
         var previousModel = Model;
         var selected = SelectClients(episode);
-        var blockRateHz = 1 / _options.BlockTime.TotalSeconds;
+        _blockSeconds = _options.BlockTime > SimDuration.Zero
+            ? _options.BlockTime.TotalSeconds
+            : Math.Max(BladeFlOptions.PaperBlockTime.TotalSeconds, TuneBlockSeconds(episode, selected));
 
         // All clients validate updates with the same clean samples, those of the task's first MEC node.
         var validatingCell = _task.Cells[0];
@@ -80,7 +85,7 @@ public sealed class BladeFlScheme : IScheme
         var updates = episode.ComputeUpdates(
             Model,
             selected,
-            consensusCycles: _ => ExpectedWork.OfRace(_world, blockRateHz, members: 1),
+            consensusCycles: _ => ExpectedWork.OfRace(_world, rateHz: 1 / _blockSeconds, members: 1),
             check: _world.Options.Aggregation.Check);
 
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
@@ -141,6 +146,24 @@ public sealed class BladeFlScheme : IScheme
         var hasWorkingMecNode = episode.Forwarding.Any(node => !node.Malfunctions);
         return _contract.SelectClients(episode.Sample.Filter(_world.DevicesOf(_task))
             .Where(device => hasWorkingMecNode && _world.CellOf(device) != CellularNetwork.Nowhere));
+    }
+
+    /// <summary>Returns the block time that minimises the expected duration of mining.</summary>
+    /// <remarks>
+    /// A block reaches the clients after d on average, and the last one after D. With the block time T, a race takes
+    /// T + D and is free of forks with probability exp(-d/T). (T + D) exp(d/T) has its minimum where T² = d (T + D).
+    /// </remarks>
+    private double TuneBlockSeconds(Episode episode, ImmutableArray<int> clients)
+    {
+        if (clients.IsEmpty)
+        {
+            return 0;
+        }
+
+        var delays = new PeerGraph(_world, episode.Number, clients, _options.Peers)
+            .SampleBlockDelays(clients[0], GetBlockBits(episode, clients.Length)).Values;
+        var (mean, longest) = (delays.Average(delay => delay.TotalSeconds), delays.Max().TotalSeconds);
+        return (mean + Math.Sqrt(mean * (mean + (4 * longest)))) / 2;
     }
 
     /// <summary>Lets clients recompute the model: a multiplication and an addition per parameter and update.</summary>
@@ -212,7 +235,7 @@ public sealed class BladeFlScheme : IScheme
         // The rates are proportional to hash power and add up to one block per block time.
         double[] hashPowers =
             [.. miners.Select(client => GetHashPower(episode, client) * _world.GetMiningShare(client))];
-        var ratePerHashPower = 1 / (_options.BlockTime.TotalSeconds * hashPowers.Sum());
+        var ratePerHashPower = 1 / (_blockSeconds * hashPowers.Sum());
         var streams = miners.Select(client =>
             _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));
         var delaysByFinder = new Dictionary<int, IReadOnlyDictionary<int, SimDuration>>();
@@ -239,8 +262,7 @@ public sealed class BladeFlScheme : IScheme
     {
         var isLazy = episode.Attacks.GetCopyWait(client) is not null;
         var savedTime = isLazy ? episode.Participation.TrainingTime(client) : SimDuration.Zero;
-        return episode.Participation.ConsensusHz(client)
-            * (1 + (savedTime.TotalSeconds / _options.BlockTime.TotalSeconds));
+        return episode.Participation.ConsensusHz(client) * (1 + (savedTime.TotalSeconds / _blockSeconds));
     }
 
     /// <summary>Returns the size of a block: header, new model, and a digest for each entry.</summary>
