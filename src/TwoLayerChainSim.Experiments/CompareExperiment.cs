@@ -12,6 +12,12 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     public override bool ExpectsVerdicts => true;
 
+    /// <summary>In release 0.4.0, the scenario of the command <c>new</c> had a study of malfunctions.</summary>
+    public override IReadOnlyList<string> FormerSweptKeys =>
+        Scenario.Settings.Compare.IsPlain && !SweptKeys.Contains(ComparisonTerms.MalfunctioningNodes)
+            ? [ComparisonTerms.MalfunctioningNodes]
+            : [];
+
     /// <summary>True to replace the figures by <see cref="ComparisonCharts.DrawDeployment"/>.</summary>
     public bool DrawsOnlyDeployment { get; init; }
 

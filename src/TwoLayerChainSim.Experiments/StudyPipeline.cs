@@ -85,6 +85,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
             : [.. prepared.Runs.Select(run => run.Key with { Configuration = runIdPrefix })];
         var plan = new ResultPlan(recorded.Name, yaml, experiment.SweptKeys, keys)
         {
+            FormerSweptKeys = experiment.FormerSweptKeys,
             IsOpen = experiment.IsSearch,
             Configuration = runIdPrefix,
         };

@@ -74,6 +74,14 @@ internal static class ModelRevision
             "scheme=two-layer|two-layer-capped and faults!=none"),
         new(4, "the initial models of learning programs that split their data at random",
             "learning.program!=none and learning.data=program"),
+        new(4, "the means over episodes of counts and traffic in sweeps", "sweep.metrics!=none"),
+        new(5, "the positions of devices where cells interfere", "radio.neighbour-load!=0"),
+        new(5, "the energy of devices that an incentive slows down",
+            "incentive=stackelberg|contract|combined and devices.power!=radiated and devices.energy-coefficient=0"),
+        new(5, "the block time of BLADE-FL", "scheme=blade-fl and blade-fl.block-time=0"),
+        new(5, "the handovers of moving devices", "movement.model!=none"),
+        new(5, "the risk that a chain breaks during an outage", "plan.outages!=0"),
+        new(5, "the pandas Series that the rules of learning programs return", "learning.program!=none"),
     ];
 
     /// <summary>

@@ -35,6 +35,22 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         }
     }
 
+    [Fact]
+    public void The_comparison_of_a_new_file_has_the_figures_and_columns_of_release_0_4()
+    {
+        File.WriteAllText(PathOf("mine.yaml"), ScenarioTemplate.Write("mine"));
+
+        Run(
+            "compare", PathOf("mine.yaml"), "--devices", "8", "--episodes", "2", "--replications", "1",
+            "--set", "learning.model=softmax", "--output", PathOf("out"));
+
+        Assert.All(["fig5a", "fig5b", "fig5b-stages", "added-delay", "accuracy-by-time"], figure =>
+            Assert.Equal(4, Directory.GetFiles(PathOf("out/figures"), $"{figure}.*").Length));
+        Assert.All(["metrics", "summary", "verdicts"], table =>
+            Assert.EndsWith(",attacks.malfunctioning-mec-nodes", File.ReadLines(PathOf($"out/{table}.csv")).First()));
+        Assert.Empty(ResultFolderCheck.Problems(PathOf("out")));
+    }
+
     [Theory]
     [MemberData(nameof(ReleasedParts))]
     public void Collected_parts_keep_their_settings_and_run_ids(string release, bool hasScenario)
@@ -130,6 +146,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(
         Environments, "plan", "--dry-run", "--time", "1s", "--set", "plan.vary=[environment=campus]", "--set", Target)]
     [InlineData("learning programs", "show-config", "--set", "learning.program=[python, model.py]")]
+    [InlineData("in sweeps", "sweep", "--dry-run", "--axis", "episodes=2,3", "--metric", "forks")]
+    [InlineData("cells interfere", "run", "--dry-run", "--set", "radio.neighbour-load=0.4")]
     [InlineData("uplink band", "run", "--dry-run", "--set", "d2d.channels=40")]
     [InlineData(null, "run", "--dry-run", "--set", "d2d.channels=40", "--scheme", "flchain")]
     public void A_stored_config_is_told_of_the_corrections_that_concern_its_runs(

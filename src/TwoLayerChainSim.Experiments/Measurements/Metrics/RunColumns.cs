@@ -33,6 +33,13 @@ internal static class RunColumns
                 row => valueOf(row, key)))
             .Prepend(new("scheme", "string", "name of the scheme", row => scheme(row)));
 
+    /// <summary>Adds an empty column for each of some keys that no run sweeps.</summary>
+    public static Column<TRow>[] AppendEmpty<TRow>(this IEnumerable<Column<TRow>> columns, IEnumerable<string> keys) =>
+    [
+        .. columns,
+        .. keys.Select(key => new Column<TRow>(key, "string", "empty, as no run sweeps this key", _ => string.Empty)),
+    ];
+
     public static Column<TRow> Task<TRow>(Func<TRow, string> task) =>
         new("task", "string", "name of the learning task; empty for all tasks together", row => task(row));
 
@@ -48,19 +55,21 @@ internal static class RunColumns
     ];
 
     /// <summary>Extracts the swept keys from a file's header. They lie between two groups of fixed columns.</summary>
-    /// <param name="names">The column names in the header.</param>
+    /// <param name="header">The column names.</param>
     /// <param name="before">The number of columns before the swept keys.</param>
     /// <param name="columns">A function that returns the file's columns for given swept keys.</param>
     /// <exception cref="FormatException">The header does not have the expected columns.</exception>
     public static string[] SweptKeys<TRow>(
-        string[] names, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
+        string[] header, int before, Func<string[], IReadOnlyList<Column<TRow>>> columns)
     {
         // Without swept keys, the function returns only the fixed columns.
-        var after = columns([]).Count - before;
+        var own = columns([]);
+        var after = own.Count - before;
+        var names = header[..(Array.LastIndexOf(header, own[^1].Name) + 1)]; // Empty columns may follow.
         string[] sweptKeys = [.. names.Skip(before).SkipLast(after)];
         return names.SequenceEqual(columns(sweptKeys).Select(column => column.Name))
             ? sweptKeys
-            : throw new FormatException($"'{string.Join(',', names)}' are not the columns of this file");
+            : throw new FormatException($"'{string.Join(',', header)}' are not the columns of this file");
     }
 
     /// <summary>

@@ -10,8 +10,8 @@ internal static class LedgerCsv
         var runOrder = Comparer<RunKey>.Create((a, b) => RowOrder.CompareRuns(a, b, sweptKeys));
         var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
         return TableDescription.Write(
-            folder, path: "verdicts.csv", title: "how each ledger of each run ended", ListColumns(sweptKeys), rows,
-            primaryKey: ["run_id", "ledger"]);
+            folder, path: "verdicts.csv", title: "how each ledger of each run ended",
+            ListColumns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys), rows, primaryKey: ["run_id", "ledger"]);
     }
 
     /// <summary>Returns the columns.</summary>

@@ -18,19 +18,16 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         .DistinctBy(run => run.Key.Scheme)
         .ToDictionary(run => run.Key.Scheme, run => run.Scenario.Settings.Scheme);
 
-    /// <summary>Returns the figures in page order, and the one that stands beside the verdict.</summary>
+    /// <summary>Returns the page's figures in order, those that are only files, and that of the verdict.</summary>
     /// <param name="scores">The bar charts of the time to an accuracy.</param>
-    public (Figure[] All, Figure? Main) Draw(IEnumerable<Figure> scores)
+    public (Figure[] Shown, Figure[] FilesOnly, Figure? Main) Draw(IEnumerable<Figure> scores)
     {
         var (accuracy, paper) = (DrawCurves(StudyKind.Accuracy), DrawCurves(StudyKind.PaperAccuracy));
         var (delay, stated) = (DrawCurves(StudyKind.Delay), DrawCurves(StudyKind.StatedDelay));
         var city = DrawCurves(StudyKind.City);
-        if (results.Settings.IsPlain && accuracy.Length + delay.Length is > 0 and <= MaxPanels)
-        {
-            var plain = NoteStandIn(OverviewFigure.BuildPlain([.. accuracy, .. delay.Select(CountAllDevices)]));
-            return ([plain, .. city, .. stated, .. paper], plain);
-        }
-
+        var plain = results.Settings.IsPlain && accuracy.Length + delay.Length is > 0 and <= MaxPanels
+            ? NoteStandIn(OverviewFigure.BuildPlain([.. accuracy, .. delay.Select(CountAllDevices)]))
+            : null;
         var byTime = TryDraw("accuracy by time", StudyKind.Accuracy, result => accuracy
             .Select(figure => figure with { Targets = results.Settings.TargetAccuracy })
             .Select(figure => TimeFigures.BuildAccuracyByTime(figure, result.Table, panels: accuracy.Length)));
@@ -59,10 +56,16 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
             .. scores.Select(NoteStandIn), .. DrawStages(StudyKind.StatedDelay, stated), .. stages,
         ];
 
+        if (plain is not null)
+        {
+            Figure[] shown = [plain, .. city, .. stated, .. paper];
+            return (shown, [.. all.ExceptBy(shown.Select(figure => figure.Id), figure => figure.Id)], plain);
+        }
+
         // A single size makes no curve, and a curve for equal data would contradict the verdict.
         Figure[] ofDelay = delay is [{ Positions.Length: 1 }, ..] ? stages : delay;
         Figure[] candidates = [.. overview, .. city, .. results.HasUnequalData ? byTime : [], .. ofDelay];
-        return (all, candidates.FirstOrDefault());
+        return (all, [], candidates.FirstOrDefault());
     }
 
     /// <summary>Draws the first task's accuracy and delay by devices, and the stages of the verdict's runs.</summary>

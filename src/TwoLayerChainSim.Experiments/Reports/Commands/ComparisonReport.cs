@@ -36,10 +36,10 @@ internal static class ComparisonReport
         var incentives = BuildEach(
             "the comparison of incentives", result => BuildIncentives(result.Table, result.Summary, legend),
             StudyKind.Accuracy, StudyKind.Incentives);
-        var (figures, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
+        var (figures, files, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
         var content = Join(
             rankings,
-            scores with { Figures = figures, LeftOut = [.. scores.LeftOut, .. optional.LeftOut] },
+            scores with { Figures = figures, FilesOnly = files, LeftOut = [.. scores.LeftOut, .. optional.LeftOut] },
             TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent),
             incentives,
             BuildEach(

@@ -39,16 +39,8 @@ internal sealed class Publication
     {
         var optional = new OptionalSections();
         _tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
-        var figures = new List<Figure>();
-        foreach (var figure in content.Figures.Select(Vocabulary.Reword))
-        {
-            if (optional.TryBuild($"the figure {figure.Id}", () => figure.WriteTo(_folder), null) is { } figureTable)
-            {
-                figures.Add(figure);
-                _tables.Add(figureTable);
-            }
-        }
-
+        var figures = WriteFigures(content.Figures, optional);
+        WriteFigures(content.FilesOnly, optional);
         var dataPackage = DataPackage.Write(_folder.Plan.Scenario, _tables, SummaryRows.Select(row => row.Metric));
         _folder.Write(DataPackage.FileName, dataPackage);
         return content with { Figures = figures, LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
@@ -76,12 +68,28 @@ internal sealed class Publication
         return content;
     }
 
+    /// <returns>The figures that could be written.</returns>
+    private List<Figure> WriteFigures(IEnumerable<Figure> figures, OptionalSections optional)
+    {
+        var written = new List<Figure>();
+        foreach (var figure in figures.Select(Vocabulary.Reword))
+        {
+            if (optional.TryBuild($"the figure {figure.Id}", () => figure.WriteTo(_folder), null) is { } table)
+            {
+                written.Add(figure);
+                _tables.Add(table);
+            }
+        }
+
+        return written;
+    }
+
     /// <summary>Writes metrics.csv, summary.csv, verdicts.csv and any devices.csv.</summary>
     /// <remarks>The first two take one pass over the runs, with only one point of the study in memory.</remarks>
     private static List<TableDescription> WriteTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
     {
         var sweptKeys = folder.Plan.SweptKeys;
-        var columns = MetricCsv.Columns(sweptKeys);
+        var columns = MetricCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys);
         TableDescription? summary = null;
         var metricsFile = folder.Write("metrics.csv", stream =>
         {
@@ -93,7 +101,7 @@ internal sealed class Publication
                 folder,
                 "summary.csv",
                 "mean and interval over the replications",
-                SummaryCsv.Columns(sweptKeys),
+                SummaryCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys),
                 Summary.Compute(writtenRows),
                 primaryKey: ["scheme", .. sweptKeys, "task", "metric", "episode"]);
             return rowCount;

@@ -8,6 +8,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
 {
     public static ReportContent Empty { get; } = new([], StudyAnswer.None);
 
+    /// <summary>Further figures that are written as files, but not shown on the page or in the terminal.</summary>
+    public IReadOnlyList<Figure> FilesOnly { get; init; } = [];
+
     /// <summary>Tables in addition to those of the figures. The exact ones are written as CSV files.</summary>
     public OutcomeTables Tables { get; init; } = OutcomeTables.None;
 
@@ -28,6 +31,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
         parts.DefaultIfEmpty(Empty).Aggregate((first, next) => first with
         {
             Figures = [.. first.Figures, .. next.Figures],
+            FilesOnly = [.. first.FilesOnly, .. next.FilesOnly],
             Answer = first.Answer.With(next.Answer.Findings) with
             {
                 Statistics = [.. first.Answer.Statistics, .. next.Answer.Statistics],

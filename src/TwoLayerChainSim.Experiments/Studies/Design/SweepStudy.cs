@@ -33,7 +33,7 @@ internal sealed class SweepStudy
         DrawnMetrics = ResolveMetrics(Scenario);
 
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
-        var study = new Study(scenario, Axes, scenario.Settings.Replications);
+        var study = new Study(Scenario, Axes, scenario.Settings.Replications);
         Runs = (scenario.Settings.Compare.IsPlain ? study.SkipNeedlessTraining(DrawnMetrics) : study).PlanRuns();
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
