@@ -95,11 +95,11 @@ public sealed class LabelledImages
         var i = 0;
         for (; i + Vector128<byte>.Count <= pixels.Length; i += Vector128<byte>.Count)
         {
-            // Widen 16 bytes to 16 shorts and then to 16 ints. Each step first doubles the vector size to make room.
+            // Widen 16 bytes to 16 shorts and then to twice 8 ints.
             var bytes = Vector128.LoadUnsafe(ref pixel, (nuint)i);
-            var shorts = Vector256.WidenLower(bytes.ToVector256());
-            var values = Vector512.WidenLower(shorts.ToVector512()).AsInt32();
-            (Vector512.ConvertToSingle(values) / MaximumPixelValue).StoreUnsafe(ref feature, (nuint)i);
+            var (lower, upper) = Vector256.Widen(Vector256.WidenLower(bytes.ToVector256Unsafe()).AsInt16());
+            (Vector256.ConvertToSingle(lower) / MaximumPixelValue).StoreUnsafe(ref feature, (nuint)i);
+            (Vector256.ConvertToSingle(upper) / MaximumPixelValue).StoreUnsafe(ref feature, (nuint)i + 8);
         }
 
         for (; i < pixels.Length; i++)

@@ -17,7 +17,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
     private readonly float[][] _outputs;
 
     /// <summary>The delta of each hidden layer's values before the ReLU.</summary>
-    private readonly float[][] _deltas;
+    private readonly AlignedBuffer[] _deltas;
 
     /// <summary>
     /// The transposed weights (outputs × inputs) of each layer but the first. They pass a delta back to the preceding
@@ -32,7 +32,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         Capacity = capacity;
         var layers = network.Layers;
         _outputs = [.. layers.Select(layer => new float[capacity * layer.Outputs])];
-        _deltas = [.. layers.SkipLast(1).Select(layer => new float[capacity * layer.Outputs])];
+        _deltas = [.. layers.SkipLast(1).Select(layer => new AlignedBuffer(capacity * layer.Outputs))];
         _transposed = [.. layers.Skip(1).Select(layer => new float[layer.WeightCount])];
     }
 
@@ -51,38 +51,41 @@ internal sealed class DenseWorkspace : IModelWorkspace
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient,
         Span<float> inputDelta)
     {
-        var layers = _network.Layers;
-        Require.That(
-            gradient.Length == _network.ParameterCount, $"a gradient of {gradient.Length} values is too short");
-        Forward(parameters, inputs, labels.Length);
-        var delta = _outputs[^1].AsSpan(0, labels.Length * _network.ClassCount);
-        var loss = ApplySoftmaxAndSumLoss(delta, labels); // The buffer holds logits before this, probabilities after.
-        ProbabilitiesToDelta(delta, labels);
-        for (var i = layers.Length - 1; i >= 0; i--)
+        var layer = _network.Layers[0];
+        var delta = PropagateToFirstLayer(parameters, inputs, labels, gradient, out var meanLoss);
+        MatrixProduct.MultiplyTransposed(
+            inputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length, columns: layer.Outputs);
+        if (!inputDelta.IsEmpty)
         {
-            var layer = layers[i];
-            var layerInputs = i == 0 ? inputs : _outputs[i - 1].AsSpan(0, labels.Length * layer.Inputs);
-
-            // The gradient of the weights is transpose(inputs) · delta.
-            MatrixProduct.MultiplyTransposed(
-                layerInputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length,
-                columns: layer.Outputs);
-            SumRows(delta, gradient[layer.Biases]);
-            if (i > 0)
-            {
-                delta = BackPropagate(parameters, i, delta, labels.Length);
-            }
-            else if (!inputDelta.IsEmpty)
-            {
-                var transposed = new float[layer.WeightCount];
-                Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
-                MatrixProduct.Multiply(
-                    delta, transposed, bias: [], inputDelta, rows: labels.Length, depth: layer.Outputs,
-                    columns: layer.Inputs);
-            }
+            var transposed = new float[layer.WeightCount];
+            Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
+            MatrixProduct.Multiply(
+                delta, transposed, bias: [], inputDelta, rows: labels.Length, depth: layer.Outputs,
+                columns: layer.Inputs);
         }
 
-        return loss / labels.Length;
+        return meanLoss;
+    }
+
+    /// <summary>Takes a gradient step without storing the first weights' gradient, which is the largest part.</summary>
+    /// <param name="gradient">A buffer for the rest of the gradient.</param>
+    /// <returns>The mean loss; null, without a step, if the first layer's width does not allow this.</returns>
+    public double? TryDescend(
+        Span<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, float rate, Span<float> gradient)
+    {
+        var layer = _network.Layers[0];
+        if (rate == 0 || !MatrixProduct.CanAdd(layer.Outputs))
+        {
+            return null;
+        }
+
+        var delta = PropagateToFirstLayer(parameters, inputs, labels, gradient, out var meanLoss);
+        MatrixProduct.AddTransposed(
+            inputs, delta, -rate, parameters[layer.Weights], rows: layer.Inputs, depth: labels.Length,
+            columns: layer.Outputs);
+        var rest = parameters[layer.Weights.End..];
+        TensorPrimitives.MultiplyAdd(gradient[layer.Weights.End..], -rate, rest, rest);
+        return meanLoss;
     }
 
     /// <summary>Counts the correct classifications of a batch and sums its loss.</summary>
@@ -108,6 +111,33 @@ internal sealed class DenseWorkspace : IModelWorkspace
         }
 
         return new BatchScore(correctCount, ApplySoftmaxAndSumLoss(logits, labels));
+    }
+
+    /// <summary>Computes the gradient of all but the first layer's weights, and returns that layer's delta.</summary>
+    private Span<float> PropagateToFirstLayer(
+        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient,
+        out double meanLoss)
+    {
+        var layers = _network.Layers;
+        Require.That(
+            gradient.Length == _network.ParameterCount, $"a gradient of {gradient.Length} values is too short");
+        Forward(parameters, inputs, labels.Length);
+        var delta = _outputs[^1].AsSpan(0, labels.Length * _network.ClassCount);
+        meanLoss = ApplySoftmaxAndSumLoss(delta, labels) / labels.Length;
+        ProbabilitiesToDelta(delta, labels);
+        for (var i = layers.Length - 1; i > 0; i--)
+        {
+            // The gradient of the weights is transpose(inputs) · delta.
+            var layer = layers[i];
+            MatrixProduct.MultiplyTransposed(
+                _outputs[i - 1].AsSpan(0, labels.Length * layer.Inputs), delta, gradient[layer.Weights],
+                rows: layer.Inputs, depth: labels.Length, columns: layer.Outputs);
+            SumRows(delta, gradient[layer.Biases]);
+            delta = BackPropagate(parameters, i, delta, labels.Length);
+        }
+
+        SumRows(delta, gradient[layers[0].Biases]);
+        return delta;
     }
 
     private void Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)
@@ -143,7 +173,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         var transposed = _transposed[index - 1];
         Transpose(parameters[layer.Weights], transposed, layer.Inputs, layer.Outputs);
         var activations = _outputs[index - 1].AsSpan(0, count * layer.Inputs);
-        var inputDelta = _deltas[index - 1].AsSpan(0, activations.Length);
+        var inputDelta = _deltas[index - 1].Span[..activations.Length];
         MatrixProduct.Multiply(
             delta, transposed, bias: [], inputDelta, rows: count, depth: layer.Outputs, columns: layer.Inputs);
 

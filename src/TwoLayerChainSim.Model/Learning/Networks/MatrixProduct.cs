@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 
 namespace TwoLayerChainSim.Model.Learning;
 
@@ -23,11 +24,21 @@ internal static unsafe class MatrixProduct
         ReadOnlySpan<float> a, ReadOnlySpan<float> b, Span<float> c, int rows, int depth, int columns) =>
         Multiply(a, aRowStride: 1, aDepthStride: rows, b, bias: [], c, rows, depth, columns);
 
+    /// <summary>Adds factor · transpose(A)·B to C, rounded as if the product had been stored first.</summary>
+    /// <param name="factor">Any number but 0.</param>
+    /// <param name="columns">A number for which <see cref="CanAdd"/> is true.</param>
+    public static void AddTransposed(
+        ReadOnlySpan<float> a, ReadOnlySpan<float> b, float factor, Span<float> c, int rows, int depth, int columns) =>
+        Multiply(a, aRowStride: 1, aDepthStride: rows, b, bias: [], c, rows, depth, columns, factor);
+
+    /// <summary>Returns whether blocks of vectors cover each column once, so that nothing is added twice.</summary>
+    public static bool CanAdd(int columns) => columns % 16 is 0 or >= 8;
+
     /// <param name="aRowStride">The distance in <paramref name="a"/> between the values for adjacent rows of C.</param>
     /// <param name="aDepthStride">The distance in <paramref name="a"/> between adjacent values of one sum.</param>
     private static void Multiply(
         ReadOnlySpan<float> a, nint aRowStride, nint aDepthStride, ReadOnlySpan<float> b, ReadOnlySpan<float> bias,
-        Span<float> c, int rows, int depth, int columns)
+        Span<float> c, int rows, int depth, int columns, float factor = 0)
     {
         Require.That(a.Length == (long)rows * depth, $"A holds {a.Length} values, {rows} x {depth} expected");
         Require.That(b.Length == (long)depth * columns, $"B holds {b.Length} values, {depth} x {columns} expected");
@@ -37,7 +48,7 @@ internal static unsafe class MatrixProduct
         fixed (float* aStart = a, bStart = b, biasStart = bias, cStart = c)
         {
             Multiply(new Product(
-                aStart, aRowStride, aDepthStride, bStart, biasStart, cStart, rows, depth, columns));
+                aStart, aRowStride, aDepthStride, bStart, biasStart, cStart, rows, depth, columns, factor));
         }
     }
 
@@ -50,8 +61,9 @@ internal static unsafe class MatrixProduct
             return;
         }
 
+        // .NET reports no acceleration on processors that lower their clock for 512 bits, but the kernel still wins.
         var column = 0;
-        if (Vector512.IsHardwareAccelerated)
+        if (Avx512F.IsSupported)
         {
             for (; column + 2 * Vector512<float>.Count <= columns; column += 2 * Vector512<float>.Count)
             {
@@ -69,40 +81,37 @@ internal static unsafe class MatrixProduct
         {
             var leftColumn = Math.Min(column, lastVectorColumn);
             var rightColumn = Math.Min(leftColumn + Vector256<float>.Count, lastVectorColumn);
-            for (var row = 0; row < product.Rows; row += 4)
+            for (var row = 0; row < product.Rows; row += 6)
             {
-                MultiplyFourRows(product, row, leftColumn, offset: rightColumn - leftColumn);
+                MultiplySixRows(product, row, leftColumn, offset: rightColumn - leftColumn);
             }
         }
     }
 
     /// <summary>
-    /// Computes a block of four rows by two vectors. Its eight independent sums keep the multipliers busy. Rows past
-    /// the end repeat the last row.
+    /// Computes a block of six rows by two vectors. Its twelve independent sums keep the multipliers busy, and just fit
+    /// into the registers. Rows past the end repeat the last row, and are not stored.
     /// </summary>
     /// <param name="column">First column of the first vector.</param>
     /// <param name="offset">Columns from the first to the second vector.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
-    private static void MultiplyFourRows(in Product product, int row, int column, nint offset)
+    private static void MultiplySixRows(in Product product, int row, int column, nint offset)
     {
         unchecked
         {
-            // r0 to r3 are the four rows of C that this block computes. In A, stride leads to the value for the next
-            // row of C, and step leads to the next value of the same sum. a1 to a3 lead from the value for row r0 to
-            // the values for rows r1 to r3.
-            var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
-            var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
-            var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
-            var (a1, a2, a3) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride);
+            // In A, step leads to the next value of the same sum, and a1 to a5 to the values for the further rows.
+            var (step, columns) = (product.ADepthStride, (nint)product.Columns);
+            var (a1, a2, a3) = (product.Locate(row, 1), product.Locate(row, 2), product.Locate(row, 3));
+            var (a4, a5) = (product.Locate(row, 4), product.Locate(row, 5));
             var bias = product.Bias + column;
 
             // All sums start at the bias, or at zero (default) if there is none.
             // The variable cRV holds the sums of row R in the left (V = 0) or right (V = 1) vector.
             var left = product.Bias == null ? default : Vector256.Load(bias);
             var right = product.Bias == null ? default : Vector256.Load(bias + offset);
-            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right;
-            Vector256<float> c20 = left, c21 = right, c30 = left, c31 = right;
-            var a = product.A + r0 * stride;
+            Vector256<float> c00 = left, c01 = right, c10 = left, c11 = right, c20 = left, c21 = right;
+            Vector256<float> c30 = left, c31 = right, c40 = left, c41 = right, c50 = left, c51 = right;
+            var a = product.A + row * product.ARowStride;
             var b = product.B + column;
 
             // Each step loads two vectors from one row of B and multiplies them by one value of A for each row of C.
@@ -121,34 +130,37 @@ internal static unsafe class MatrixProduct
                 x = Vector256.Create(a[a3]);
                 c30 = Vector256.FusedMultiplyAdd(x, left, c30);
                 c31 = Vector256.FusedMultiplyAdd(x, right, c31);
+                x = Vector256.Create(a[a4]);
+                c40 = Vector256.FusedMultiplyAdd(x, left, c40);
+                c41 = Vector256.FusedMultiplyAdd(x, right, c41);
+                x = Vector256.Create(a[a5]);
+                c50 = Vector256.FusedMultiplyAdd(x, left, c50);
+                c51 = Vector256.FusedMultiplyAdd(x, right, c51);
                 a += step;
                 b += columns;
             }
 
-            var c = product.C + column;
-            Store(c + r0 * columns, offset, c00, c01);
-            Store(c + r1 * columns, offset, c10, c11);
-            Store(c + r2 * columns, offset, c20, c21);
-            Store(c + r3 * columns, offset, c30, c31);
+            product.Store(row, column, offset, c00, c01);
+            product.Store(row + 1, column, offset, c10, c11);
+            product.Store(row + 2, column, offset, c20, c21);
+            product.Store(row + 3, column, offset, c30, c31);
+            product.Store(row + 4, column, offset, c40, c41);
+            product.Store(row + 5, column, offset, c50, c51);
         }
     }
 
     /// <summary>
-    /// Computes a block like <see cref="MultiplyFourRows"/>, but with eight rows and 512-bit vectors, so B is read half
-    /// as often.
+    /// Computes a block like <see cref="MultiplySixRows"/>, but with eight rows and 512-bit vectors.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void MultiplyEightRows(in Product product, int row, int column)
     {
         unchecked
         {
-            var (r0, r1) = (product.ClampRow(row), product.ClampRow(row + 1));
-            var (r2, r3) = (product.ClampRow(row + 2), product.ClampRow(row + 3));
-            var (r4, r5) = (product.ClampRow(row + 4), product.ClampRow(row + 5));
-            var (r6, r7) = (product.ClampRow(row + 6), product.ClampRow(row + 7));
-            var (stride, step, columns) = (product.ARowStride, product.ADepthStride, (nint)product.Columns);
-            var (a1, a2, a3, a4) = ((r1 - r0) * stride, (r2 - r0) * stride, (r3 - r0) * stride, (r4 - r0) * stride);
-            var (a5, a6, a7) = ((r5 - r0) * stride, (r6 - r0) * stride, (r7 - r0) * stride);
+            var (step, columns) = (product.ADepthStride, (nint)product.Columns);
+            var (a1, a2, a3) = (product.Locate(row, 1), product.Locate(row, 2), product.Locate(row, 3));
+            var (a4, a5) = (product.Locate(row, 4), product.Locate(row, 5));
+            var (a6, a7) = (product.Locate(row, 6), product.Locate(row, 7));
             var bias = product.Bias + column;
             var left = product.Bias == null ? default : Vector512.Load(bias);
             var right = product.Bias == null ? default : Vector512.Load(bias + Vector512<float>.Count);
@@ -156,7 +168,7 @@ internal static unsafe class MatrixProduct
             Vector512<float> c20 = left, c21 = right, c30 = left, c31 = right;
             Vector512<float> c40 = left, c41 = right, c50 = left, c51 = right;
             Vector512<float> c60 = left, c61 = right, c70 = left, c71 = right;
-            var a = product.A + r0 * stride;
+            var a = product.A + row * product.ARowStride;
             var b = product.B + column;
             for (var remaining = product.Depth; remaining > 0; remaining--)
             {
@@ -189,28 +201,15 @@ internal static unsafe class MatrixProduct
                 b += columns;
             }
 
-            var c = product.C + column;
-            Store(c + r0 * columns, c00, c01);
-            Store(c + r1 * columns, c10, c11);
-            Store(c + r2 * columns, c20, c21);
-            Store(c + r3 * columns, c30, c31);
-            Store(c + r4 * columns, c40, c41);
-            Store(c + r5 * columns, c50, c51);
-            Store(c + r6 * columns, c60, c61);
-            Store(c + r7 * columns, c70, c71);
+            product.Store(row, column, c00, c01);
+            product.Store(row + 1, column, c10, c11);
+            product.Store(row + 2, column, c20, c21);
+            product.Store(row + 3, column, c30, c31);
+            product.Store(row + 4, column, c40, c41);
+            product.Store(row + 5, column, c50, c51);
+            product.Store(row + 6, column, c60, c61);
+            product.Store(row + 7, column, c70, c71);
         }
-    }
-
-    private static void Store(float* destination, nint offset, Vector256<float> left, Vector256<float> right)
-    {
-        left.Store(destination);
-        right.Store(destination + offset);
-    }
-
-    private static void Store(float* destination, Vector512<float> left, Vector512<float> right)
-    {
-        left.Store(destination);
-        right.Store(destination + Vector512<float>.Count);
     }
 
     /// <summary>Computes the product without vectors, for fewer columns than a vector holds.</summary>
@@ -238,8 +237,10 @@ internal static unsafe class MatrixProduct
     }
 
     /// <summary>The pinned operands and the dimensions of one product.</summary>
+    /// <param name="factor">The factor with which the product is added to C; 0 if it replaces C.</param>
     private readonly struct Product(
-        float* a, nint aRowStride, nint aDepthStride, float* b, float* bias, float* c, int rows, int depth, int columns)
+        float* a, nint aRowStride, nint aDepthStride, float* b, float* bias, float* c, int rows, int depth, int columns,
+        float factor)
     {
         public readonly float* A = a;
         public readonly nint ARowStride = aRowStride;
@@ -251,7 +252,44 @@ internal static unsafe class MatrixProduct
         public readonly int Depth = depth;
         public readonly int Columns = columns;
 
-        /// <summary>Clamps a row index to the last row.</summary>
-        public nint ClampRow(int row) => Math.Min(row, Rows - 1);
+        /// <summary>Returns the distance in A from a row to a later one, or to the last one if that is none.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public nint Locate(int row, int later) => unchecked(Math.Min(later, Rows - 1 - row) * ARowStride);
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Store(int row, int column, nint offset, Vector256<float> left, Vector256<float> right)
+        {
+            if (row < Rows)
+            {
+                var first = unchecked(C + (nint)row * Columns + column);
+                var second = unchecked(first + offset);
+                if (factor != 0)
+                {
+                    left = left * factor + Vector256.Load(first);
+                    right = right * factor + Vector256.Load(second);
+                }
+
+                left.Store(first);
+                right.Store(second);
+            }
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Store(int row, int column, Vector512<float> left, Vector512<float> right)
+        {
+            if (row < Rows)
+            {
+                var first = unchecked(C + (nint)row * Columns + column);
+                var second = unchecked(first + Vector512<float>.Count);
+                if (factor != 0)
+                {
+                    left = left * factor + Vector512.Load(first);
+                    right = right * factor + Vector512.Load(second);
+                }
+
+                left.Store(first);
+                right.Store(second);
+            }
+        }
     }
 }

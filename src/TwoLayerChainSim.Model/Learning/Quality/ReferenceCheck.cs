@@ -53,11 +53,23 @@ public sealed class ReferenceCheck(double threshold, double normBound)
     internal static bool[] FindCopies(IReadOnlyList<ModelUpdate> updates)
     {
         double[] norms = [.. updates.Select(Norm)];
+        double[] partSquares = [.. norms.Select((_, i) => MultiplyParts(i, i))];
         return [.. Enumerable.Range(0, updates.Count).Select(i => Enumerable.Range(0, i).Any(j => AreAlike(i, j)))];
+
+        // The middle of the parameters belongs to the middle of an image, where updates differ most.
+        ReadOnlySpan<float> GetPart(int i) =>
+            updates[i].Delta.Span.Slice(updates[i].Delta.Length / 2, updates[i].Delta.Length / 8);
+
+        double MultiplyParts(int i, int j) => PortableMath.Dot(GetPart(i), GetPart(j)) / norms[i] / norms[j];
+
+        // Unit vectors have the squared distance 2 (1 - cosine). A part of them often exceeds that of copies already.
+        bool ArePartsAlike(int i, int j) =>
+            partSquares[i] + partSquares[j] - (2 * MultiplyParts(i, j)) <= (2 * (1 - CopyCosine)) + 1e-6;
 
         bool AreAlike(int i, int j) =>
             IsPositiveAndFinite(norms[i])
             && IsPositiveAndFinite(norms[j])
+            && ArePartsAlike(i, j)
             && PortableMath.Dot(updates[i].Delta.Span, updates[j].Delta.Span) >= CopyCosine * norms[i] * norms[j];
     }
 

@@ -16,7 +16,8 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
 
     private readonly IModelWorkspace _workspace = model.CreateWorkspace(options.BatchSize);
     private readonly float[] _gradient = new float[model.ParameterCount];
-    private readonly float[] _inputs = new float[options.BatchSize * model.FeatureCount];
+    private readonly AlignedBuffer _local = new(model.ParameterCount);
+    private readonly AlignedBuffer _inputs = new(options.BatchSize * model.FeatureCount);
     private readonly byte[] _labels = new byte[options.BatchSize];
     private int[] _order = [];
 
@@ -42,8 +43,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
             order[i] = i;
         }
 
-        // The update buffer holds the local parameters during training.
-        var local = update;
+        var local = _local.Span;
         globalParameters.CopyTo(local);
         var lastEpochLossSum = 0.0;
         for (var epoch = 0; epoch < options.LocalEpochs; epoch++)
@@ -64,6 +64,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         for (var start = 0; start < order.Length; start += options.BatchSize)
         {
             var batch = order.Slice(start, Math.Min(options.BatchSize, order.Length - start));
+            var inputs = _inputs.Span[..(batch.Length * model.FeatureCount)];
             var labels = _labels.AsSpan(0, batch.Length);
             for (var i = 0; i < batch.Length; i++)
             {
@@ -72,25 +73,38 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
                     shard.Data.Prefetch(shard.Indices[order[start + i + PrefetchDistance]]);
                 }
 
-                shard.Data.Read(shard.Indices[batch[i]], _inputs.AsSpan(i * model.FeatureCount, model.FeatureCount));
+                shard.Data.Read(shard.Indices[batch[i]], inputs.Slice(i * model.FeatureCount, model.FeatureCount));
                 labels[i] = shard.Labels[batch[i]];
             }
 
-            var inputs = _inputs.AsSpan(0, batch.Length * model.FeatureCount);
-            var meanLoss = _workspace.Gradient(parameters, inputs, labels, _gradient); // Also fills _gradient.
-            lossSum += batch.Length * meanLoss;
-            if (options.Proximal > 0)
-            {
-                // The proximal term (FedProx) pulls the parameters towards the global model.
-                var pull = options.LearningRate * options.Proximal;
-                TensorPrimitives.Multiply(parameters, 1 - pull, parameters);
-                TensorPrimitives.MultiplyAdd(globalParameters, pull, parameters, parameters);
-            }
-
-            TensorPrimitives.MultiplyAdd(_gradient, -options.LearningRate, parameters, parameters);
+            lossSum += batch.Length * Descend(parameters, inputs, labels, globalParameters);
         }
 
         return lossSum;
+    }
+
+    /// <summary>Takes the gradient step of one batch, and returns its mean loss.</summary>
+    private double Descend(
+        Span<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels,
+        ReadOnlySpan<float> globalParameters)
+    {
+        if (options.Proximal == 0 && _workspace is DenseWorkspace dense
+            && dense.TryDescend(parameters, inputs, labels, options.LearningRate, _gradient) is { } loss)
+        {
+            return loss;
+        }
+
+        var meanLoss = _workspace.Gradient(parameters, inputs, labels, _gradient);
+        if (options.Proximal > 0)
+        {
+            // The proximal term (FedProx) pulls the parameters towards the global model.
+            var pull = options.LearningRate * options.Proximal;
+            TensorPrimitives.Multiply(parameters, 1 - pull, parameters);
+            TensorPrimitives.MultiplyAdd(globalParameters, pull, parameters, parameters);
+        }
+
+        TensorPrimitives.MultiplyAdd(_gradient, -options.LearningRate, parameters, parameters);
+        return meanLoss;
     }
 }
 

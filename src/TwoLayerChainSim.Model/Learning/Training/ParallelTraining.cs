@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.ExceptionServices;
-
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
@@ -11,7 +9,7 @@ namespace TwoLayerChainSim.Model.Learning;
 public sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)
 {
     /// <summary>The trainers, with their buffers, that no thread is using at the moment.</summary>
-    private readonly ConcurrentBag<LocalTraining> _idle = [];
+    private readonly ConcurrentStack<LocalTraining> _idle = new();
 
     /// <summary>Trains all devices. Each starts from the global model unless its task names other parameters.</summary>
     /// <param name="tasks">
@@ -20,31 +18,16 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
     /// <returns>One report per task, in the order of the tasks.</returns>
     public TrainingReport[] Train(IReadOnlyList<TrainingTask> tasks, ReadOnlyMemory<float> globalParameters)
     {
-        var reports = new TrainingReport[tasks.Count];
-        var limit = new ParallelOptions { MaxDegreeOfParallelism = threads };
-        try
-        {
-            Parallel.For(
-                0,
-                tasks.Count,
-                limit,
-                localInit: () => _idle.TryTake(out var training) ? training : new LocalTraining(model, options),
-                body: (index, _, training) =>
-                {
-                    var task = tasks[index];
-                    reports[index] = training.Train(
-                        task.Shard, task.Start ?? globalParameters.Span, task.Stream, task.Update.Span);
-                    return training;
-                },
-                localFinally: _idle.Add);
-        }
-        catch (AggregateException failure)
-        {
-            // Rethrow the first failure unwrapped, so that callers can catch it by its own type.
-            ExceptionDispatchInfo.Throw(failure.InnerExceptions[0]);
-        }
+        return ParallelLoop.Array(tasks.Count, Train, small: 1, threads);
 
-        return reports;
+        TrainingReport Train(int index)
+        {
+            var task = tasks[index];
+            var training = _idle.TryPop(out var idle) ? idle : new LocalTraining(model, options);
+            var report = training.Train(task.Shard, task.Start ?? globalParameters.Span, task.Stream, task.Update.Span);
+            _idle.Push(training);
+            return report;
+        }
     }
 }
 
