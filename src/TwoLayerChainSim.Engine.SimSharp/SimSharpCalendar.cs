@@ -60,7 +60,7 @@ public sealed class SimSharpCalendar : IEventCalendar
     {
         if (_simulation.HasEvents)
         {
-            at = new SimTime(_simulation.Peek().Ticks);
+            at = _simulation.NextTime;
             return true;
         }
 
@@ -88,10 +88,24 @@ public sealed class SimSharpCalendar : IEventCalendar
         /// </summary>
         private readonly Stack<Carrier> _idleCarriers = new();
 
-        public bool HasEvents => ScheduleQ.Count > 0;
+        /// <summary>
+        /// The events without delay or priority, in their order. Each would climb through the whole Sim# heap and leave
+        /// it at once, so they share the step that led to this instant.
+        /// </summary>
+        private readonly Queue<ScheduledEvent> _immediate = new();
+
+        public bool HasEvents => ScheduleQ.Count + _immediate.Count > 0;
+
+        public SimTime NextTime => new(_immediate.Count > 0 ? Now.Ticks : Peek().Ticks);
 
         public void Add(in ScheduledEvent scheduled)
         {
+            if (scheduled.At.Nanoseconds == Now.Ticks && scheduled.Priority == 0)
+            {
+                _immediate.Enqueue(scheduled);
+                return;
+            }
+
             if (ScheduleQ.Count == ScheduleQ.MaxSize)
             {
                 GrowQueue();
@@ -105,7 +119,14 @@ public sealed class SimSharpCalendar : IEventCalendar
         /// <summary>Advances the Sim# clock to the next event, and returns that event.</summary>
         public ScheduledEvent TakeNext()
         {
-            var carrier = (Carrier)ScheduleQ.First.Event;
+            // A queued event of this instant without a priority was scheduled before the immediate ones.
+            var first = ScheduleQ.Count > 0 ? ScheduleQ.First : null;
+            if (first is null || (_immediate.Count > 0 && (first.PrimaryPriority > Now || first.SecondaryPriority > 0)))
+            {
+                return _immediate.Dequeue();
+            }
+
+            var carrier = (Carrier)first.Event;
             Step();
             var next = carrier.Payload;
             carrier.Payload = default; // An idle carrier must not keep the event's target alive.

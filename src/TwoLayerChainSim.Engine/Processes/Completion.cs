@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Engine;
 /// </summary>
 public sealed class Completion(Simulator simulator) : INotifyCompletion
 {
-    private List<Action>? _waiting;
+    private Action? _waiting;
 
     /// <summary>The activity that completed the signal and its end time, for explanations of delays.</summary>
     private (Cause Cause, SimTime At) _end;
@@ -25,7 +25,7 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
 
         var latestActivity = simulator.Causes?.Current.LastName ?? default;
         _end = (latestActivity, simulator.Now);
-        foreach (var continuation in _waiting ?? [])
+        foreach (var continuation in Delegate.EnumerateInvocationList(_waiting))
         {
             simulator.Resume(SimDuration.Zero, continuation);
         }
@@ -54,5 +54,5 @@ public sealed class Completion(Simulator simulator) : INotifyCompletion
     public void GetResult() => simulator.AssertOnLoop();
 
     /// <summary>Called by the compiler.</summary>
-    public void OnCompleted(Action continuation) => (_waiting ??= []).Add(continuation);
+    public void OnCompleted(Action continuation) => _waiting += continuation;
 }

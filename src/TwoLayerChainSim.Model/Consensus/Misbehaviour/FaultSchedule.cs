@@ -24,6 +24,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         })];
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
+    private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
 
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
@@ -38,7 +39,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>Returns true if a MEC node is down in an episode.</summary>
     /// <param name="start">The start time of the episode.</param>
     public bool IsDown(int mec, int episode, SimTime start) =>
-        UnplannedOutages.IsDown(mec, start) || GetActiveFaults(MecOutage.Entry, mec, episode, start).Any();
+        UnplannedOutages.IsDown(mec, start)
+        || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
 
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
     /// <param name="scene">The circumstances of the committee's run, such as its chain, episode and time.</param>

@@ -25,7 +25,9 @@ internal sealed class UnplannedOutages
 
     /// <summary>Returns true if a MEC node is down in the episode that starts at the given time.</summary>
     public bool IsDown(int mec, SimTime episodeStart) =>
-        _outagesByMec.TryGetValue(mec, out var outages) && outages.Exists(outage => outage.Covers(episodeStart));
+        _outagesByMec.TryGetValue(mec, out var outages) && Cover(outages, episodeStart);
+
+    private static bool Cover(List<Outage> outages, SimTime start) => outages.Exists(outage => outage.Covers(start));
 
     private sealed class Outage(Simulator simulator) : IDisposable
     {

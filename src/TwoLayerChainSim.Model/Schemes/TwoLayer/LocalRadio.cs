@@ -124,7 +124,7 @@ internal sealed class LocalRadio
         // reach get the message through the base station.
         var usesD2d = _linkChoice is null || (devices.Length > 0 && _linkChoice.ChooseD2d(from, sizeBits, isForMec));
         var unreached = devices;
-        if (usesD2d)
+        if (usesD2d && _d2d is not null)
         {
             var reached = SendD2d(from, devices, sizeBits, onDelivered);
             unreached = reached.Count == devices.Length ? [] : [.. devices.Where(other => !reached.Contains(other))];
