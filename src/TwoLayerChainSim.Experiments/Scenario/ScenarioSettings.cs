@@ -141,6 +141,9 @@ internal sealed record ScenarioSettings
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
     internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;
 
+    /// <summary>True if no program or C# extension takes part, so that the settings alone determine a run.</summary>
+    internal bool IsBuiltIn => !HasOwnCode && OwnEntries.Added.IsEmpty;
+
     /// <summary>True if the scheme can divide a task by area.</summary>
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
         && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);

@@ -31,7 +31,7 @@ public sealed record SchemeEntry(
     /// <summary>True if every device trains from the global model in every episode. Default false.</summary>
     /// <remarks>
     /// Paired runs of such schemes compute identical updates until their global models diverge. A study therefore lets
-    /// them share these updates.
+    /// them share these updates even if users' code takes part. Without such code, all schemes share.
     /// </remarks>
     public bool TrainsAll { get; init; }
 

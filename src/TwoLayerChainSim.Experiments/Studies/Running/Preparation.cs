@@ -52,16 +52,11 @@ internal sealed record Preparation(
                 point => DataSource.GetIdentity(point),
                 point => AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory"));
 
-        // Schemes in which every device trains in every episode often compute identical updates, so they share a cache
-        // of training results.
-        var schemesThatTrainAll = runs
-            .Where(run => run.Trains && SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll)
-            .Select(run => run.Key.Scheme);
-        var cache = schemesThatTrainAll.Distinct().Count() > 1 ? new CommonTraining() : null;
-
-        RunFactory CreateFactory(ResolvedScenario point) =>
-            new(point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar, cache, programs);
-
+        var sharing = SelectPointsThatShareTraining(runs);
+        var cache = CommonTraining.CreateForStudy();
+        RunFactory CreateFactory(ResolvedScenario point) => new(
+            point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar,
+            sharing.Contains(point) ? cache : null, programs);
         var factories = runs.Select(run => run.Scenario).Distinct().ToDictionary(
             point => point, point => AttributeErrors(point, () => CreateFactory(point), "backbone.file"));
 
@@ -81,6 +76,17 @@ internal sealed record Preparation(
         }
 
         return new Preparation(runs, [.. data.Values], factories);
+    }
+
+    /// <summary>Selects the points whose paired runs take their updates from one cache.</summary>
+    /// <remarks>Users' code may keep state or change an update, so it shares only among schemes that say so.</remarks>
+    private static HashSet<ResolvedScenario> SelectPointsThatShareTraining(IEnumerable<PlannedRun> runs)
+    {
+        var byCode = runs.Where(run => run.Trains).DistinctBy(run => run.Scenario)
+            .ToLookup(run => run.Scenario.Settings.IsBuiltIn);
+        var own = byCode[false].Where(run => SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll);
+        PlannedRun[] sharing = [.. byCode[true], .. own.DistinctBy(run => run.Key.Scheme).Count() > 1 ? own : []];
+        return sharing.Length > 1 ? [.. sharing.Select(run => run.Scenario)] : [];
     }
 
     private static (string?, string?, string?, string?) GetFiles(WorldOptions world) => (

@@ -246,11 +246,8 @@ internal sealed class RunFactory(
             // The model size that determines simulated times; the scenario may override the real size.
             Size = _world.Learning.Counted(material.Trainer?.Model ?? material.Model!),
 
-            // Share training results with other schemes only if every device trains in every episode. The updates of a
-            // session depend on its state, so other runs cannot reuse them.
-            Common = SchemeCatalog.Find(scenario.Settings.Scheme).TrainsAll && material.Trainer is not ProgramSession
-                ? common
-                : null,
+            // The updates of a session depend on its state, so other runs cannot reuse them.
+            Common = material.Trainer is ProgramSession ? null : common,
         };
 
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)

@@ -6,7 +6,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>A model that a shard has decided, as the other shards of its task receive it.</summary>
 /// <param name="Samples">The training samples behind the model, which are its weight among the shards.</param>
 /// <param name="AttachedBits">The size of the block's header and certificate, and of any opinions on devices.</param>
-internal sealed record ShardModel(GlobalModel Model, long Samples, long AttachedBits)
+/// <param name="Proposed">The honest aggregate, in place of which attackers may have decided another model.</param>
+internal sealed record ShardModel(
+    GlobalModel Model, long Samples, long AttachedBits, AggregatedModel Proposed = default)
 {
     /// <summary>Returns the mean of at least one model by samples, or the plain mean if none has any.</summary>
     public static GlobalModel Average(IReadOnlyList<ShardModel> models, ILearningTask learning)
@@ -24,6 +26,11 @@ internal sealed record ShardModel(GlobalModel Model, long Samples, long Attached
             return learning.Average([.. counted.Select(shard => shard.Model)]);
         }
 
+        if (counted[0].Proposed.Start is { } start && counted.All(shard => shard.IsMeanAddedTo(start)))
+        {
+            return Summands.Join([.. counted.Select(shard => shard.Proposed.Summands!)]).AddMeanTo(start);
+        }
+
         var mean = new float[first.Parameters.Length];
         foreach (var shard in counted)
         {
@@ -32,4 +39,7 @@ internal sealed record ShardModel(GlobalModel Model, long Samples, long Attached
 
         return GlobalModel.Of(first.Version, mean);
     }
+
+    private bool IsMeanAddedTo(GlobalModel start) => Proposed.Summands?.Samples == Samples
+        && Proposed.Start!.Digest == start.Digest && Proposed.Model.Digest == Model.Digest;
 }

@@ -202,7 +202,7 @@ public abstract class FlChainChannel : IScheme
             await TransferToMembers(episode, leader, members);
         }
 
-        var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits);
+        var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits, aggregate);
         return await episode.SendToOtherAreas(decided, channel) ? new(decided, aggregate.Used, selected) : null;
     }
 

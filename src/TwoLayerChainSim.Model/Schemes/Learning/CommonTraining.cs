@@ -5,9 +5,8 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// A cache that lets the runs of a study share training results. Schemes in which every device trains from the global
-/// model compute identical updates until their models diverge. The first run that needs an update computes it, and a
-/// second run takes it out of the cache.
+/// A cache that lets the runs of a study share training results. Paired runs compute identical updates until their
+/// models diverge, and only the first run that needs an update computes it.
 /// </summary>
 /// <remarks>An update is determined by its key, so results do not depend on which run computes it.</remarks>
 /// <param name="mostParameters">
@@ -15,9 +14,24 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </param>
 public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
-    private readonly ConcurrentDictionary<TrainingKey, Lazy<LocalUpdate>> _updates = new();
+    /// <summary>The size of a cache for a study, unless memory is scarce.</summary>
+    private const long StudyBytes = 256 << 20;
+
+    /// <summary>The limit for tiny models, whose keys take more memory than their parameters.</summary>
+    private const int MaxEntries = 50_000;
+
+    private readonly Dictionary<TrainingKey, LinkedListNode<Entry>> _updates = [];
+    private readonly LinkedList<Entry> _byLastUse = [];
     private readonly ConcurrentDictionary<(Digest Model, LabelledImages Test), Lazy<EvaluationResult>> _scores = new();
-    private int _lastEvictingReplication = -1;
+    private readonly Lock _gate = new();
+    private long _parameters;
+    private long _additions;
+
+    /// <summary>The number of updates added so far, which serves as the cache's clock.</summary>
+    internal long Additions => Interlocked.Read(ref _additions);
+
+    internal static CommonTraining CreateForStudy() =>
+        new(Math.Min(StudyBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16) / sizeof(float));
 
     /// <summary>Returns a model's test result, which only the first run that needs it computes.</summary>
     internal EvaluationResult Evaluate(Digest model, LabelledImages test, Func<EvaluationResult> score)
@@ -35,58 +49,83 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     /// <param name="train">Computes the update for an index into the keys; may run on any thread.</param>
     /// <param name="parameters">The number of parameters of one update.</param>
     /// <param name="threads">The number of updates to compute in parallel, at least 1.</param>
+    /// <param name="runStart">The value of <see cref="Additions"/> when the calling run began.</param>
     internal LocalUpdate[] Train(
-        IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads)
+        IReadOnlyList<TrainingKey> keys, Func<int, LocalUpdate> train, int parameters, int threads, long runStart)
     {
         // First compute the updates that no other run has begun. Only then wait for those that another run is still
         // computing. Training is costly enough to run even a short list in parallel.
-        var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 0, threads);
+        var updates = ParallelLoop.Array(keys.Count, ComputeOrTake, small: 1, threads);
         return [.. updates.Select(update => update.Value)];
 
         Lazy<LocalUpdate> ComputeOrTake(int i)
         {
             var own = new Lazy<LocalUpdate>(() => train(i));
-            var usesCache = _updates.ContainsKey(keys[i]) || TryMakeRoom(keys[i].Replication, parameters);
-            var update = usesCache ? _updates.GetOrAdd(keys[i], own) : own;
+            var update = GetOrAdd(new Entry(keys[i], own, parameters), runStart);
             if (update == own)
             {
                 _ = own.Value; // Reading the value runs the training.
-            }
-            else
-            {
-                _updates.TryRemove(keys[i], out _);
             }
 
             return update;
         }
     }
 
-    /// <summary>
-    /// Checks for room for one more update. If the cache is full, it first evicts the updates of replications that are
-    /// two or more behind the given one, because their runs have probably finished.
-    /// </summary>
-    private bool TryMakeRoom(int replication, int parameters)
+    private Lazy<LocalUpdate> GetOrAdd(Entry entry, long runStart)
     {
-        // Searching a full cache for every update of one replication would find nothing new.
-        if (IsFull() && Interlocked.Exchange(ref _lastEvictingReplication, replication) != replication)
+        lock (_gate)
         {
-            foreach (var (key, _) in _updates)
+            if (_updates.TryGetValue(entry.Key, out var node))
             {
-                if (key.Replication < replication - 1)
-                {
-                    _updates.TryRemove(key, out Lazy<LocalUpdate>? _);
-                }
+                _byLastUse.Remove(node);
+                node.Value.IsReused = true;
             }
+            else if (TryMakeRoom(entry, runStart))
+            {
+                node = _updates[entry.Key] = new(entry with { AddedAt = _additions++ });
+                _parameters += entry.Parameters;
+            }
+            else
+            {
+                return entry.Update;
+            }
+
+            _byLastUse.AddLast(node);
+            return node.Value.Update;
+        }
+    }
+
+    /// <summary>Evicts the updates that were used longest ago.</summary>
+    /// <remarks>
+    /// A run that exceeds the cache would evict each update just before its twin needs it. An update that was added
+    /// during the calling run therefore stays until it has been reused.
+    /// </remarks>
+    private bool TryMakeRoom(Entry entry, long runStart)
+    {
+        while (_parameters + entry.Parameters > mostParameters || _updates.Count == MaxEntries)
+        {
+            if (_byLastUse.First?.Value is not { } oldest || (oldest.AddedAt >= runStart && !oldest.IsReused))
+            {
+                return false;
+            }
+
+            _byLastUse.RemoveFirst();
+            _updates.Remove(oldest.Key);
+            _parameters -= oldest.Parameters;
         }
 
-        return !IsFull();
+        return true;
+    }
 
-        bool IsFull() => (_updates.Count + 1L) * parameters > mostParameters;
+    private sealed record Entry(TrainingKey Key, Lazy<LocalUpdate> Update, int Parameters)
+    {
+        public long AddedAt { get; init; }
+
+        public bool IsReused { get; set; }
     }
 }
 
 /// <summary>The cache key of an update: all inputs that determine it.</summary>
-/// <param name="Replication">The index of the replication, used for eviction.</param>
 /// <param name="Stream">
 /// The key of the random stream that orders the samples: seed, replication, device, episode.
 /// </param>
@@ -102,5 +141,5 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// may get another number in a run with more devices or with sybil identities.
 /// </param>
 internal readonly record struct TrainingKey(
-    int Replication, ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
+    ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
     IModelSize? Program = null, bool IsMalicious = false, int Device = 0);

@@ -105,6 +105,12 @@ public interface ILearningTask
 /// <param name="Used">The senders whose updates were used, ascending: devices, or MEC nodes if those train.</param>
 public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<int> Used)
 {
+    /// <summary>The model from which the aggregation started; null if it is unknown.</summary>
+    internal GlobalModel? Start { get; init; }
+
+    /// <summary>The updates whose mean was added to <see cref="Start"/>; null for any other rule.</summary>
+    internal Summands? Summands { get; init; }
+
     /// <summary>Counts the samples of the used updates. Means must have been expanded.</summary>
     internal long CountSamples(IEnumerable<LocalUpdate> updates)
     {
