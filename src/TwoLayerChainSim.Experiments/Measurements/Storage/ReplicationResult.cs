@@ -75,11 +75,10 @@ internal sealed record ReplicationResult
         Run.Configuration == configuration ? this : this with { Run = Run with { Configuration = configuration } };
 
     /// <summary>Returns a copy with only the measurements of the selected metrics.</summary>
-    public ReplicationResult KeepMetrics(Func<Metric, bool> isKept)
-    {
-        Measurement[] kept = [.. Measurements.Where(measurement => isKept(measurement.Metric))];
-        return this with { _readMeasurements = () => kept };
-    }
+    public ReplicationResult KeepMetrics(Func<Metric, bool> isKept) =>
+        WithMeasurements([.. Measurements.Where(measurement => isKept(measurement.Metric))]);
+
+    public ReplicationResult WithMeasurements(Measurement[] others) => this with { _readMeasurements = () => others };
 
     /// <summary>Returns a copy that reads its measurements and devices from the journal on demand.</summary>
     public ReplicationResult OnDisk(Func<ReplicationResult> read) => this with

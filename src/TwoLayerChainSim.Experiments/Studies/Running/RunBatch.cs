@@ -16,7 +16,7 @@ internal delegate ReplicationResult MeasureRun(RunKey run, RunFactory factory, C
 internal sealed class RunBatch
 {
     private readonly IReadOnlyDictionary<ResolvedScenario, RunFactory> _factories;
-    private readonly ImmutableArray<PlannedRun> _runs;
+    private readonly IReadOnlyList<PlannedRun> _runs;
     private readonly IProgress<ExperimentProgress> _progress;
     private readonly MeasureRun? _measure;
     private readonly Lock _gate = new();
@@ -33,10 +33,7 @@ internal sealed class RunBatch
         _measure = measure;
         _factories = factories;
         _progress = progress;
-
-        // Sort by the binary logarithm of the work, so that runs of similar length tie, and then by replication. The
-        // schemes of one replication then run at about the same time and can reuse each other's training results.
-        _runs = [.. runs.OrderByDescending(run => Math.ILogB(run.Work)).ThenBy(run => run.Key.Replication)];
+        _runs = runs;
     }
 
     /// <summary>Whether the runs record their rows of devices.csv.</summary>
@@ -47,19 +44,20 @@ internal sealed class RunBatch
     /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
     public void Execute(Action<ReplicationResult> store, int threads, CancellationToken cancellation)
     {
+        var simulations = PlanSimulations();
         _totalWork = _runs.Sum(run => run.Work);
 
         // With fewer runs than threads, the runs share the spare threads for training.
-        _threadsPerRun = Math.Max(1, threads / Math.Max(1, _runs.Length));
+        _threadsPerRun = Math.Max(1, threads / Math.Max(1, simulations.Length));
         _progress.Report(new ExperimentProgress(0, _totalWork, "starting"));
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
         try
         {
             // With NoBuffering, each thread takes one run at a time, so the runs start in their sorted order.
             Parallel.ForEach(
-                Partitioner.Create(_runs, EnumerablePartitionerOptions.NoBuffering),
+                Partitioner.Create(simulations, EnumerablePartitionerOptions.NoBuffering),
                 options,
-                run => Execute(run, store, cancellation));
+                runs => Execute(runs, store, cancellation));
         }
         catch (AggregateException exception)
         {
@@ -68,36 +66,59 @@ internal sealed class RunBatch
         }
     }
 
-    private void Execute(PlannedRun planned, Action<ReplicationResult> store, CancellationToken cancellation)
-    {
-        var factory = _factories[planned.Scenario];
-        if (planned.Trials is null && factory.OverloadReason is { } capacity)
-        {
-            store(ReplicationResult.Censored(planned.Key, new RunOutcome(RunStatus.Overloaded, capacity)));
-            return;
-        }
+    /// <summary>Lists the runs that each simulation serves, in the order of execution.</summary>
+    /// <remarks>Designs that train at one point in one replication stay together, to share their updates.</remarks>
+    private PlannedRun[][] PlanSimulations() =>
+    [
+        .. (_measure is null && !RecordsDevices ? EqualRuns.Group(_runs) : _runs.Chunk(1))
+            .GroupBy(runs => runs[0] is { Trains: true, Key: var key }
+                ? $"{key.Replication} {string.Join(',', key.Swept)}"
+                : runs[0].Key.RunId)
+            .OrderByDescending(twins => Math.ILogB(twins.Max(runs => runs[0].Work)))
+            .ThenBy(twins => twins.First()[0].Key.Replication)
+            .SelectMany(twins => twins),
+    ];
 
+    /// <param name="runs">A group of <see cref="EqualRuns"/>.</param>
+    private void Execute(PlannedRun[] runs, Action<ReplicationResult> store, CancellationToken cancellation)
+    {
+        var (planned, stored) = (runs[0], 0);
+        var factory = _factories[planned.Scenario];
         try
         {
-            store(planned.Trials is { } trials
-                ? RunTrials(planned, trials, cancellation)
-                : _measure?.Invoke(planned.Key, factory, cancellation) ?? RunScheme(planned, cancellation));
+            IEnumerable<ReplicationResult> results =
+                planned.Trials is { } trials ? [RunTrials(planned, trials, cancellation)]
+                : factory.OverloadReason is { } capacity
+                    ? runs.Select(run => ReplicationResult.Censored(run.Key, new(RunStatus.Overloaded, capacity)))
+                : _measure is not null ? [_measure(planned.Key, factory, cancellation)]
+                : RunScheme(runs, cancellation);
+            foreach (var result in results)
+            {
+                store(result);
+                stored++;
+            }
         }
         catch (Exception exception) when (ReplicationResult.EndsOnlyItsRun(exception))
         {
             // Cancellation also ends the user's learning programs; the resulting error is not a failure of the run.
             cancellation.ThrowIfCancellationRequested();
-            store(ReplicationResult.Failed(planned.Key, ProgramException.Unwrap(exception)));
+            store(ReplicationResult.Failed(runs[stored].Key, ProgramException.Unwrap(exception)));
+
+            // A shorter run may end before the error.
+            if (stored + 1 < runs.Length)
+            {
+                Execute(runs[(stored + 1)..], store, cancellation);
+            }
         }
     }
 
-    private ReplicationResult RunScheme(PlannedRun planned, CancellationToken cancellation)
+    private IEnumerable<ReplicationResult> RunScheme(PlannedRun[] runs, CancellationToken cancellation)
     {
+        var planned = runs[0];
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun);
-        var reports = new List<EpisodeReport>();
         using var devices = RecordsDevices ? new DeviceCsv(run) : null;
-        var verdicts = ImmutableArray<ChainVerdict>.Empty;
-        var setUp = Array.Empty<Measurement>();
+        ReplicationResult[] results = [];
+        Measurement[] setUp = [];
 
         // A scheme's one-time setup is a separate simulation, so it can run in parallel with the episodes.
         var hasSetUp = SchemeCatalog.Find(planned.Scenario.Settings.Scheme).HasSetUp && !planned.SkipsSetUp;
@@ -108,7 +129,7 @@ internal sealed class RunBatch
             {
                 if (index == 0)
                 {
-                    (reports, verdicts) = RunEpisodes(run, planned, cancellation);
+                    results = RunEpisodes(run, runs, cancellation);
                 }
                 else
                 {
@@ -116,13 +137,47 @@ internal sealed class RunBatch
                 }
             },
             _threadsPerRun);
+        var readDevices = KeepInMemory(devices?.Finish());
+        return results.Select(result =>
+            result.WithMeasurements([.. setUp, .. result.Measurements]) with { ReadDevices = readDevices });
+    }
 
+    private static Func<byte[]>? KeepInMemory(byte[]? rows) => rows is null ? null : () => rows;
+
+    /// <summary>Executes the longest of some runs, and takes the result of each where its episodes end.</summary>
+    private ReplicationResult[] RunEpisodes(SchemeRun run, PlannedRun[] served, CancellationToken cancellation)
+    {
+        var reports = new List<EpisodeReport>();
+        var results = new Dictionary<RunKey, ReplicationResult>();
+        var byLength = served.ToLookup(planned => planned.Scenario.Settings.Episodes);
+        var workPerEpisode = served.Sum(planned => planned.Work) / (run.Episodes * run.Tasks.Count);
+        run.EpisodeCompleted += report =>
+        {
+            reports.Add(report);
+            AddProgress(workPerEpisode, served[0]);
+            if (report.Episode < run.Episodes && byLength.Contains(report.Episode))
+            {
+                Conclude(report.Episode, run.VerifyLedgers());
+            }
+        };
+        Conclude(run.Episodes, run.Execute(cancellation));
+        return [.. served.Select(planned => results[planned.Key])];
+
+        void Conclude(int episodes, ImmutableArray<ChainVerdict> ledgers)
+        {
+            foreach (var planned in byLength[episodes])
+            {
+                results[planned.Key] = Measure(planned, run, reports) with { Ledgers = [.. ledgers] };
+            }
+        }
+    }
+
+    private static ReplicationResult Measure(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
+    {
         var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
-
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         var ofEpisodes = Measurement.Collect(reports, planned.WarmUpEpisodes);
-        return ReplicationResult.Finished(
-            planned.Key, [.. setUp, .. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
+        return ReplicationResult.Finished(planned.Key, [.. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
         {
             Outcome = RunOutcome.Finished with
             {
@@ -131,26 +186,9 @@ internal sealed class RunBatch
                     entry.Task.Learning is RealLearning { Trainer: ProgramTrainer { HasLeakedState: true } }),
             },
             Activity = RunActivity.Count(run),
-            ReadDevices = KeepInMemory(devices?.Finish()),
-            Ledgers = [.. verdicts],
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),
         };
-    }
-
-    private static Func<byte[]>? KeepInMemory(byte[]? rows) => rows is null ? null : () => rows;
-
-    private (List<EpisodeReport> Reports, ImmutableArray<ChainVerdict> Verdicts) RunEpisodes(
-        SchemeRun run, PlannedRun planned, CancellationToken cancellation)
-    {
-        var reports = new List<EpisodeReport>();
-        var workPerEpisode = planned.Work / (run.Episodes * run.Tasks.Count);
-        run.EpisodeCompleted += report =>
-        {
-            reports.Add(report);
-            AddProgress(workPerEpisode, planned);
-        };
-        return (reports, run.Execute(cancellation));
     }
 
     /// <summary>Measures the setup before the first episode. Returns nothing if one of its ledgers failed.</summary>

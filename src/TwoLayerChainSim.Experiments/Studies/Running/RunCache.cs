@@ -1,6 +1,4 @@
-using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -8,12 +6,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="capacity">The most measurements and ledgers to keep. The default takes about 20 MB.</param>
 internal sealed class RunCache(int capacity = 400_000)
 {
-    /// <summary>The keys that only say which runs a study has, so that two studies can share a point.</summary>
-    private static readonly string[] StudyKeys =
-        [ComparisonTerms.SizesKey, CompareSettings.DesignsKey, "compare.accuracy-schemes", "compare.delay-schemes"];
-
-    private readonly ConditionalWeakTable<ResolvedScenario, string> _hashes = [];
-    private readonly OrderedDictionary<(string, int, int), ReplicationResult> _results = [];
+    private readonly OrderedDictionary<object, ReplicationResult> _results = [];
     private readonly Lock _gate = new();
     private int _size;
 
@@ -42,9 +35,6 @@ internal sealed class RunCache(int capacity = 400_000)
 
     private static int Weigh(ReplicationResult result) => result.Measurements.Count + result.Ledgers.Count;
 
-    private static string Hash(ResolvedScenario scenario) =>
-        new ResolvedScenario(scenario.Values.RemoveAll(value => StudyKeys.Contains(value.Key.Path))).ConfigHash;
-
-    private (string, int, int) Identify(PlannedRun run) =>
-        (_hashes.GetValue(run.Scenario, Hash), run.Key.Replication, run.WarmUpEpisodes);
+    private static object Identify(PlannedRun run) =>
+        (EqualRuns.Identify(run), run.Scenario.Settings.Episodes, run.WarmUpEpisodes);
 }
