@@ -74,7 +74,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
 
     private string DescribeMoreShards(PlanCandidate best)
     {
-        var fastest = _survey.Rows.Where(_survey.HasDelay).MinBy(row => _survey.ComputeRatio(row, best))!;
+        var fastest = _survey.Rows.Where(_survey.IsMeasured).MinBy(row => _survey.ComputeRatio(row, best))!;
         var saved = 1 - _survey.ComputeRatio(fastest, best);
         if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > ShardSurvey.SimilarDelayRatio)
         {
@@ -84,10 +84,10 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var more = _survey.Rows.SkipWhile(row => row != best).Skip(1).ToArray();
         var saving = saved < 0.01 ? "less than 1 %" : $"at most {Percent(saved)}";
         var gain = more.Length == 0 ? "More shards were not tried."
-            : more.All(row => row.Samples.Count == 0) ? "More shards are not safe."
-            : more.All(row => _survey.HasDelay(row) && _survey.ComputeRatio(row, best) >= 1)
+            : !more.Any(_survey.IsMeasured) ? "More shards are not safe."
+            : more.All(row => _survey.IsMeasured(row) && _survey.ComputeRatio(row, best) >= 1)
                 ? "More shards are no faster."
-            : more.Any(row => row.Samples.Count == 0) ? $"More shards save {saving}, or are not safe."
+            : !more.All(_survey.IsMeasured) ? $"More shards save {saving}, or are not safe."
             : $"More shards save {saving}.";
         return best == _survey.Rows[0] ? $"{gain} {DescribeBottleneck(best)}" : gain;
     }

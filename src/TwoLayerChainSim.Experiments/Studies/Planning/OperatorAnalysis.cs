@@ -46,7 +46,9 @@ internal sealed class OperatorAnalysis(
     }
 
     /// <summary>Adds the advice in a public network to a finished survey, from one run per safe candidate.</summary>
-    public PlanState AddToSurvey(PlanState state)
+    /// <param name="runEachOnce">Returns changed candidates with their first run.</param>
+    public PlanState AddToSurvey(
+        PlanState state, Func<ImmutableArray<PlanCandidate>, PlanVariation, IEnumerable<PlanCandidate>> runEachOnce)
     {
         if (state.Best is not { } best || PlanVariation.OfPublicNetwork(study.Scenario).ToArray() is not [var network])
         {
@@ -54,9 +56,8 @@ internal sealed class OperatorAnalysis(
         }
 
         var survey = new ShardSurvey(study, state.Candidates);
-        ShardSurvey SurveyFirstRuns(Func<PlanCandidate, IEnumerable<PlanSample>> list) =>
-            new(study, survey.Safe.Select(row => row with { Samples = [.. list(row).Take(1)] }));
-        var (before, after) = (SurveyFirstRuns(row => row.Samples), SurveyFirstRuns(row => runs(row, network, 0)));
+        var before = new ShardSurvey(study, survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] }));
+        var after = new ShardSurvey(study, runEachOnce(survey.Safe, network));
         if (!after.IsComplete || !before.IsComplete)
         {
             return state;

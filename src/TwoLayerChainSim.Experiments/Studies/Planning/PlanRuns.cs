@@ -57,9 +57,29 @@ internal sealed class PlanRuns(
         }
     }
 
-    private PlanSample? GetOrRun(int candidate, int replication)
+    /// <summary>Gives each of some candidates its first runs, in turns. No other run is computed ahead.</summary>
+    /// <param name="counts">The candidates, each with its number of runs.</param>
+    public void EnsureInTurns(IEnumerable<(int Candidate, int Runs)> counts)
     {
-        var sample = _used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication);
+        (int Candidate, int Replication)[] turns =
+        [
+            .. from count in counts
+               from replication in Enumerable.Range(0, count.Runs)
+               where !_used[count.Candidate].ContainsKey(replication)
+               orderby replication, firstRuns[count.Candidate].Work
+               select (count.Candidate, replication),
+        ];
+        PlannedRun[] runs = [.. turns.Select(turn => firstRuns[turn.Candidate].WithReplication(turn.Replication))];
+        foreach (var (index, (candidate, replication)) in turns.Index())
+        {
+            GetOrRun(candidate, replication, following: runs.Skip(index + 1));
+        }
+    }
+
+    /// <param name="following">The runs that follow; null for the candidate's next replications.</param>
+    private PlanSample? GetOrRun(int candidate, int replication, IEnumerable<PlannedRun>? following = null)
+    {
+        var sample = _used[candidate].GetValueOrDefault(replication) ?? Consume(candidate, replication, following);
         if (sample is not null)
         {
             Sampled?.Invoke(candidate, sample);
@@ -69,7 +89,7 @@ internal sealed class PlanRuns(
     }
 
     /// <summary>Requests one run. Returns null if it failed or the plan must stop.</summary>
-    private PlanSample? Consume(int candidate, int replication)
+    private PlanSample? Consume(int candidate, int replication, IEnumerable<PlannedRun>? following)
     {
         if (_hasFailed[candidate] || _budget.IsCancelled || _budget.Left == 0)
         {
@@ -78,7 +98,9 @@ internal sealed class PlanRuns(
 
         try
         {
-            var run = runner.RunInSequence(firstRuns[candidate].WithReplication(replication), _budget.Left, measure);
+            var planned = firstRuns[candidate].WithReplication(replication);
+            following ??= Enumerable.Range(replication + 1, runner.Threads - 1).Select(planned.WithReplication);
+            var run = runner.RunInSequence(planned, following.Take(_budget.Left - 1), measure);
             _budget.Used++;
             _hasFailed[candidate] = !run.IsFinished;
             return run.IsFinished ? _used[candidate][replication] = PlanSample.FromResult(run) : null;

@@ -58,8 +58,11 @@ internal sealed class PlanSession
             study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved, study.IsQuick)
         {
             Searched = _searched,
-            SurveyRuns = [.. _tried.Select(_ => study.SurveysShards ? ShardSurvey.CountFirstRuns(study) : 0)],
+            SurveyRuns = [.. _tried.Select((_, k) => study.SurveysShards ? CountFirstRuns(k) : 0)],
         };
+
+        // A risky candidate cannot be the advice, so one run suffices for its row.
+        int CountFirstRuns(int k) => k < _searched ? ShardSurvey.CountFirstRuns(study) : 1;
     }
 
     /// <summary>The state before any run.</summary>
@@ -125,7 +128,7 @@ internal sealed class PlanSession
             var surveyed = Survey(runs, search);
             if (_study.IsEstimate)
             {
-                return Conclude(analysis.AddToSurvey(Recommend(surveyed)));
+                return Conclude(analysis.AddToSurvey(Recommend(surveyed), RunEachOnce));
             }
 
             onSurvey?.Invoke(surveyed);
@@ -170,20 +173,19 @@ internal sealed class PlanSession
     /// <summary>Runs all candidates in turns. An estimate adds runs while its recommendation is in doubt.</summary>
     private PlanState Survey(PlanRuns runs, PlanSearch search)
     {
-        var (wanted, fewestShards, end) = (ShardSurvey.CountFirstRuns(_study), 0, _tried.Length);
-        for (var count = 1; count <= wanted; count++)
+        int used;
+        do
         {
-            int[] contenders = [.. Enumerable.Range(0, end)
-                .Where(k => ShardSurvey.CountShards(_candidates[_tried[k]]) >= fewestShards)];
-            Array.ForEach(contenders, k => _forecast.SurveyRuns[k] = wanted);
-            Array.ForEach(contenders, k => runs.Ensure(k, count));
-            if (_study.IsEstimate && count == wanted && count < ShardSurvey.MaxRuns
-                && new ShardSurvey(_study, Snapshot(runs, search).Candidates).CloseCall is { } close)
+            used = _budget.Used;
+            runs.EnsureInTurns(_forecast.SurveyRuns.Index());
+            var survey = new ShardSurvey(_study, Snapshot(runs, search).Candidates);
+            foreach (var (row, wanted) in _study.IsEstimate ? survey.ListOpenRows() : [])
             {
-                // Fewer shards are clearly too slow, and risky ones cannot win.
-                (wanted, fewestShards, end) = (wanted + ShardSurvey.Batch, ShardSurvey.CountShards(close), _searched);
+                ref var planned = ref _forecast.SurveyRuns[_positions[row.Key.Point]];
+                planned = Math.Max(planned, wanted);
             }
         }
+        while (_budget.Used > used);
 
         return Snapshot(runs, search);
     }
@@ -237,6 +239,21 @@ internal sealed class PlanSession
         }
 
         return runs?.EnumerateFrom(candidate: 0, firstReplication) ?? [];
+    }
+
+    /// <summary>Returns changed candidates with their first run, or without any if the change is invalid.</summary>
+    private IEnumerable<PlanCandidate> RunEachOnce(ImmutableArray<PlanCandidate> candidates, PlanVariation variation)
+    {
+        ImmutableArray<PlannedRun> first =
+            [.. candidates.Select(one => _study.PrepareVariation(one, variation)).OfType<PlannedRun>()];
+        if (first.Length < candidates.Length)
+        {
+            return candidates.Select(one => one with { Samples = [] });
+        }
+
+        var runs = new PlanRuns(first, _study.Runner, _study.Measure, _budget);
+        runs.EnsureInTurns(first.Select((_, k) => (k, Runs: 1)));
+        return candidates.Select((one, k) => one with { Samples = runs.Used(k) });
     }
 
     private void TimeTrialRun(int k, int replication)

@@ -9,15 +9,17 @@ internal sealed class ShardSurvey
     /// <summary>The ratio to the best delay up to which fewer shards are preferred.</summary>
     public const double SimilarDelayRatio = 1.1;
 
-    /// <summary>The runs of each candidate that are added at a time, and their maximum.</summary>
-    public const int Batch = 4, MaxRuns = 12;
+    /// <summary>The first runs of each safe candidate, those added at a time, and their maximum.</summary>
+    public const int FirstRuns = 4, AddedRuns = 2, MaxRuns = 12;
 
     /// <summary>The replications that count. A search adds later ones to some candidates only.</summary>
     private readonly int _maxRuns;
+    private readonly int _firstRuns;
 
     public ShardSurvey(PlanStudy study, IEnumerable<PlanCandidate> candidates)
     {
-        _maxRuns = study.IsEstimate ? MaxRuns : CountFirstRuns(study);
+        _firstRuns = CountFirstRuns(study);
+        _maxRuns = study is { IsEstimate: true, IsQuick: false } ? MaxRuns : _firstRuns;
         Rows = [.. candidates.OrderBy(CountShards)];
         Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
         PlanCandidate[] timed = [.. Safe.Where(HasDelay)];
@@ -32,7 +34,7 @@ internal sealed class ShardSurvey
     public ImmutableArray<PlanCandidate> Safe { get; }
 
     /// <summary>The most runs behind a delay.</summary>
-    public int Runs => Rows.Max(row => ListRuns(row).Count());
+    public int Runs => Rows.Max(CountRuns);
 
     /// <summary>True if every safe candidate has a delay.</summary>
     public bool IsComplete { get; }
@@ -46,14 +48,33 @@ internal sealed class ShardSurvey
     /// <summary>A candidate that more runs could move across the limit of a similar delay; null for none.</summary>
     public PlanCandidate? CloseCall => Recommended is null || !IsComplete
         ? null
-        : Safe.Take(Safe.IndexOf(Recommended) + 1).FirstOrDefault(row => row != Fastest && IsNearLimit(row));
+        : Safe.Take(Safe.IndexOf(Recommended) + 1).FirstOrDefault(row => IsNearLimit(row, Fastest!));
 
     public static int CountShards(PlanCandidate candidate) => (int)CsvNumbers.TryParse(candidate.Values[0])!;
 
-    /// <summary>Returns each candidate's first runs, which leave most of a small budget to a search.</summary>
+    /// <summary>Returns a safe candidate's first runs, which leave most of a small budget to a search.</summary>
     public static int CountFirstRuns(PlanStudy study) => study.IsQuick ? 1
-        : study.IsEstimate ? Batch
-        : Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, Batch);
+        : study.IsEstimate ? FirstRuns
+        : Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, FirstRuns);
+
+    /// <summary>Lists the candidates whose further runs could change the answer, with the runs they need.</summary>
+    public IEnumerable<(PlanCandidate Row, int Runs)> ListOpenRows()
+    {
+        if (CloseCall is { } close && Math.Min(CountRuns(close), CountRuns(Fastest!)) is var runs && runs < _maxRuns)
+        {
+            return Safe.Where(row => row == close || IsNearLimit(close, row))
+                .Select(row => (row, Math.Min(_maxRuns, runs + AddedRuns)));
+        }
+
+        // The answer names a risky candidate that is much faster, which one run cannot show.
+        var fastest = Recommended is null ? null : Rows.Where(HasDelay).MinBy(row => ComputeRatio(row, Recommended));
+        return fastest is not null && ComputeRatio(Recommended!, fastest) > SimilarDelayRatio
+            ? [(fastest, _firstRuns)]
+            : [];
+    }
+
+    /// <summary>Returns whether a candidate has enough runs for a statement on its delay.</summary>
+    public bool IsMeasured(PlanCandidate row) => Safe.Contains(row) ? HasDelay(row) : CountRuns(row) >= _firstRuns;
 
     public bool HasDelay(PlanCandidate row) => EstimateDelay(row).Mean is not null;
 
@@ -69,14 +90,16 @@ internal sealed class ShardSurvey
         return pairs.Sum(pair => pair.First) / pairs.Sum(pair => pair.Second);
     }
 
+    private int CountRuns(PlanCandidate row) => ListRuns(row).Count();
+
     private IEnumerable<PlanSample> ListRuns(PlanCandidate row) =>
         row.Samples.Where(run => run.Replication < _maxRuns && !run.Delays.IsEmpty);
 
     private IEnumerable<double> ListDelays(PlanCandidate row) => ListRuns(row).Select(run => run.Delays.Average());
 
-    private bool IsNearLimit(PlanCandidate row)
+    private bool IsNearLimit(PlanCandidate row, PlanCandidate faster)
     {
-        var excess = ListDelays(row).Zip(ListDelays(Fastest!), (own, best) => own - (SimilarDelayRatio * best));
-        return Estimate.OfMean([.. excess]) is { Low: < 0, High: > 0 };
+        var excess = ListDelays(row).Zip(ListDelays(faster), (own, best) => own - (SimilarDelayRatio * best));
+        return row != faster && Estimate.OfMean([.. excess]) is { Low: < 0, High: > 0 };
     }
 }

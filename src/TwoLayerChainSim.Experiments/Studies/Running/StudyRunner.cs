@@ -99,12 +99,12 @@ internal sealed class StudyRunner(
 
     /// <summary>Returns the result of one run of a sequential test, and stores only that one.</summary>
     /// <remarks>
-    /// Idle threads compute the following replications ahead. They are stored only when they are requested, so the
+    /// Idle threads compute the following runs ahead. They are stored only when they are requested, so the
     /// number of threads does not affect the folder.
     /// </remarks>
-    /// <param name="limit">The maximum number of replications that may still be requested, this one included.</param>
+    /// <param name="following">The runs that will probably be requested next, in order.</param>
     /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
-    public ReplicationResult RunInSequence(PlannedRun run, int limit, MeasureRun measure)
+    public ReplicationResult RunInSequence(PlannedRun run, IEnumerable<PlannedRun> following, MeasureRun measure)
     {
         if (Folder.Find(run.Key) is { } stored)
         {
@@ -113,8 +113,8 @@ internal sealed class StudyRunner(
 
         if (!_computedAhead.ContainsKey(run.Key))
         {
-            var next = Enumerable.Range(run.Key.Replication, Math.Min(Threads, limit)).Select(run.WithReplication);
-            foreach (var made in Simulate(run.Scenario, [.. next], measure))
+            var next = following.Where(later => !Folder.Holds(later.Key) && !_computedAhead.ContainsKey(later.Key));
+            foreach (var made in Simulate(run.Scenario, [run, .. next.Take(Threads - 1)], measure))
             {
                 _computedAhead[made.Run] = made;
             }
