@@ -53,7 +53,7 @@ internal sealed class AnchorAudit(IReadOnlyDictionary<int, Blockchain> lower)
         // Search from the newest block, which is normally the anchored one.
         for (var height = chain.Blocks.Count - 1; height >= 0; height--)
         {
-            if (chain.Blocks[height].Header.ComputeDigest() != anchor.PayloadDigest)
+            if (chain.Blocks[height].Digest != anchor.PayloadDigest)
             {
                 continue;
             }

@@ -56,6 +56,18 @@ public sealed record BlockHeader(
 public sealed record Block(
     BlockHeader Header, ImmutableArray<Transaction> Transactions, QuorumCertificate? Certificate = null)
 {
+    // A copy of a block inherits these results, so each is kept with the input for which it holds.
+    private MerkleSummary? _tree;
+    private Tuple<BlockHeader, Digest>? _digest;
+
+    /// <summary>The root that the transactions really have, and the proof of the one that the height selects.</summary>
+    internal MerkleSummary Tree =>
+        _tree is { } known && known.Transactions == Transactions ? known : _tree = Hash(Transactions, Header.Height);
+
+    /// <summary>The digest of the header.</summary>
+    internal Digest Digest =>
+        (ReferenceEquals(_digest?.Item1, Header) ? _digest : _digest = new(Header, Header.ComputeDigest())).Item2;
+
     /// <summary>Sum of the payload sizes in bits.</summary>
     public long PayloadBits => Transactions.Sum(transaction => transaction.PayloadBits);
 
@@ -65,10 +77,16 @@ public sealed record Block(
         string chain, Block? previous, int proposer, SimTime time, ImmutableArray<Transaction> transactions)
     {
         var (height, previousDigest) = GetLinkAfter(previous);
-        var header =
-            new BlockHeader(chain, height, previousDigest, MerkleTree.ComputeRoot(transactions), proposer, time);
-        return new Block(header, transactions);
+        var tree = Hash(transactions, height);
+        return new Block(new(chain, height, previousDigest, tree.Root, proposer, time), transactions) { _tree = tree };
     }
+
+    /// <summary>Compares the header, the transactions and the certificate.</summary>
+    public bool Equals(Block? other) => other is not null
+        && (Header, Transactions, Certificate) == (other.Header, other.Transactions, other.Certificate);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Header, Transactions, Certificate);
 
     /// <summary>Returns the reason why this block cannot follow <paramref name="previous"/>; null if it can.</summary>
     public string? LinkProblem(string chain, Block? previous)
@@ -94,9 +112,7 @@ public sealed record Block(
             return "the block is older than the previous one";
         }
 
-        return Header.MerkleRoot == MerkleTree.ComputeRoot(Transactions)
-            ? null
-            : "the Merkle root does not match the transactions";
+        return Header.MerkleRoot == Tree.Root ? null : "the Merkle root does not match the transactions";
     }
 
     /// <summary>
@@ -104,7 +120,10 @@ public sealed record Block(
     /// block has height 0 and an all-zero previous digest.
     /// </summary>
     private static (long Height, Digest PreviousDigest) GetLinkAfter(Block? previous) =>
-        previous is null ? (0L, default) : (previous.Header.Height + 1, previous.Header.ComputeDigest());
+        previous is null ? (0L, default) : (previous.Header.Height + 1, previous.Digest);
+
+    private static MerkleSummary Hash(ImmutableArray<Transaction> transactions, long height) =>
+        MerkleTree.Summarise(transactions, index: (int)(Math.Max(0, height) % Math.Max(1, transactions.Length)));
 }
 
 /// <summary>An append-only ledger in memory, which checks each block against its predecessor.</summary>

@@ -29,26 +29,17 @@ internal static class CommitAudit
 
         return block.Certificate is null
             ? "the certificate is missing"
-            : block.Certificate.Problem(block.Header.ComputeDigest(), committee, keys);
+            : block.Certificate.Problem(block.Digest, committee, keys);
     }
 
     /// <summary>
     /// Checks the Merkle proof of one entry, chosen by the block's height. Checking all entries would take quadratic
     /// time.
     /// </summary>
-    private static string? CheckMerkleProof(Block block)
-    {
-        if (block.Transactions.IsEmpty)
-        {
-            return null;
-        }
-
-        var index = (int)(block.Header.Height % block.Transactions.Length);
-        var proof = MerkleTree.Prove(block.Transactions, index);
-        return proof.Verify(block.Transactions[index], block.Header.MerkleRoot)
+    private static string? CheckMerkleProof(Block block) =>
+        block.Tree.Proof is not { } proof || proof.Verify(block.Transactions[proof.Index], block.Header.MerkleRoot)
             ? null
-            : $"the Merkle proof of entry {index} does not lead to the root";
-    }
+            : $"the Merkle proof of entry {proof.Index} does not lead to the root";
 
     private static string? CheckEntries(Block block, IReadOnlyCollection<RelayedEntry> relayed)
     {

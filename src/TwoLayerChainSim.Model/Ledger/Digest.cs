@@ -13,6 +13,10 @@ public readonly record struct Digest
     /// <summary>Length in bytes.</summary>
     public const int Bytes = 32;
 
+    /// <summary>Setting up a hash takes longer than hashing a short content, so each thread reuses one.</summary>
+    [ThreadStatic]
+    private static IncrementalHash? _sha256;
+
     private readonly ulong _first;
     private readonly ulong _second;
     private readonly ulong _third;
@@ -44,7 +48,9 @@ public readonly record struct Digest
     public static Digest Of(ReadOnlySpan<byte> content)
     {
         Span<byte> digest = stackalloc byte[Bytes];
-        SHA256.HashData(content, digest);
+        var hash = _sha256 ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(content);
+        hash.GetHashAndReset(digest);
         return new Digest(digest);
     }
 

@@ -1,23 +1,27 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace TwoLayerChainSim.Model.Ledger;
 
 /// <summary>
-/// A vectorized SHA-256 (FIPS 180-4) for many short messages of equal length. It hashes sixteen messages at a time, one
+/// A vectorized SHA-256 (FIPS 180-4) for many short messages of equal length. It hashes eight messages at a time, one
 /// per SIMD lane.
 /// </summary>
 /// <remarks>
-/// This class exists for speed. .NET's SHA-256 takes 0.8 µs per message, nearly all of it call overhead. A Merkle tree
-/// of a million ledger entries needs two million hashes. Without this class, a run of topologies/million.yaml with
-/// FLchain takes 1.9 times as much processor time.
+/// This class exists for speed. For a short message, .NET's SHA-256 spends most of its time on the native call.
+/// A Merkle tree of a million ledger entries needs two million hashes.
 /// </remarks>
 internal static class DigestBatch
 {
-    private const int Lanes = 16;
+    private const int Lanes = 8;
     private const int BlockBytes = 64;
     private const int LengthBytes = 8;
+
+    /// <summary>Maximum number of messages that are faster to hash one by one.</summary>
+    private const int MaxSingleMessages = 2;
 
     /// <summary>Maximum number of messages that are hashed on the calling thread alone.</summary>
     private const int MaxSequentialMessages = 10_000;
@@ -45,6 +49,18 @@ internal static class DigestBatch
     public static Digest[] Compute(int messages, int bytes, SpanAction<byte, int> write)
     {
         var digests = new Digest[messages];
+        if (messages <= MaxSingleMessages)
+        {
+            Span<byte> message = stackalloc byte[bytes];
+            for (var i = 0; i < messages; i++)
+            {
+                write(message, i);
+                digests[i] = Digest.Of(message);
+            }
+
+            return digests;
+        }
+
         ParallelLoop.For(
             (messages + Lanes - 1) / Lanes,
             group =>
@@ -56,7 +72,7 @@ internal static class DigestBatch
         return digests;
     }
 
-    /// <summary>Hashes up to sixteen consecutive messages, starting at the index <paramref name="first"/>.</summary>
+    /// <summary>Hashes up to eight consecutive messages, starting at the index <paramref name="first"/>.</summary>
     private static void Hash(Span<Digest> digests, int first, int bytes, SpanAction<byte, int> write)
     {
         // Padding (section 5.1.1) appends the byte 0x80, zeros, and the length in bits, to fill whole blocks.
@@ -71,10 +87,10 @@ internal static class DigestBatch
             BinaryPrimitives.WriteInt64BigEndian(message[^LengthBytes..], bytes * 8L);
         }
 
-        Span<Vector512<uint>> state = stackalloc Vector512<uint>[InitialHash.Length];
+        Span<Vector256<uint>> state = stackalloc Vector256<uint>[InitialHash.Length];
         for (var i = 0; i < state.Length; i++)
         {
-            state[i] = Vector512.Create(InitialHash[i]);
+            state[i] = Vector256.Create(InitialHash[i]);
         }
 
         for (var offset = 0; offset < paddedBytes; offset += BlockBytes)
@@ -91,7 +107,7 @@ internal static class DigestBatch
     }
 
     /// <summary>Joins two consecutive 32-bit words of one lane's hash into a 64-bit word.</summary>
-    private static ulong JoinWords(Span<Vector512<uint>> state, int word, int lane) =>
+    private static ulong JoinWords(Span<Vector256<uint>> state, int word, int lane) =>
         ((ulong)state[word][lane] << 32) | state[word + 1][lane];
 
     /// <summary>
@@ -101,9 +117,10 @@ internal static class DigestBatch
     /// <param name="messages">
     /// The first message's block, followed by the others at a stride of <paramref name="paddedBytes"/>.
     /// </param>
-    private static void Compress(Span<Vector512<uint>> state, ReadOnlySpan<byte> messages, int paddedBytes)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
+    private static void Compress(Span<Vector256<uint>> state, ReadOnlySpan<byte> messages, int paddedBytes)
     {
-        Span<Vector512<uint>> words = stackalloc Vector512<uint>[16];
+        Span<Vector256<uint>> words = stackalloc Vector256<uint>[16];
         Transpose(messages, paddedBytes, words);
         var (a, b, c, d) = (state[0], state[1], state[2], state[3]);
         var (e, f, g, h) = (state[4], state[5], state[6], state[7]);
@@ -113,21 +130,21 @@ internal static class DigestBatch
             {
                 // Compute the word W[t] of the message schedule, where t is the round. Only the last 16 words are
                 // kept, in a ring, so W[t] overwrites W[t-16].
-                var back15 = words[(round - 15) % 16];
-                var back7 = words[(round - 7) % 16];
-                var back2 = words[(round - 2) % 16];
+                var back15 = words[(round - 15) & 15];
+                var back7 = words[(round - 7) & 15];
+                var back2 = words[(round - 2) & 15];
                 var sigma0 = RotateRight(back15, 7) ^ RotateRight(back15, 18) ^ (back15 >>> 3);
                 var sigma1 = RotateRight(back2, 17) ^ RotateRight(back2, 19) ^ (back2 >>> 10);
-                words[round % 16] += back7 + sigma0 + sigma1;
+                words[round & 15] += back7 + sigma0 + sigma1;
             }
 
             var t1 = h + (RotateRight(e, 6) ^ RotateRight(e, 11) ^ RotateRight(e, 25)) + ((e & f) ^ (~e & g))
-                + Vector512.Create(RoundConstants[round]) + words[round % 16];
+                + Vector256.Create(RoundConstants[round]) + words[round & 15];
             var t2 = (RotateRight(a, 2) ^ RotateRight(a, 13) ^ RotateRight(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
             (h, g, f, e, d, c, b, a) = (g, f, e, d + t1, c, b, a, t1 + t2);
         }
 
-        ReadOnlySpan<Vector512<uint>> workingVariables = [a, b, c, d, e, f, g, h];
+        ReadOnlySpan<Vector256<uint>> workingVariables = [a, b, c, d, e, f, g, h];
         for (var i = 0; i < state.Length; i++)
         {
             state[i] += workingVariables[i];
@@ -135,20 +152,20 @@ internal static class DigestBatch
     }
 
     /// <summary>Loads word i of each message into that message's lane of vector i.</summary>
-    private static void Transpose(ReadOnlySpan<byte> messages, int paddedBytes, Span<Vector512<uint>> words)
+    private static void Transpose(ReadOnlySpan<byte> messages, int paddedBytes, Span<Vector256<uint>> words)
     {
-        Span<uint> lanes = stackalloc uint[Lanes];
-        for (var word = 0; word < words.Length; word++)
+        var lanes = MemoryMarshal.Cast<Vector256<uint>, uint>(words);
+        for (var lane = 0; lane < Lanes; lane++)
         {
-            for (var lane = 0; lane < Lanes; lane++)
+            var block = messages.Slice(lane * paddedBytes, BlockBytes);
+            for (var word = 0; word < BlockBytes / sizeof(uint); word++)
             {
-                lanes[lane] = BinaryPrimitives.ReadUInt32BigEndian(messages[((lane * paddedBytes) + (word * 4))..]);
+                lanes[(word * Lanes) + lane] = BinaryPrimitives.ReadUInt32BigEndian(block[(word * sizeof(uint))..]);
             }
-
-            words[word] = Vector512.Create<uint>(lanes);
         }
     }
 
-    private static Vector512<uint> RotateRight(Vector512<uint> word, int bits) =>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<uint> RotateRight(Vector256<uint> word, int bits) =>
         (word >>> bits) | (word << (32 - bits));
 }

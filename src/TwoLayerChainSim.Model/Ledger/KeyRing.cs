@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 
 namespace TwoLayerChainSim.Model.Ledger;
 
@@ -14,6 +15,8 @@ public sealed class KeyRing(ulong seed)
 {
     /// <summary>Size of the input from which a secret is hashed: the seed and the node number.</summary>
     private const int SecretInputBytes = sizeof(ulong) + sizeof(int);
+
+    private readonly ConcurrentDictionary<int, Digest> _secrets = new(concurrencyLevel: 1, capacity: 31);
 
     /// <summary>Signs <paramref name="content"/> as <paramref name="node"/>.</summary>
     public Signature Sign(int node, in Digest content)
@@ -38,7 +41,9 @@ public sealed class KeyRing(ulong seed)
     public bool Verifies(int node, in Digest content, in Signature signature) => Sign(node, content) == signature;
 
     /// <summary>Returns the secret of a node, for components that sign in its name.</summary>
-    internal Digest GetSecret(int node)
+    internal Digest GetSecret(int node) => _secrets.GetOrAdd(node, static (id, keys) => keys.DeriveSecret(id), this);
+
+    private Digest DeriveSecret(int node)
     {
         Span<byte> bytes = stackalloc byte[SecretInputBytes];
         WriteSecretInput(node, bytes);

@@ -87,7 +87,7 @@ internal static class LedgerEncoding
             }
         }
 
-        WriteDigest(block.Header.ComputeDigest(), rest);
+        WriteDigest(block.Digest, rest);
     }
 
     private static Span<byte> WriteInt32(int value, Span<byte> rest)

@@ -46,7 +46,7 @@ internal sealed class LedgerVerifier(string chain, KeyRing keys, Func<BlockHeade
 
     /// <summary>Returns the first reason why a block is invalid, or null.</summary>
     private string? CheckBlock(ReadOnlySpan<byte> bytes, Block block, in Digest storedDigest, Block? previous) =>
-        (block.Header.ComputeDigest() == storedDigest ? null : "the header does not match its digest")
+        (block.Digest == storedDigest ? null : "the header does not match its digest")
         ?? block.LinkProblem(chain, previous)
         ?? CommitAudit.CheckCertificate(block, committeeOf(block.Header), keys)
         // Encoding the block again finds changed bytes that decode to the same values.

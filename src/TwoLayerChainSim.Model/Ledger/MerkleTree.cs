@@ -17,18 +17,29 @@ internal static class MerkleTree
     private const int MaxSequentialSubtrees = 10;
 
     /// <summary>Computes the root digest; for no transactions, the digest of empty input.</summary>
-    public static Digest ComputeRoot(ImmutableArray<Transaction> transactions) =>
-        transactions.IsEmpty ? Digest.Of([]) : ReduceToRoot(HashSubtrees(transactions));
+    public static Digest ComputeRoot(ImmutableArray<Transaction> transactions) => Summarise(transactions, 0).Root;
 
     /// <summary>Creates the proof that the transaction at <paramref name="index"/> is in the list.</summary>
-    public static MerkleProof Prove(ImmutableArray<Transaction> transactions, int index)
+    public static MerkleProof Prove(ImmutableArray<Transaction> transactions, int index) =>
+        Summarise(transactions, index).Proof!;
+
+    /// <summary>Computes the root and the proof of one transaction in a single pass.</summary>
+    public static MerkleSummary Summarise(ImmutableArray<Transaction> transactions, int index)
     {
-        var siblings = ImmutableArray.CreateBuilder<Digest>();
+        if (transactions.IsEmpty)
+        {
+            return new MerkleSummary(transactions, Digest.Of([]), Proof: null);
+        }
 
         // Collect the siblings from the leaf to the root of its subtree, and then from there to the root of the tree.
-        ReduceToRoot(HashLeaves(transactions, index / SubtreeLeaves), index % SubtreeLeaves, siblings);
-        ReduceToRoot(HashSubtrees(transactions), index / SubtreeLeaves, siblings);
-        return new MerkleProof(index, transactions.Length, siblings.ToImmutable());
+        var siblings = ImmutableArray.CreateBuilder<Digest>();
+        var (own, position) = Math.DivRem(index, SubtreeLeaves);
+        var subtrees = ParallelLoop.Array(
+            (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
+            subtree => ReduceToRoot(HashLeaves(transactions, subtree), position, subtree == own ? siblings : null),
+            small: MaxSequentialSubtrees);
+        var root = ReduceToRoot(subtrees, own, siblings);
+        return new MerkleSummary(transactions, root, new(index, transactions.Length, siblings.ToImmutable()));
     }
 
     internal static Digest HashLeaf(in Transaction transaction)
@@ -45,11 +56,6 @@ internal static class MerkleTree
         return Digest.Of(bytes);
     }
 
-    /// <summary>Computes the roots of all subtrees, which form one level of the tree.</summary>
-    private static Digest[] HashSubtrees(ImmutableArray<Transaction> transactions) => ParallelLoop.Array(
-        (transactions.Length + SubtreeLeaves - 1) / SubtreeLeaves,
-        subtree => ReduceToRoot(HashLeaves(transactions, subtree)), small: MaxSequentialSubtrees);
-
     /// <summary>Computes the leaf digests of one subtree.</summary>
     private static Digest[] HashLeaves(ImmutableArray<Transaction> transactions, int subtree)
     {
@@ -62,8 +68,7 @@ internal static class MerkleTree
     /// <summary>Computes the root above a level of the tree.</summary>
     /// <param name="position">The index in the level at which a proof's path starts.</param>
     /// <param name="siblings">The list that receives the siblings along that path; null if no proof is needed.</param>
-    private static Digest ReduceToRoot(
-        Digest[] level, int position = 0, ImmutableArray<Digest>.Builder? siblings = null)
+    private static Digest ReduceToRoot(Digest[] level, int position, ImmutableArray<Digest>.Builder? siblings)
     {
         while (level.Length > 1)
         {
@@ -101,6 +106,9 @@ internal static class MerkleTree
         right.CopyTo(bytes[(1 + Digest.Bytes)..]);
     }
 }
+
+/// <summary>The root of a list's tree, and the proof of one transaction unless the list is empty.</summary>
+internal sealed record MerkleSummary(ImmutableArray<Transaction> Transactions, Digest Root, MerkleProof? Proof);
 
 /// <summary>Proof that one transaction is in a block, checked against the block's Merkle root alone.</summary>
 /// <param name="Index">Position of the transaction, from 0.</param>

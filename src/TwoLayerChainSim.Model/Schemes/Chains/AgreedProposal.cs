@@ -23,7 +23,7 @@ internal sealed class AgreedProposal(Proposal own, Action? onReceived = null) : 
         }
 
         return proposal.Content is Block block && own.Content is Block ownBlock
-            && block.Header.ComputeDigest() == proposal.Value
+            && block.Digest == proposal.Value
             && block.Header with { Time = ownBlock.Header.Time } == ownBlock.Header;
     }
 }
@@ -37,7 +37,7 @@ internal static class BlockProposals
     /// <summary>Wraps a block as a proposal whose value is the digest of its header.</summary>
     /// <param name="sizeBits">The size of the proposal on the network.</param>
     public static Proposal ToProposal(this Block block, long sizeBits) =>
-        new(block.Header.ComputeDigest(), sizeBits, block);
+        new(block.Digest, sizeBits, block);
 
     /// <summary>
     /// Returns the block with a later time stamp. It is equally valid but has another digest, so a Byzantine leader can
