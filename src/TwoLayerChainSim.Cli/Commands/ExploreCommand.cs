@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Cli.Explore;
+using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -18,33 +19,32 @@ internal sealed class ExploreCommand(Terminal terminal, Interruption interruptio
         return command;
     }
 
+    /// <remarks>A control may make an invalid variant valid, so such a variant is listed with its program.</remarks>
+    private static IEnumerable<ResolvedScenario> ListVariants(ResolvedScenario scenario) =>
+        from variant in scenario.Settings.Compare.Variants
+        let program = variant.Changes.Where(change => change.Key.Path == ProgramRecord.ProgramKey)
+        let changed = scenario.WithChanges(variant.Changes, overrides: []).Scenario
+            ?? scenario.WithChanges(program, overrides: []).Scenario
+        where changed is not null
+        select changed;
+
     private async Task<int> RunAsync(string? file, ParseResult parsed)
     {
         var form = new ExploreForm(parsed.RootCommandResult.Command, file);
-        ProgramNotice.Write([form.Base]);
+        ProgramNotice.Write([form.Base, .. ListVariants(form.Base)]);
         var settings = new ExperimentSettings { Threads = SharedOptions.GetThreadCount(parsed) };
         using var server = new ExploreServer(form, settings, (int?)parsed.GetValue(Port));
         interruption.Message = "Stopping.";
 
-        // Other users can read a browser's command line, so the token goes into a folder that only this user can read.
-        var folder = Directory.CreateTempSubdirectory("twolayerchain-");
-        try
+        terminal.Out.WriteLine($"Open this address in a browser; Ctrl-C stops the page.\n{server.Address}");
+        terminal.Out.Flush();
+        if (terminal.IsOutOnScreen)
         {
-            terminal.Out.WriteLine($"Open this address in a browser; Ctrl-C stops the page.\n{server.Address}");
-            terminal.Out.Flush();
-            if (terminal.IsOutOnScreen)
-            {
-                var redirect = Path.Combine(folder.FullName, "explore.html");
-                File.WriteAllText(redirect, $"<meta http-equiv=\"refresh\" content=\"0;url={server.Address}\">");
-                DesktopBrowser.TryOpen(redirect);
-            }
+            // Other users can read a browser's command line, so the token stays out of it.
+            DesktopBrowser.TryOpen(server.CreateSingleUseAddress());
+        }
 
-            await server.ServeAsync(interruption.Token);
-            return ExitCodes.Done;
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+        await server.ServeAsync(interruption.Token);
+        return ExitCodes.Done;
     }
 }

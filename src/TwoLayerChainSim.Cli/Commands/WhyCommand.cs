@@ -108,7 +108,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             // A script names its file or redirects the output, and must not open windows.
             if (parsed.GetValue(Play) is null && terminal.IsOutOnScreen)
             {
-                DesktopBrowser.TryOpen(playerPath);
+                DesktopBrowser.TryOpen(Path.GetFullPath(playerPath));
             }
         }
 

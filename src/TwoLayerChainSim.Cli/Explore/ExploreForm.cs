@@ -93,7 +93,7 @@ internal sealed class ExploreForm
         ]);
     }
 
-    /// <summary>Asks how many shards suit the first design that has any, with all of that design's settings.</summary>
+    /// <summary>Asks how many shards suit the first design that has any, with all but its own layout.</summary>
     /// <param name="designs">The scenarios of the compared designs.</param>
     /// <exception cref="InputException">The deployment has no plan.</exception>
     public Question AskShards(IEnumerable<ResolvedScenario> designs)

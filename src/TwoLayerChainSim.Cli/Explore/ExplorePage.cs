@@ -14,8 +14,10 @@ internal static class ExplorePage
     ];
 
     /// <summary>The content security policy of all responses. Only the page and the player have scripts.</summary>
+    /// <remarks>VS Code's built-in browser is a frame within pages of the editor's own schemes.</remarks>
     public static string Policy { get; } = ReportPage.WritePolicy(Script, EpisodePlayer.Script)
-        + "; connect-src 'self'; frame-src 'self'; frame-ancestors 'self'; form-action 'none'; base-uri 'none'";
+        + "; connect-src 'self'; frame-src 'self'; frame-ancestors 'self' vscode-webview: vscode-file:"
+        + "; form-action 'none'; base-uri 'none'";
 
     public static string Write(ExploreForm form)
     {

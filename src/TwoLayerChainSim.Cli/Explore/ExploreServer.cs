@@ -4,151 +4,163 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using System.Web;
 
 namespace TwoLayerChainSim.Cli.Explore;
 
 /// <summary>The web server of <c>explore</c>. It answers only on loopback, and only requests with its token.</summary>
-/// <remarks>It uses <see cref="HttpListener"/>, because Kestrel would make the tool need ASP.NET's runtime.</remarks>
 internal sealed class ExploreServer : IDisposable
 {
     /// <summary>The time between two lines of results. A line that cannot be sent reveals a closed tab.</summary>
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(50);
 
-    private readonly HttpListener _listener = new();
-    private readonly string _token = RandomNumberGenerator.GetHexString(32, lowercase: true);
+    /// <summary>The time that a browser gets to start. An unused ticket must not stay valid for others.</summary>
+    private static readonly TimeSpan TicketLifetime = TimeSpan.FromMinutes(2);
+
+    private readonly TcpListener _listener;
+    private readonly string _token = CreateSecret();
     private readonly RunCache _cache = new();
     private readonly ExploreForm _form;
     private readonly ExperimentSettings _settings;
-    private readonly string _host;
+    private readonly Lock _jobLock = new();
 
     /// <summary>The latest job, which starts when the one before it has ended.</summary>
     private Task _job = Task.CompletedTask;
     private CancellationTokenSource _stopJob = new();
+    private Ticket? _ticket;
 
     /// <exception cref="InputException">The port is in use.</exception>
     public ExploreServer(ExploreForm form, ExperimentSettings settings, int? port)
     {
-        (_form, _settings, _host) = (form, settings, $"127.0.0.1:{port ?? FindFreePort()}");
-        _listener.Prefixes.Add($"http://{_host}/");
+        (_form, _settings, _listener) = (form, settings, new TcpListener(IPAddress.Loopback, port ?? 0));
         try
         {
             _listener.Start();
         }
-        catch (HttpListenerException error)
+        catch (SocketException error)
         {
-            throw new InputException($"--port: cannot listen on {_host} ({error.Message}); choose another port", error);
+            throw new InputException(
+                $"--port: cannot listen on {_listener.LocalEndpoint} ({error.Message}); choose another port", error);
         }
     }
 
-    public string Address => $"http://{_host}/?token={_token}";
+    public string Address => $"http://{_listener.LocalEndpoint}/?token={_token}";
+
+    /// <summary>Returns an address that leads to <see cref="Address"/> once.</summary>
+    public string CreateSingleUseAddress()
+    {
+        _ticket = new Ticket(CreateSecret(), TimeProvider.System.GetUtcNow() + TicketLifetime);
+        return $"http://{_listener.LocalEndpoint}/?ticket={_ticket.Secret}";
+    }
 
     /// <summary>Answers requests until it is stopped, and then waits for the cancelled job.</summary>
     public async Task ServeAsync(CancellationToken stop)
     {
-        try
+        while (!stop.IsCancellationRequested)
         {
-            while (true)
+            try
             {
-                // A request starts its job before its first await, so jobs start one by one in the order of arrival.
-                _ = AnswerAsync(await _listener.GetContextAsync().WaitAsync(stop));
+                _ = AnswerAsync(await _listener.AcceptSocketAsync(stop), stop);
+            }
+            catch (Exception error) when (error is OperationCanceledException or SocketException)
+            {
+                // A connection that failed must neither end the server nor make it spin.
+                await Task.Delay(Heartbeat, CancellationToken.None);
             }
         }
-        catch (OperationCanceledException)
+
+        lock (_jobLock)
         {
-            await _stopJob.CancelAsync();
-            await _job.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _stopJob.Cancel();
         }
+
+        await _job.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public void Dispose()
     {
-        _listener.Close();
+        _listener.Dispose();
         _stopJob.Dispose();
     }
 
-    private static int FindFreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, port: 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
+    private static string CreateSecret() => RandomNumberGenerator.GetHexString(32, lowercase: true);
 
-    private static Task SendAsync(HttpListenerResponse response, string text) =>
-        response.OutputStream.WriteAsync(Encoding.UTF8.GetBytes(text)).AsTask();
+    private static bool Matches(string? given, string secret) =>
+        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(given ?? ""), Encoding.UTF8.GetBytes(secret));
 
-    private static Task RefuseAsync(HttpListenerResponse response, HttpStatusCode status, string reason)
-    {
-        response.StatusCode = (int)status;
-        return SendAsync(response, ExplorePage.WriteNote(reason));
-    }
+    private bool TryRedeem(string? given) => _ticket is { } ticket && Matches(given, ticket.Secret)
+        && TimeProvider.System.GetUtcNow() < ticket.Expiry && Interlocked.Exchange(ref _ticket, null) is not null;
 
-    private async Task AnswerAsync(HttpListenerContext context)
+    private async Task AnswerAsync(Socket socket, CancellationToken stop)
     {
-        var response = context.Response;
         try
         {
-            response.ContentType = "text/html; charset=utf-8";
-            response.Headers["Content-Security-Policy"] = ExplorePage.Policy;
-            response.Headers["X-Content-Type-Options"] = "nosniff";
-            response.Headers["Referrer-Policy"] = "no-referrer";
-            response.Headers["Cache-Control"] = "no-store";
-            await RouteAsync(context.Request, response);
-            response.Close();
+            await using var connection = new NetworkStream(socket, ownsSocket: true);
+            socket.NoDelay = true;
+            await RouteAsync(await HttpExchange.ReadAsync(connection), stop);
         }
-        catch (Exception error) when (error is HttpListenerException or IOException or ObjectDisposedException)
+        catch (Exception error) when (
+            error is IOException or SocketException or ObjectDisposedException or OperationCanceledException)
         {
-            response.Abort(); // The tab has closed.
+            // The tab has closed, the connection was never used, or the server is stopping.
         }
     }
 
-    private Task RouteAsync(HttpListenerRequest request, HttpListenerResponse response)
+    private Task RouteAsync(HttpExchange exchange, CancellationToken stop)
     {
-        var query = HttpUtility.ParseQueryString(request.Url!.Query);
-        var hasToken = CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(query["token"] ?? ""), Encoding.UTF8.GetBytes(_token));
-        var isForeign = request.UserHostName != _host
-            || (request.Headers["Origin"] is { } origin && origin != $"http://{_host}");
-        query.Remove("token");
-        return (request.Url.AbsolutePath, _form.ReadValues(query)) switch
+        Task RefuseAsync(HttpStatusCode status, string reason) =>
+            exchange.RespondAsync(status, ExplorePage.WriteNote(reason));
+        var hasToken = Matches(exchange.Query["token"], _token);
+        exchange.Query.Remove("token");
+        return (exchange.Path, _form.ReadValues(exchange.Query)) switch
         {
-            _ when !hasToken || isForeign =>
-                RefuseAsync(response, HttpStatusCode.Forbidden, "Open the address that twolayerchain explore printed."),
-            _ when request.HttpMethod != "GET" => RefuseAsync(response, HttpStatusCode.MethodNotAllowed, "Use GET."),
-            (_, null) => RefuseAsync(response, HttpStatusCode.BadRequest, "The page has no such control or choice."),
-            ("/", _) => SendAsync(response, ExplorePage.Write(_form)),
-            ("/results", var values) => StreamAsync(response, values, isTrainingWanted: false),
-            ("/training", var values) => StreamAsync(response, values, isTrainingWanted: true),
-            ("/player", var values) => PlayAsync(response, values),
-            _ => RefuseAsync(response, HttpStatusCode.NotFound, "There is no such page."),
+            _ when !exchange.IsValid => RefuseAsync(HttpStatusCode.BadRequest, "The request is malformed or too long."),
+            ("/", _) when exchange is { IsForeign: false, Method: "GET" } && TryRedeem(exchange.Query["ticket"]) =>
+                exchange.RespondAsync(HttpStatusCode.SeeOther, body: "", location: $"/?token={_token}"),
+            _ when !hasToken || exchange.IsForeign =>
+                RefuseAsync(HttpStatusCode.Forbidden, "Open the address that twolayerchain explore printed."),
+            _ when exchange.Method != "GET" => RefuseAsync(HttpStatusCode.MethodNotAllowed, "Use GET."),
+
+            // The page itself reads no parameters, so it tolerates those that an editor's browser adds.
+            ("/", _) => exchange.RespondAsync(HttpStatusCode.OK, ExplorePage.Write(_form)),
+            (_, null) => RefuseAsync(HttpStatusCode.BadRequest, "The page has no such control or choice."),
+            ("/results", var values) => StreamAsync(exchange, values, isTrainingWanted: false, stop),
+            ("/training", var values) => StreamAsync(exchange, values, isTrainingWanted: true, stop),
+            ("/player", var values) => PlayAsync(exchange, values, stop),
+            _ => RefuseAsync(HttpStatusCode.NotFound, "There is no such page."),
         };
     }
 
     /// <summary>Cancels the running job, and starts another when it has ended.</summary>
-    private Task Start(Dictionary<string, string> values, Action<string, string> show, Action<ExploreJob> work)
+    private (Task Job, CancellationTokenSource StopJob) Start(
+        Dictionary<string, string> values, Action<string, string> show, Action<ExploreJob> work, CancellationToken stop)
     {
-        // A source without a timer holds no resources, and its request may still cancel it, so it is not disposed of.
-        _stopJob.Cancel();
-        _stopJob = new CancellationTokenSource();
-        var job = new ExploreJob(_form, values, _settings, _cache, show, _stopJob.Token);
-        const TaskContinuationOptions Options =
-            TaskContinuationOptions.LazyCancellation | TaskContinuationOptions.LongRunning;
-        return _job = _job.ContinueWith(_ => work(job), _stopJob.Token, Options, TaskScheduler.Default);
+        lock (_jobLock)
+        {
+            stop.ThrowIfCancellationRequested();
+
+            // The old source is not disposed of: it holds no resources, and its request may still cancel it.
+            _stopJob.Cancel();
+            _stopJob = new CancellationTokenSource();
+            var job = new ExploreJob(_form, values, _settings, _cache, show, _stopJob.Token);
+            const TaskContinuationOptions Options =
+                TaskContinuationOptions.LazyCancellation | TaskContinuationOptions.LongRunning;
+            _job = _job.ContinueWith(_ => work(job), _stopJob.Token, Options, TaskScheduler.Default);
+            return (_job, _stopJob);
+        }
     }
 
     /// <summary>Sends the changed parts of the page as lines of JSON. The last line of a job has "done".</summary>
     private async Task StreamAsync(
-        HttpListenerResponse response, Dictionary<string, string> values, bool isTrainingWanted)
+        HttpExchange exchange, Dictionary<string, string> values, bool isTrainingWanted, CancellationToken stop)
     {
         var unsent = new ConcurrentDictionary<string, string>();
-        var job = Start(values, (part, html) => unsent[part] = html, one => one.Run(isTrainingWanted));
-        var stop = _stopJob;
-        response.ContentType = "application/x-ndjson";
+        var (job, stopJob) = Start(values, (part, html) => unsent[part] = html, one => one.Run(isTrainingWanted), stop);
         try
         {
+            await exchange.RespondAsync(HttpStatusCode.OK, body: "", type: "application/x-ndjson");
             for (var hasEnded = false; !hasEnded;)
             {
-                hasEnded = await Task.WhenAny(job, Task.Delay(Heartbeat)) == job;
+                hasEnded = await Task.WhenAny(job, Task.Delay(Heartbeat, CancellationToken.None)) == job;
                 var parts = new JsonObject();
                 foreach (var part in unsent.Keys)
                 {
@@ -156,20 +168,24 @@ internal sealed class ExploreServer : IDisposable
                 }
 
                 var line = new JsonObject { ["parts"] = parts, ["done"] = hasEnded && job.IsCompletedSuccessfully };
-                await SendAsync(response, line.ToJsonString() + "\n");
+                await exchange.SendAsync(line.ToJsonString() + "\n");
             }
         }
         finally
         {
-            await stop.CancelAsync();
+            await stopJob.CancelAsync();
         }
     }
 
-    private async Task PlayAsync(HttpListenerResponse response, Dictionary<string, string> values)
+    private async Task PlayAsync(HttpExchange exchange, Dictionary<string, string> values, CancellationToken stop)
     {
         string? page = null;
-        var job = Start(values, show: (_, _) => { }, one => page = one.RecordEpisode());
+        var (job, _) = Start(values, show: (_, _) => { }, one => page = one.RecordEpisode(), stop);
         await job.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await SendAsync(response, page ?? ExplorePage.WriteNote(job.Exception?.InnerException?.Message ?? "Stopped."));
+        await exchange.RespondAsync(
+            HttpStatusCode.OK, page ?? ExplorePage.WriteNote(job.Exception?.InnerException?.Message ?? "Stopped."));
     }
+
+    /// <summary>The secret of a single-use address.</summary>
+    private sealed record Ticket(string Secret, DateTimeOffset Expiry);
 }

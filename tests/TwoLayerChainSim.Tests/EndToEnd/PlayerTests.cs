@@ -113,7 +113,7 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(Enumerable.Repeat(2, 8 + 2), chains.Select(chain => chain!["blocks"]!.AsArray().Count));
     }
 
-    /// <summary>.NET opens a page through xdg-open, which a script that records its argument replaces here.</summary>
+    /// <summary>A page is opened through xdg-open, which a script that records its argument replaces here.</summary>
     [ProgramFact("script")]
     [Trait("Category", "Linux")]
     public void Only_a_user_at_a_desktop_who_names_no_file_gets_a_browser()

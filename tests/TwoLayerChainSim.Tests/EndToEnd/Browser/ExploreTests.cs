@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Text;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Cli.Explore;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
@@ -93,6 +94,20 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Equal(403, await AskAsync($"http://127.0.0.1:{port}/results"));
         Assert.Equal(403, await AskAsync(server.Address[..^1] + "x"));
         Assert.Equal(403, await AskAsync(server.Address, "Origin", "http://example.invalid"));
+        Assert.Equal(403, await AskAsync(server.Address, "Origin", "http://127.0.0.1:9"));
+        Assert.Equal(403, await AskAsync($"http://127.0.0.1:{port}/?ticket="));
+        Assert.Equal(200, await AskAsync($"{server.Address}&id=a&vscodeBrowserReqId=1"));
+        foreach (var host in (string[])[$"localhost:{port}", "localhost", "127.0.0.1:9000", "[::1]:9000"])
+        {
+            Assert.Equal(200, await AskAsync(server.Address, "Host", host));
+            Assert.Equal(403, await AskAsync($"http://127.0.0.1:{port}/", "Host", host));
+        }
+
+        foreach (var host in (string[])["example.invalid", "localhost.example.invalid", "127.0.0.1.example.invalid"])
+        {
+            Assert.Equal(403, await AskAsync(server.Address, "Host", $"{host}:{port}"));
+        }
+
         Assert.Equal(405, await AskAsync(server.Address, method: "DELETE"));
         Assert.Equal(404, await AskAsync(server.Locate("explore.js", "sites=4")));
         Assert.Equal(400, await AskAsync(server.Locate("results", "learning.program=mine.py")));
@@ -101,11 +116,65 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Contains(
             "Run: twolayerchain compare --sites 100",
             await server.ReadFirstAsync("answer", $"{Large}&designs=blade-fl"));
-        Assert.InRange(await AskAsync(server.Address, "Host", $"example.invalid:{port}"), 400, 404);
         Assert.Equal(
             IPAddress.Loopback,
             IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().First(one => one.Port == port).Address);
         Assert.Contains("choose another port", _cli.Run("explore", "--port", $"{port}").Error);
+    }
+
+    [ProgramFact("script")]
+    [Trait("Category", "Linux")]
+    public async Task The_browser_gets_a_single_use_address_and_is_out_of_the_reach_of_the_terminal()
+    {
+        // The seventh field of stat is the controlling terminal, from which Ctrl-C would come.
+        _cli.Write("xdg-open", "#!/bin/sh\necho \"$1 $(cut -d' ' -f7 /proc/$$/stat)\" > opened\n");
+        _cli.Execute("sh", "-c", "chmod +x xdg-open; mkfifo opened");
+        _cli.Environment["PATH"] = $"{_cli.Folder}:{Environment.GetEnvironmentVariable("PATH")}";
+        _cli.Environment["DISPLAY"] = ":77";
+        using var terminal = _cli.StartProgram("script", ["-qec", $"dotnet '{_cli.Program}' explore", "/dev/null"]);
+        try
+        {
+            var opened = _cli.Execute("cat", "opened").Out;
+            Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?ticket=\w+ 0$", opened);
+
+            var address = opened.Split(' ')[0];
+            using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+            using var wrong = await client.GetAsync($"{address}0");
+            using var first = await client.GetAsync(address);
+            using var reloaded = await client.GetAsync(first.RequestMessage!.RequestUri);
+            using var second = await client.GetAsync(address);
+            using var asToken = await client.GetAsync(address.Replace("ticket", "token"));
+            HttpResponseMessage[] responses = [wrong, first, reloaded, second, asToken];
+            Assert.Equal([403, 200, 200, 403, 403], responses.Select(response => (int)response.StatusCode));
+        }
+        finally
+        {
+            terminal.Kill(entireProcessTree: true);
+        }
+    }
+
+    [Fact]
+    public void The_program_of_a_variant_is_named_before_the_page_loads()
+    {
+        _cli.Write("rules.py", "");
+        using var server =
+            Start(_cli.Write("s.yaml", "compare: {variants: {A: {}, B: {learning.program: [python, rules.py]}}}"));
+        server.Process.Kill();
+
+        Assert.Contains("rules.py", server.Process.StandardError.ReadToEnd());
+    }
+
+    [Theory]
+    [InlineData("GET / HTTP/1.1\r\nHost: localhost\r\n", 0, "\r\n", true)]
+    [InlineData("GET / HTTP/1.1\r\nCookie: ", 30_000, "\r\n\r\n", true)]
+    [InlineData("GET / HTTP/1.1\r\nCookie: ", 70_000, "\r\n\r\n", false)]
+    [InlineData("GET / HTTP/1.1\r\nHost: localhost\r\n", 0, "", false)]
+    [InlineData("hello", 0, "\r\n\r\n", false)]
+    public async Task Only_a_whole_request_of_bounded_size_is_valid(string start, int filler, string end, bool isValid)
+    {
+        using var request = new MemoryStream(Encoding.ASCII.GetBytes(start + new string('x', filler) + end));
+
+        Assert.Equal(isValid, (await HttpExchange.ReadAsync(request)).IsValid);
     }
 
     [Fact]
