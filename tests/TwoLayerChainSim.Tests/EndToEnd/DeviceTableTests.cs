@@ -1,3 +1,4 @@
+using System.Text;
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Cli;
@@ -59,6 +60,16 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var scenario = Model.Schemes.SchemeRuns.Scenario("episodes=20000");
 
         Assert.Contains("1,200,000 rows", new RunExperiment(scenario).FindObstacleToDevices());
+    }
+
+    [Fact]
+    public void Numbers_have_the_same_text_as_in_other_files()
+    {
+        double[] numbers = [0, -0.0, 7, -7, 0.1, 2e9, 1e15 - 1, 1e15, 1e17, 1e19, 1e-7, double.MinValue];
+        var text = new byte[32];
+
+        Assert.All(numbers, number => Assert.Equal(
+            CsvNumbers.Text(number), Encoding.UTF8.GetString(text, 0, CsvNumbers.Encode(number, text))));
     }
 
     private static double Parse(string cell) => CsvNumbers.TryParse(cell)!.Value;

@@ -1,16 +1,26 @@
 using System.IO.Compression;
+using System.Text;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The file devices.csv. Each run keeps its rows compressed in the journal, from which they stream.</summary>
+/// <remarks>
+/// The stored rows are copied to the file as they are, so their words must need no quotes. Released journals hold such
+/// rows too, and would have to be padded for a new column.
+/// </remarks>
 internal sealed class DeviceCsv : IDisposable
 {
     public const string FileName = "devices.csv";
 
     /// <summary>The most rows of a study, which take about 150 MB.</summary>
     public const int MaxRows = 1_000_000;
+
+    /// <summary>Room for any number or word, and its comma.</summary>
+    private const int MaxCellBytes = 32;
+
+    private const int BufferBytes = 64 * 1024;
 
     private static readonly Column<Row>[] Columns =
     [
@@ -37,14 +47,15 @@ internal sealed class DeviceCsv : IDisposable
     ];
 
     private readonly MemoryStream _buffer = new();
-    private readonly StreamWriter _lines;
-    private readonly Dictionary<int, int> _cells = [];
+    private readonly BufferedStream _lines;
+    private readonly int[] _cells;
     private bool _hasRows;
 
     /// <summary>Starts to record a run.</summary>
     public DeviceCsv(SchemeRun run)
     {
-        _lines = new StreamWriter(new DeflateStream(_buffer, CompressionLevel.Fastest)) { NewLine = "\n" };
+        _cells = new int[run.World.IsMalicious.Length];
+        _lines = new BufferedStream(new DeflateStream(_buffer, CompressionLevel.Fastest), BufferBytes);
         run.EpisodeStarted += Begin;
         run.EpisodeSettled += Add;
     }
@@ -53,19 +64,24 @@ internal sealed class DeviceCsv : IDisposable
     public static TableDescription? WriteTo(ResultFolder folder)
     {
         ReplicationResult[] runs = [.. folder.Results().Where(result => result.ReadDevices is not null)];
-        Column<StoredRow>[] columns =
+        if (runs.Length == 0)
+        {
+            return null;
+        }
+
+        Column<RunKey>[] ofRun =
         [
-            RunColumns.RunId<StoredRow>(row => row.Run),
-            .. RunColumns.Point<StoredRow>(
-                folder.Plan.SweptKeys, row => row.Run.Scheme, (row, key) => row.Run.GetSweptValue(key)),
-            RunColumns.Replication<StoredRow>(row => row.Run),
-            .. Columns.Select((column, i) => new Column<StoredRow>(
-                column.Name, column.Type, column.Description,
-                row => column.Type == "string" ? (ResultCell)row.Cells[i] : CsvNumbers.Read(row.Cells[i]))),
+            RunColumns.RunId<RunKey>(run => run),
+            .. RunColumns.Point<RunKey>(folder.Plan.SweptKeys, run => run.Scheme, (run, key) => run.GetSweptValue(key)),
+            RunColumns.Replication<RunKey>(run => run),
         ];
-        return runs.Length == 0 ? null : TableDescription.Write(
-            folder, FileName, "each device in each episode", columns, runs.SelectMany(Read),
-            primaryKey: ["run_id", "episode", "device"]);
+        Column[] columns = [.. ofRun, .. Columns];
+        var file = folder.Write(FileName, text =>
+        {
+            text.Write(Csv.EncodeLine(columns.Select(column => (ResultCell)column.Name)));
+            return runs.Sum(result => CopyRows(result, ofRun, text));
+        });
+        return new TableDescription(file, "each device in each episode", columns, ["run_id", "episode", "device"]);
     }
 
     /// <summary>Ends the recording and returns the compressed rows; null if there are none.</summary>
@@ -80,21 +96,49 @@ internal sealed class DeviceCsv : IDisposable
     private static Column<Row> CreateFlag(string name, string meaning, Func<Row, bool> isSet) =>
         new(name, "integer", $"1 if {meaning}", row => isSet(row) ? 1 : 0);
 
-    private static IEnumerable<StoredRow> Read(ReplicationResult result)
+    /// <summary>Copies a run's stored rows, each after the cells that name the run, and returns their number.</summary>
+    private static int CopyRows(ReplicationResult result, Column<RunKey>[] ofRun, Stream text)
     {
-        using var stored = new MemoryStream(result.ReadDevices!());
-        using var lines = new StreamReader(new DeflateStream(stored, CompressionMode.Decompress));
-        while (lines.ReadLine() is { } line)
+        var prefix = Csv.EncodeLine(ofRun.Select(column => column.Cell(result.Run)));
+        prefix[^1] = (byte)',';
+        using var stored = new DeflateStream(new MemoryStream(result.ReadDevices!()), CompressionMode.Decompress);
+        var count = 0;
+        foreach (var (_, line) in FileLines.Read(stored))
         {
-            yield return new StoredRow(result.Run, line.Split(','));
+            text.Write(prefix);
+            text.Write(line.Span);
+            text.Write("\n"u8);
+            count++;
         }
+
+        return count;
+    }
+
+    /// <summary>Writes a row and its line feed as UTF-8, and returns the number of bytes.</summary>
+    private static int Encode(Row row, Span<byte> line)
+    {
+        var length = 0;
+        foreach (var column in Columns)
+        {
+            length += column.Cell(row) switch
+            {
+                { Number: { } number } => CsvNumbers.Encode(number, line[length..]),
+                { Text: { } word } => Encoding.UTF8.GetBytes(word, line[length..]),
+                _ => 0,
+            };
+            line[length++] = (byte)',';
+        }
+
+        line[length - 1] = (byte)'\n';
+        return length;
     }
 
     /// <summary>Notes the cells now, because a settled episode has attached the devices for the next.</summary>
     private void Begin(Episode episode)
     {
-        episode.Energy.JoulesByDevice = [];
-        foreach (var device in episode.World.DevicesOf(episode.Task))
+        var devices = episode.World.DevicesOf(episode.Task);
+        episode.Energy.JoulesByDevice = new(devices.Length);
+        foreach (var device in devices)
         {
             _cells[device] = episode.World.CellOf(device);
         }
@@ -103,18 +147,17 @@ internal sealed class DeviceCsv : IDisposable
     private void Add(Episode episode)
     {
         var outcomes = new DeviceOutcomes(episode);
+        var line = new byte[Columns.Length * MaxCellBytes];
         foreach (var device in outcomes.Devices.Order())
         {
             var row = new Row(episode, outcomes, device, _cells[device]);
-            _lines.WriteLine(string.Join(',', Columns.Select(column => column.Cell(row))));
+            _lines.Write(line, 0, Encode(row, line));
             _hasRows = true;
         }
     }
 
-    private sealed record Row(Episode Episode, DeviceOutcomes Outcomes, int Device, int Cell)
+    private readonly record struct Row(Episode Episode, DeviceOutcomes Outcomes, int Device, int Cell)
     {
-        public Quote? Quote => Episode.Participation.FindTerms(Device)?.Quote;
+        public Quote? Quote { get; } = Episode.Participation.FindTerms(Device)?.Quote;
     }
-
-    private sealed record StoredRow(RunKey Run, string[] Cells);
 }

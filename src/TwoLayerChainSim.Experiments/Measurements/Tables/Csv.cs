@@ -75,6 +75,18 @@ internal static class Csv
     public static int Write<TRow>(Stream text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
         Write(text, columns, rows.Select(row => columns.Select(column => column.Cell(row))));
 
+    /// <summary>Returns one line as UTF-8, including its line feed.</summary>
+    public static byte[] EncodeLine(IEnumerable<ResultCell> cells)
+    {
+        using var text = new MemoryStream();
+        using (var csv = CsvWriter.Create(text, WriteOptions, leaveOpen: true))
+        {
+            csv.WriteRecord([.. cells.Select(Format)]);
+        }
+
+        return text.ToArray();
+    }
+
     /// <summary>Reads UTF-8 lazily, line by line, starting with the header.</summary>
     /// <exception cref="FormatException">
     /// A line has the wrong number of cells or malformed quotes. The message gives the line number.
@@ -118,6 +130,16 @@ internal static class CsvNumbers
 {
     /// <summary>Formats a number; returns an empty text for null.</summary>
     public static string Text(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? string.Empty;
+
+    /// <summary>Writes the bytes of <see cref="Text"/> without allocating, and returns their number.</summary>
+    public static int Encode(double value, Span<byte> text)
+    {
+        // Most cells are whole numbers, which need no search for the shortest digits. The sign test keeps "-0".
+        var fits = double.IsInteger(value) && double.IsPositive(value) && value < 1e15
+            ? ((long)value).TryFormat(text, out var length, provider: CultureInfo.InvariantCulture)
+            : value.TryFormat(text, out length, provider: CultureInfo.InvariantCulture);
+        return fits ? length : throw new ArgumentException("the number does not fit", nameof(text));
+    }
 
     /// <summary>Parses a cell; returns null for an empty one.</summary>
     internal static double? Read(string cell) =>
