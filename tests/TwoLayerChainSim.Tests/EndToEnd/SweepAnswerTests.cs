@@ -102,6 +102,19 @@ public class SweepAnswerTests : ResultScratch
         "with 1 device per MEC node and 3 MEC nodes to .* with 8 devices per MEC node and 4 MEC nodes",
         Sweep("--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
+    [Theory]
+    [InlineData(Designs, "network.devices-per-mec=4,8")]
+    [InlineData("network.devices-per-mec=4,8", Designs)]
+    public void A_range_stays_within_one_design(string first, string second) => Assert.Matches(
+        @"^In FLchain, traffic per episode ranges from \S+ MB with 12 devices to \S+ MB with 24 devices\. "
+            + @"In Vanilla \(plain\), traffic per episode ranges from 25\.0 MB with 12 devices to 45\.0 MB with 24 ",
+        Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
+
+    [Fact]
+    public void Of_many_ranges_the_widest_of_each_metric_is_named() => Assert.Matches(
+        @"^In .*, whose means differ most, delay .* In FLchain, whose means differ most, traffic per episode ranges",
+        Sweep("--axis", Designs, "--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
+
     [Fact]
     public void A_reversed_order_at_another_point_is_a_caveat() => Assert.Matches(
         "^With backbone rate 1 Gbit/s, .* With backbone rate 1 Mbit/s, the designs change places in delay",

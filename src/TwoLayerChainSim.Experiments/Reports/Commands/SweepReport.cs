@@ -19,6 +19,9 @@ internal sealed class SweepReport(
     /// <summary>The maximum number of metrics in the verdict.</summary>
     private const int MaxVerdictMetrics = 2;
 
+    /// <summary>The maximum number of ranges in the verdict, each of one metric in one design.</summary>
+    private const int MaxVerdictRanges = 3;
+
     /// <summary>
     /// If the first axis is the scheme, each scheme's bars are drawn in shades of its colour. This is done only for up
     /// to this number of bars per scheme.
@@ -49,7 +52,9 @@ internal sealed class SweepReport(
         var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(item => item.Curves.Length > 0)
             .ToArray();
-        var ranges = measured.Take(MaxVerdictMetrics).Select(item => DescribeRange(item.Metric, item.Curves));
+        var leading = measured.Take(MaxVerdictMetrics).ToArray();
+        var ranges =
+            leading.SelectMany(item => DescribeRanges(item.Metric, item.Curves, MaxVerdictRanges / leading.Length));
         var differences = measured
             .SelectMany(item => item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length)))
             .OfType<string>();
@@ -89,15 +94,42 @@ internal sealed class SweepReport(
         return [labels.Present(figure, metric, curves.Select(runs => DescribeCurve(runs, labels.Describe)))];
     }
 
-    /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
-    private string DescribeRange(Metric metric, SweptRun[][] curves)
+    /// <summary>Describes what the axes do to a metric. Designs are kept apart unless nothing else varies.</summary>
+    /// <param name="limit">The most sentences. Of more designs, only that with the widest range gets one.</param>
+    private IEnumerable<string> DescribeRanges(Metric metric, SweptRun[][] curves, int limit)
     {
-        var points = Collect(curves.SelectMany(runs => runs), run => DescribePoint(run.Key));
+        string[] otherAxes = [.. axes.Where(axis => axis != Scheme)];
+        var runs = curves.SelectMany(curve => curve).Where(run => run.Value is not null);
+        if (!axes.Contains(Scheme) || planned.DistinctBy(run => GetPoint(run, otherAxes)).Count() == 1)
+        {
+            var points = Collect(runs, run => DescribePoint(run.Key, axes));
+            return [DescribeRange(TitleSummary(metric), metric, points, CountPairs(points))];
+        }
 
-        // The extremes are chosen after the runs, so the intervals are simultaneous over all pairs of points.
-        var ranking = Rank(points, metric, comparisons: points.Length * (points.Length - 1) / 2);
+        (string Label, DesignResult[] Points)[] designs =
+        [
+            .. runs.GroupBy(run => run.Key.Scheme).Select(design =>
+                (_legend.Label(design.Key), Collect(design, run => DescribePoint(run.Key, otherAxes)))),
+        ];
+        var pairs = designs.Sum(design => CountPairs(design.Points));
+        string Describe(string design, DesignResult[] points) =>
+            DescribeRange($"In {design}, {PlainNames.NameSummary(metric)}", metric, points, pairs);
+        static double MeasureWidth(DesignResult[] points) => points.Max(one => one.Mean) - points.Min(one => one.Mean);
+        var (label, widest) = designs.MaxBy(design => MeasureWidth(design.Points));
+        return designs.Length <= limit ? designs.Select(design => Describe(design.Label, design.Points))
+            : MeasureWidth(widest) > 0 ? [Describe($"{label}, whose means differ most", widest)]
+            : [$"{TitleSummary(metric)} is the same at all measured points of each design."];
+    }
+
+    private static int CountPairs(DesignResult[] points) => points.Length * (points.Length - 1) / 2;
+
+    /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
+    /// <param name="pairs">The number of pairs of points, in all designs, that could have been the extremes.</param>
+    private static string DescribeRange(string subject, Metric metric, DesignResult[] points, int pairs)
+    {
+        // The extremes are chosen after the runs, so the intervals are simultaneous over all pairs.
+        var ranking = Rank(points, metric, comparisons: pairs);
         var (lowest, highest) = (ranking.Designs[0], ranking.Designs[^1]);
-        var subject = TitleSummary(metric);
         string Describe(DesignResult point) => $"{Format(point.Mean, metric)} with {point.Id}";
         if (points.Length == 1 || lowest.Mean == highest.Mean)
         {
@@ -105,7 +137,7 @@ internal sealed class SweepReport(
             return $"{subject} is {(points.Length == 1 ? Describe(lowest) : $"{value} at every point")}.";
         }
 
-        var isClearAlone = Rank([lowest, highest], metric, comparisons: 1).Winner is not null;
+        var isClearAlone = points.Length > 2 && Rank([lowest, highest], metric, comparisons: 1).Winner is not null;
         var claim = isClearAlone ? $"these as the extremes of {points.Length} points" : "the difference";
         var remark = ranking.Compare(lowest.Id, highest.Id) switch
         {
@@ -131,8 +163,9 @@ internal sealed class SweepReport(
     private static string DescribeMargin(Metric metric) =>
         metric.IsShare ? CsvNumbers.Text(Ranking.DefaultMargin / 100) : $"{Ranking.DefaultMargin} %";
 
-    /// <summary>Names a run's value on every axis, with units.</summary>
-    private string DescribePoint(RunKey run) => string.Join(" and ", axes.Select(axis => labels.Describe(run, axis)));
+    /// <summary>Names a run's value on some axes, with units.</summary>
+    private string DescribePoint(RunKey run, IEnumerable<string> named) =>
+        string.Join(" and ", named.Select(axis => labels.Describe(run, axis)));
 
     /// <summary>Names a run's value on one axis by its key, such as <c>rate 1 Gbit/s</c>.</summary>
     private string DescribeWithUnit(RunKey run, string axis)
