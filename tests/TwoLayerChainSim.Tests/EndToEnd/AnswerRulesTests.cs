@@ -243,6 +243,24 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         Assert.Matches(@" 1 none [\d.]+ s no 2 partition [\d.]+ s yes 3 to 4 none [\d.]+ s no", answer);
     }
 
+    [Theory]
+    [MemberData(nameof(AllCommands))]
+    [InlineData("plan --sites 4 --devices 12")]
+    public void Moving_devices_are_named_with_the_limit_of_their_handovers(string command) => Assert.Matches(
+        "(Simulated: .*; d|D)evices move at 30 km/h, and handovers take no time",
+        Ask(command, Timed, "movement.model=random-waypoint", "movement.speed=30 km/h"));
+
+    [Fact]
+    public void Devices_without_speed_are_not_said_to_move()
+    {
+        const string Model = "movement.model=gauss-markov";
+
+        Assert.DoesNotContain("handovers take", Ask(Run, Timed, Model, "movement.speed=0 m/s"));
+        Assert.Contains(
+            "devices stand or move at 2 m/s to 10 m/s,",
+            Ask("sweep --axis movement.speed=10m/s,0m/s,2m/s", Timed, Model));
+    }
+
     [GeneratedRegex(@"\s+")]
     private static partial Regex WhiteSpace();
 

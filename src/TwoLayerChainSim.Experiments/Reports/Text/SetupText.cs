@@ -29,10 +29,37 @@ internal static class SetupText
         var delays = SiteDistances.DescribeDelays(points.Select(point => point.Run.Scenario));
         string?[] clauses =
         [
-            activity, $"{environments} with {size}", DescribeLoad(points),
+            activity, $"{environments} with {size}", DescribeMovement(points), DescribeLoad(points),
             DescribeServices(points.Select(point => point.Settings)), delays, .. DescribeAttackers(points),
         ];
         return $"Simulated: {string.Join("; ", clauses.OfType<string>())}.";
+    }
+
+    /// <summary>Returns the sentence that follows a command's own setup; empty if the devices stand still.</summary>
+    public static string Supplement(ImmutableArray<ObservedPoint> points) =>
+        DescribeMovement(points) is { } movement ? $"{Capitalise(movement)}." : string.Empty;
+
+    /// <summary>Says how the devices move; null if they stand still.</summary>
+    /// <remarks>The limit of handovers is stated here, because graver caveats could displace a caveat.</remarks>
+    private static string? DescribeMovement(ImmutableArray<ObservedPoint> points)
+    {
+        var moving = points.RemoveAll(point => !point.Settings.World.Movement.Moves);
+        var ways = moving.GroupBy(
+            point => point.Settings.World.Movement.Model == MovementModel.Trace,
+            (isTraced, group) => isTraced ? "along a trace" : $"at {DescribeSpeeds([.. group])}");
+        var verb = moving.Length < points.Length ? "stand or move" : "move";
+        return moving.IsEmpty ? null : $"devices {verb} {string.Join(" or ", ways)}, and handovers take no time";
+    }
+
+    /// <summary>Returns the range of the mean speeds, in the units in which the user wrote them.</summary>
+    private static string DescribeSpeeds(ObservedPoint[] points)
+    {
+        var lists = points.Select(point => point.Settings.World.DeviceList).OfType<DeviceList>();
+        var speeds = points.OrderBy(point => point.Settings.World.Movement.SpeedMetresPerSecond)
+            .Select(point => point.Run.Scenario["movement.speed"].Value.Yaml).ToArray();
+        return lists.Any(list => list.Devices.Any(device => device.MetresPerSecond is not null)) ? "their listed speeds"
+            : speeds[0] == speeds[^1] ? speeds[0]
+            : $"{speeds[0]} to {speeds[^1]}";
     }
 
     /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>

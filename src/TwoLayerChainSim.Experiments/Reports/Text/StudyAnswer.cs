@@ -115,6 +115,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             [
                 .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
                 .. Findings,
+                .. StudyFinding.From("movement", Importance.Setup, hasOwnSetup ? SetupText.Supplement(points) : ""),
                 .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
                 .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
                 .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
