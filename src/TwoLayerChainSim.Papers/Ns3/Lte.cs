@@ -12,13 +12,12 @@ internal sealed class Lte() : Reproduction(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        Outcome[] all =
-        [
-            .. LteLayout.ReadAll().Select(layout => new Outcome(
-                layout, layout.ToThroughput(layout.Ns3),
-                layout.ToThroughput(layout.Replay(RateModel.Practical, hasInterference: true)),
-                layout.ToThroughput(layout.Replay(RateModel.Shannon, hasInterference: false)))),
-        ];
+        var layouts = LteLayout.ReadAll();
+        Outcome[] all = [.. layouts.Select(layout => Measure(layout, layout.ToThroughput))];
+
+        // An episode waits for the slowest upload, whose error a cell's total hides.
+        var slowest = layouts.Where(layout => layout is { Bytes: 0, Direction: "up" })
+            .ToLookup(layout => layout.NeighbourLoad > 0, layout => Measure(layout, rates => rates.Min() / 1e6));
         Outcome[] saturated = [.. all.Where(one => one.Layout.Bytes == 0)];
         return new ReproductionResult(
             [DrawFigure(saturated)],
@@ -27,12 +26,19 @@ internal sealed class Lte() : Reproduction(
                 CreateClaim("Cells with idle neighbours", saturated.Where(one => one.Layout.NeighbourLoad == 0)),
                 CreateClaim("Cells with busy neighbours", saturated.Where(one => one.Layout.NeighbourLoad > 0)),
                 CreateClaim("Files of 0.1 to 6.65 MB over TCP", all.Except(saturated)),
+                CreateClaim("The slowest device's uplink, with idle neighbours", slowest[false], showsSigns: true),
+                CreateClaim("The slowest device's uplink, with busy neighbours", slowest[true], showsSigns: true),
             ],
             $"{LteLayout.File} has the layouts and the results of ns-3, which is a simulator too.",
             "Both have one antenna and no fading. The reading `shannon` has no interference, as by default.");
     }
 
-    private static Claim CreateClaim(string subject, IEnumerable<Outcome> outcomes)
+    /// <param name="toThroughput">Computes a throughput in Mbit/s from the values of all devices.</param>
+    private static Outcome Measure(LteLayout layout, Func<double[], double> toThroughput) => new(
+        layout, toThroughput(layout.Ns3), toThroughput(layout.Replay(RateModel.Practical, hasInterference: true)),
+        toThroughput(layout.Replay(RateModel.Shannon, hasInterference: false)));
+
+    private static Claim CreateClaim(string subject, IEnumerable<Outcome> outcomes, bool showsSigns = false)
     {
         Finding Check(string reading, Func<Outcome, double> ours)
         {
@@ -40,7 +46,8 @@ internal sealed class Lte() : Reproduction(
             double[] sizes = [.. errors.Select(Math.Abs)];
             var verdict = sizes.Median() <= TolerancePercent ? ClaimVerdict.Reproduced
                 : errors.Min() > 0 ? ClaimVerdict.LowerBound : ClaimVerdict.Contradicted;
-            return new Finding(reading, verdict, $"median {sizes.Median():0} %, worst {sizes.Max():0} %; "
+            var extremes = showsSigns ? $"from {errors.Min():+0;−0} to {errors.Max():+0;−0}" : $"worst {sizes.Max():0}";
+            return new Finding(reading, verdict, $"median {sizes.Median():0} %, {extremes} %; "
                 + $"{sizes.Count(size => size <= TolerancePercent)} of {sizes.Length} within {TolerancePercent} %");
         }
 

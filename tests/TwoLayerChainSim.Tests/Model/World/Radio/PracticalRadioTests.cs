@@ -29,6 +29,16 @@ public class PracticalRadioTests
         }
     }
 
+    [Fact]
+    public void The_comparison_with_ns3_shows_the_error_of_the_slowest_uplink()
+    {
+        var claim = new Lte().Run(new ReproductionSettings()).Claims
+            .Single(one => one.Says == "The slowest device's uplink, with busy neighbours");
+
+        // The stored rates of the prototype give 2.21 against 2.79 Mbit/s in layout 21, and 2.94 against 1.38 in 20.
+        Assert.Contains("from −21 to +113 %", claim.Findings[0].Found);
+    }
+
     [Theory]
     [InlineData("public-5g", 56.1, 141)] // Integrals of the rate over the hexagonal cell.
     [InlineData("public-lte", 2.08, 14.8)]
