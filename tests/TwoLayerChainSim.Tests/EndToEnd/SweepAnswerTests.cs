@@ -116,6 +116,11 @@ public class SweepAnswerTests : ResultScratch
         Sweep("--axis", Designs, "--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
     [Fact]
+    public void Long_ranges_are_not_cut() => Assert.DoesNotContain(" ...", Sweep(
+        "--axis", Designs, "--axis", "network.devices-per-mec=2,4", "--axis", "network.mec-nodes=3,4",
+        "--replications", "1"));
+
+    [Fact]
     public void A_reversed_order_at_another_point_is_a_caveat() => Assert.Matches(
         "^With backbone rate 1 Gbit/s, .* With backbone rate 1 Mbit/s, the designs change places in delay",
         Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer,flchain"));

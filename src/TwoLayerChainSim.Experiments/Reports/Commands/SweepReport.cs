@@ -22,6 +22,9 @@ internal sealed class SweepReport(
     /// <summary>The maximum number of ranges in the verdict, each of one metric in one design.</summary>
     private const int MaxVerdictRanges = 3;
 
+    /// <summary>The number of characters that fit into the five lines after which a paragraph is cut.</summary>
+    private const int MaxParagraphLength = 360;
+
     /// <summary>
     /// If the first axis is the scheme, each scheme's bars are drawn in shades of its colour. This is done only for up
     /// to this number of bars per scheme.
@@ -63,10 +66,22 @@ internal sealed class SweepReport(
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
-        var answer = Summarise(new StudyAnswer(string.Join(' ', ranges)), [.. measured.Select(item => item.Metric)])
+        var answer = Summarise(Arrange([.. ranges]), [.. measured.Select(item => item.Metric)])
             .With(StudyFinding.From("trend", Importance.Detail, differences))
             .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
         return new ReportContent([.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))], answer);
+    }
+
+    /// <summary>Fills the verdict and the explanation with whole sentences, since a cut would drop a doubt.</summary>
+    private static StudyAnswer Arrange(string[] sentences)
+    {
+        static string[] TakeParagraph(string[] texts) =>
+            [.. texts.TakeWhile((_, i) => i == 0 || texts.Take(i + 1).Sum(text => text.Length) <= MaxParagraphLength)];
+        var verdict = TakeParagraph(sentences);
+        var rest = sentences[verdict.Length..];
+        var explanation = TakeParagraph(rest);
+        return new StudyAnswer(string.Join(' ', verdict)) { Explanation = explanation }
+            .With(StudyFinding.From("trend", Importance.Detail, rest.Skip(explanation.Length)));
     }
 
     /// <summary>Gives a sweep of several metrics one table, and compares its designs if it has two.</summary>
