@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import struct
+from collections.abc import Mapping, Set
 from functools import cached_property
 from typing import Any
 
@@ -11,6 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from . import _pipe
+from ._labels import read_labelled
 
 # The flag of each rule in the answer to the `H` frame.
 _FLAGS = {"reputation": 4096, "select": 8192, "reward": 16384}
@@ -103,10 +105,10 @@ class Rules:
             instances = {name: rule() if isinstance(rule, type) else rule for name, rule in self._rules.items()}
             self._tasks[request["task"]] = (instances, {})
         rules, state = self._tasks[request["task"]]
-        devices = Devices(pipe, request, state)
-        ids = devices.ids.copy()  # A rule may shuffle the array.
-        result = rules[request["rule"]](devices)
-        numbers = _encode_choice(result, ids) if request["rule"] == "select" else _to_vector(result, "numbers")
+        name = request["rule"]
+        result = rules[name](Devices(pipe, request, state))
+        given = request["devices"]  # The rule may have changed its arrays.
+        numbers = _encode_choice(result, given) if name == "select" else _to_numbers(result, given, name)
         pipe.answer("R", b"N", numbers.astype("<f8").tobytes())
 
 
@@ -117,17 +119,35 @@ def _to_vector(result: Any, expected: str) -> NDArray[Any]:
     return vector
 
 
-def _to_ids(result: Any, ids: NDArray[Any]) -> NDArray[Any]:
-    vector = _to_vector(sorted(result) if isinstance(result, (set, frozenset)) else result, "ids or booleans")
+def _to_numbers(result: Any, devices: list[dict[str, Any]], rule: str) -> NDArray[Any]:
+    ids = [device["id"] for device in devices]
+    labelled = read_labelled(result, ids)
+    if labelled is not None:
+        defaults = [device["reputation"] if rule == "reputation" else 0 for device in devices]
+        result = labelled.arrange(ids, defaults, attributes=next(iter(devices), ()))
+    return _to_vector(result, "numbers")
+
+
+def _to_ids(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
+    ids = np.array([device["id"] for device in devices], int)
+    labelled = read_labelled(result, ids.tolist())
+    if labelled is not None:
+        if np.asarray(labelled.values).dtype.kind == "b":
+            result = labelled.arrange(ids.tolist(), [False] * ids.size, attributes=next(iter(devices), ()))
+        elif isinstance(result, Mapping) and result:
+            raise TypeError(f"the rule returned {result!r:.80}; return its keys, or a dictionary of booleans")
+        else:
+            result = labelled.values  # A column of ids.
+    vector = _to_vector(sorted(result) if isinstance(result, Set) else result, "ids or booleans")
     if vector.dtype.kind == "b" and vector.size != ids.size:
         raise ValueError(f"the rule returned {vector.size} booleans for {ids.size} devices")
     chosen: NDArray[Any] = ids[vector] if vector.dtype.kind == "b" else vector
     return chosen
 
 
-def _encode_choice(result: Any, ids: NDArray[Any]) -> NDArray[Any]:
+def _encode_choice(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
     """Encodes the ids of the trainers and, after infinity as a separator, those of any voters."""
     is_pair = isinstance(result, tuple) and len(result) == 2 and not np.isscalar(result[0])
     trainers, voters = result if is_pair else (result, None)
-    chosen = _to_ids(trainers, ids)
-    return chosen if voters is None else np.concatenate([chosen, [np.inf], _to_ids(voters, ids)])
+    chosen = _to_ids(trainers, devices)
+    return chosen if voters is None else np.concatenate([chosen, [np.inf], _to_ids(voters, devices)])

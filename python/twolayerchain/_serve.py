@@ -81,6 +81,7 @@ def serve(
     reputation(devices): returns a reputation from 0 to 1 for each of the `Devices`, after each episode.
     select(devices): returns the devices that train, as ids or booleans, or a pair of those and the voters.
     reward(devices): returns the tokens that a block pays to each of the devices.
+        These three rules may also return a dictionary by id or a pandas Series, whose index is followed.
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.

@@ -34,6 +34,70 @@ public sealed class ProgramDeviceRuleTests
         Assert.Equal(Read("built-in/metrics.csv"), Read("own/metrics.csv"));
     }
 
+    [PythonFact("numpy, pandas")]
+    public void Sorted_series_give_the_numbers_of_arrays()
+    {
+        static string[] Run(string conversion)
+        {
+            using var folder = new ProgramFolder($"""
+                import pandas as pd
+                def convert(values, d): return {conversion}
+                serve(reward=lambda d: convert(d.ids, d), reputation=lambda d: convert(0.5 + d.ids / 99, d),
+                      select=lambda d: convert(d.ids % 3 > 0, d))
+                """);
+            var result = folder.Study("run", "out", "--scheme", "flchain", "--set", "learning.mode=timing-only");
+            Assert.True(result.ExitCode == 0, result.Error);
+            return [.. File.ReadLines(folder.PathOf("out/devices.csv")).Select(line => line.Split(',', 2)[1])];
+        }
+
+        Assert.Equal(Run("values"), Run("pd.Series(values, d.ids).sort_values(ascending=False)"));
+    }
+
+    /// <remarks>One script checks all forms, because importing pandas takes longer than the checks.</remarks>
+    [PythonFact("numpy, pandas")]
+    public void An_index_is_followed_unless_it_is_ambiguous()
+    {
+        using var folder = new ProgramFolder("""
+            import json, pandas as pd
+            from unittest.mock import Mock
+            from twolayerchain._rules import Rules
+            def check(rule, result, expected):
+                keys = "cell samples speed passed rejected used peer_score delay offer times_passed times_rejected"
+                devices = [dict.fromkeys(keys.split(), 0) | dict(id=i, reputation=0.5, total_pay=0) for i in (1, 2, 7)]
+                request, pipe = dict(rule=rule, run=0, task=0, episode=1, seed=0, parameters=0, devices=devices), Mock()
+                try:
+                    Rules(**{rule: lambda d: result}).answer(pipe, json.dumps(request))
+                    assert list(np.frombuffer(pipe.answer.call_args[0][2])) == expected, repr(result)
+                except (TypeError, ValueError) as error:
+                    assert str(expected) in str(error), (result, error)
+            pay = [30, 10, 20]
+            by_id, by_position = pd.Series(pay, [1, 2, 7]), pd.Series(pay)
+            for series in by_id, by_position, by_id.rename(str), by_id.astype("Int64"):
+                ranked = series.sort_values()
+                for form in series, ranked, ranked.to_frame(), ranked.to_dict(), pd.concat({"group": ranked}):
+                    check("reward", form, pay)
+                check("reward", ranked[ranked > 10], [30, 0, 20])
+                check("reward", series[series > 99], [0, 0, 0])
+                check("reputation", ranked[ranked > 10] / 100, [0.3, 0.5, 0.2])
+                check("select", (ranked > 10, (ranked > 20).to_dict()), [1, 7, np.inf, 1])
+            for index in [1, 0, 1], [8, 9, 10], ["c", "a", "b"], pd.Index([2, 0, 1], name="cell"):
+                check("reward", pd.Series(pay, index), pay)
+            check("reward", {9: 5, 7: 20, 2: 10, 1: 30}, pay)
+            check("reward", by_id.loc[[2]].rename_axis("id"), [0, 10, 0])
+            check("select", pd.Series([7, 1], [2, 0]), [7, 1])
+            for unclear in by_id.loc[[2]], pd.Series([5]), pd.Series(range(9)), pd.Series(pay, [4, 5, 6]).sort_values():
+                check("reward", unclear, "index it by id")
+            check("reward", {1: 5, 2: 5, 9: 5}, "the key 9")
+            check("reward", by_id.reset_index(), "2 columns")
+            check("select", {1: 2}, "dictionary of booleans")
+            serve(reward=lambda d: {})
+            """);
+
+        var result = folder.Study("run", "out", "--set", "learning.mode=timing-only");
+
+        Assert.True(result.ExitCode == 0, result.Error);
+    }
+
     [PythonTheory]
     [InlineData("")]
     [InlineData("net, train, score, ")]
