@@ -17,7 +17,7 @@ import sys
 import threading
 from contextlib import suppress
 from importlib.machinery import PathFinder
-from typing import Any, Union
+from typing import Any, Callable, Union
 
 import numpy as np
 
@@ -144,6 +144,8 @@ class Pipe:
     def __init__(self) -> None:
         if _pipes is None:
             raise SystemExit(_explain_missing_connection())
+        self.on_end: Callable[[], None] = lambda: None
+        """Called after the last request, before the program exits."""
         requests, answers = _pipes
         # Unbuffered, because the listening thread would hold a buffer's lock when the interpreter exits.
         self._input = os.fdopen(requests, "rb", buffering=0, closefd=False)
@@ -161,6 +163,7 @@ class Pipe:
             self._listener.start()
         request = self._requests.get()
         if request is None:
+            self.on_end()
             raise SystemExit(0)
         self._is_idle.clear()
         return request

@@ -35,4 +35,7 @@ def _load(name: str) -> Any:
 
 if __name__ == "sitecustomize":
     _import_hidden_module()
-    _load("_copies").serve_copies(_load("_libraries").libraries)
+    _libraries, _watcher = _load("_libraries").libraries, _load("_files").watcher
+    _load("_copies").serve_copies(_libraries)
+    if _libraries.is_copy:
+        _watcher.start()  # The script may write files before it imports the package.

@@ -27,6 +27,7 @@ internal sealed class LearningProgram(
     /// <summary>Keeps a start that overwrites files apart from other starts and from requests that read them.</summary>
     private readonly ReaderWriterLockSlim _filesGate = new();
     private ProcessPool? _sharedPool;
+    private bool _isIntroduced;
 
     /// <summary>A started process that has not trained yet.</summary>
     private ProgramProcess? _unused;
@@ -56,6 +57,9 @@ internal sealed class LearningProgram(
     /// </summary>
     public int TypicalDevices { get; init; } = 1;
 
+    /// <summary>Receives the files that processes overwrite during the runs.</summary>
+    public OverwrittenFiles? Overwritten { get; init; }
+
     /// <summary>True if killing a process would leave files behind, or leave them unreadable.</summary>
     public bool NeedsExit => _reference.NeedsExit;
 
@@ -73,6 +77,7 @@ internal sealed class LearningProgram(
             facts = check(Prepare(trains));
         }
 
+        _isIntroduced = true;
         return facts with { Notes = [.. facts.Notes, .. _notes], Warnings = [.. facts.Warnings, .. _warnings] };
     }
 
@@ -107,12 +112,13 @@ internal sealed class LearningProgram(
     public ProgramProcess StartWorker()
     {
         cancellation.ThrowIfCancellationRequested();
+        WatchFiles();
         if (Interlocked.Exchange(ref _unused, null) is { } ready)
         {
             return ready;
         }
 
-        var (process, startup) = StartWithSeed(seed, TypicalDevices);
+        var (process, startup) = Start(seed, TypicalDevices);
         if (FindConflict(startup) is { } conflict)
         {
             Remove(process);
@@ -126,21 +132,8 @@ internal sealed class LearningProgram(
     /// <exception cref="ProgramException">The program does not answer correctly.</exception>
     public (ProgramProcess Process, ProgramStartup Startup) StartWithSeed(ulong processSeed, int devices)
     {
-        var variables = CreateVariables(processSeed, devices);
-        if (_overwrittenFile is null)
-        {
-            return _processes.Start(variables);
-        }
-
-        _filesGate.EnterWriteLock();
-        try
-        {
-            return _processes.Start(variables);
-        }
-        finally
-        {
-            _filesGate.ExitWriteLock();
-        }
+        WatchFiles();
+        return Start(processSeed, devices);
     }
 
     /// <summary>Runs a request, and ends the process if it fails.</summary>
@@ -168,6 +161,28 @@ internal sealed class LearningProgram(
     {
         _processes.Dispose();
         _filesGate.Dispose();
+    }
+
+    /// <summary>Counts overwritten files from the first process of a run on. Until then, nothing can be lost.</summary>
+    private void WatchFiles() => _processes.Overwritten = _isIntroduced ? Overwritten : null;
+
+    private (ProgramProcess Process, ProgramStartup Startup) Start(ulong processSeed, int devices)
+    {
+        var variables = CreateVariables(processSeed, devices);
+        if (_overwrittenFile is null)
+        {
+            return _processes.Start(variables);
+        }
+
+        _filesGate.EnterWriteLock();
+        try
+        {
+            return _processes.Start(variables);
+        }
+        finally
+        {
+            _filesGate.ExitWriteLock();
+        }
     }
 
     private Dictionary<string, string> CreateVariables(ulong processSeed, int devices)
@@ -290,7 +305,7 @@ internal sealed class LearningProgram(
 
     private float[] DrawInitialModel(ulong modelSeed)
     {
-        var (process, startup) = StartWithSeed(modelSeed, TypicalDevices);
+        var (process, startup) = Start(modelSeed, TypicalDevices);
         Remove(process);
         var first = _reference.Hello.InitialModel;
         var model = startup.HasSameData(_reference) ? startup.Hello.InitialModel : first;

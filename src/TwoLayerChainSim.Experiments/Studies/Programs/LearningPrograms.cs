@@ -21,6 +21,7 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedWarnings = [];
+    private readonly OverwrittenFiles _overwritten = new();
     private readonly ProgramRecord _hashes;
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
@@ -35,7 +36,7 @@ internal sealed class LearningPrograms : IDisposable
         _stopOnCancellation = cancellation.Register(StopAll);
     }
 
-    /// <summary>Receives the notes and warnings about each program when it is introduced; null to drop them.</summary>
+    /// <summary>Receives the notes and warnings about the programs; null to drop them.</summary>
     public Action<string>? Notify { get; init; }
 
     /// <summary>Returns the notes about the programs of some runs, as sentences for a report.</summary>
@@ -131,6 +132,12 @@ internal sealed class LearningPrograms : IDisposable
         foreach (var entry in _programs.Values)
         {
             entry.Program.Dispose();
+        }
+
+        // The loss depends on the number of threads, so it is no part of the stored answer.
+        if (_overwritten.DescribeLoss() is { } loss)
+        {
+            WarnOnce(loss);
         }
     }
 
@@ -262,6 +269,7 @@ internal sealed class LearningPrograms : IDisposable
         var program = new LearningProgram(learning.Program, scenario.Seed, timeout, _cancellation)
         {
             TypicalDevices = scenario.Settings.World.MecNodes * scenario.Settings.World.DevicesPerMec,
+            Overwritten = _overwritten,
         };
         ProgramFacts facts;
         try

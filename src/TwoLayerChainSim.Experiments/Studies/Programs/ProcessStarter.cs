@@ -30,6 +30,9 @@ internal sealed class ProcessStarter(ProgramCommand command, TimeSpan timeout, C
     /// <summary>The reason why a Python program on Linux is not forked; otherwise empty.</summary>
     public string Obstacle { get; private set; } = "";
 
+    /// <summary>Receives the files that each ending process has overwritten; null to drop them.</summary>
+    public OverwrittenFiles? Overwritten { get; set; }
+
     /// <summary>Starts a process and waits until it is ready. Calls after the first may run in parallel.</summary>
     /// <param name="variables">The environment variables of this process, such as its seed.</param>
     /// <param name="mayFork">False for a process that imports its libraries itself.</param>
@@ -86,7 +89,7 @@ internal sealed class ProcessStarter(ProgramCommand command, TimeSpan timeout, C
     public void Remove(ProgramProcess process)
     {
         Unregister(process);
-        process.Dispose();
+        process.Close(Overwritten);
     }
 
     /// <summary>Runs a request, and ends the process if it fails.</summary>
@@ -118,7 +121,7 @@ internal sealed class ProcessStarter(ProgramCommand command, TimeSpan timeout, C
     /// <inheritdoc/>
     public void Dispose()
     {
-        Parallel.ForEach(_all, process => process.Dispose());
+        Parallel.ForEach(_all, process => process.Close(Overwritten));
         _template?.Dispose(); // Last, because it also ends its copies.
     }
 

@@ -16,7 +16,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// </remarks>
 internal sealed class ProgramProcess : IDisposable
 {
-    private const int HeaderBytes = 5;
+    public const int HeaderBytes = 5;
 
     /// <summary>The problem that is reported when a pipe breaks. The exit code is appended to it.</summary>
     private const string Exited = "it ended";
@@ -237,8 +237,17 @@ internal sealed class ProgramProcess : IDisposable
     public void Kill() => _family.Kill();
 
     /// <summary>Lets the program exit normally by closing its input, then kills any process that remains.</summary>
-    public void Dispose()
+    public void Dispose() => Close(overwritten: null);
+
+    /// <inheritdoc cref="Dispose"/>
+    /// <param name="overwritten">Receives the files that the program names while it exits; null to drop them.</param>
+    public void Close(OverwrittenFiles? overwritten)
     {
+        // The names are always read, because a full pipe would block the exit. An aborted pipe may be within a frame.
+        using var stopReading = new CancellationTokenSource();
+        var reading = _abort.IsCancellationRequested
+            ? Task.CompletedTask
+            : (overwritten ?? new()).ReadAsync(_family.Output, stopReading.Token);
         _timeoutTimer.Dispose();
         _family.TrackDescendants();
         _pipes.CloseInput();
@@ -248,6 +257,8 @@ internal sealed class ProgramProcess : IDisposable
         }
 
         _cleanup.Wait(CancellationToken.None);
+        stopReading.CancelAfter(GracePeriod); // A process that escaped the kill could keep the pipe open.
+        reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         _family.Dispose();
         _abort.Dispose();
     }

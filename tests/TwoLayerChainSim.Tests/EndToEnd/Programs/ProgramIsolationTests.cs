@@ -194,6 +194,44 @@ public class ProgramIsolationTests
         Assert.Equal(2 * 4, log.ReadToEnd().Count(episode => episode == '2'));
     }
 
+    [PythonTheory]
+    [InlineData("", "np.random.random(1) / 2", 1)]
+    [InlineData("", "np.zeros(1)", 2)]
+    [InlineData(NoFork, "np.random.random(1) / 2", 1)]
+    public void A_log_that_processes_overwrite_is_named_with_the_remedy(string setUp, string model, int threads)
+    {
+        // With its rule, a run has two processes even if one thread does all the training.
+        using var study = new ToyStudy($"""
+            {setUp}
+            kept = [open("start.log", "w"), open("appended.log", "a"), open(str(os.getpid()) + ".log", "w")]
+            serve({model}, lambda net, x, y: net + 0.1, lambda net, x, y: (net[0], 1.0), data=data,
+                  select=lambda d: d.ids)
+            """);
+        const string BeforeImport = "import atexit; atexit.register(open, 'exit.log', 'w'); f = open('early.log', 'w')";
+        File.WriteAllText(study.PathOf("m.py"), $"{BeforeImport}\n{File.ReadAllText(study.PathOf("m.py"))}");
+        study.Threads = threads;
+
+        var result = study.Run("replications=2");
+
+        Assert.Equal(0, result.ExitCode);
+        Assert.Matches(@"warning: .* overwrote \S+early.log, \S+exit.log, \S+start.log, so .* append", result.Error);
+    }
+
+    [PythonTheory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void A_log_that_only_training_writes_is_named_if_a_run_is_lost(int replications, bool isLost)
+    {
+        using var study = new ToyStudy($"""
+            def train(net, x, y): open("train.log", "w").close()
+            {Serve}
+            """);
+
+        var result = study.Run($"replications={replications}");
+
+        Assert.Equal(isLost, result.Error.Contains("train.log", StringComparison.Ordinal));
+    }
+
     [PythonFact]
     [Trait("Category", "Soak")]
     public void Each_copy_has_its_own_threads_child_processes_and_database_connection()
