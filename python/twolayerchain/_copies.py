@@ -7,13 +7,16 @@ user's script in it as in a new process. This module is loaded before the packag
 from __future__ import annotations
 
 import atexit
+import gc
+import io
 import json
 import os
 import struct
 import sys
 import weakref
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, NoReturn
+from functools import partial
+from typing import TYPE_CHECKING, Callable, NoReturn
 
 if TYPE_CHECKING:
     from ._libraries import Libraries
@@ -56,13 +59,15 @@ def _answer_requests(libraries: Libraries) -> None:
     """Returns in each copy. Raises an error in the template when its input ends."""
     with open(os.dup(_STDIN), "rb") as requests, open(os.dup(_STDOUT), "wb", buffering=0) as answers:
         os.dup2(_STDERR, _STDOUT)  # A library may print when it is imported.
+        obstacle = _load(libraries.load_leading)
         while True:
             kind, length = _HEADER.unpack(requests.read(_HEADER.size))
             body = requests.read(length)
             answer = _HELLO
             if kind == b"C":
                 request = json.loads(body)
-                obstacle = _load(libraries, request["libraries"]) if request["libraries"] else ""
+                if request["libraries"]:
+                    obstacle = _load(partial(libraries.load, request["libraries"]))
                 try:
                     if not obstacle and _make_copy(request["pipes"]):
                         os.environ.update(request["environment"])
@@ -74,9 +79,13 @@ def _answer_requests(libraries: Libraries) -> None:
             answers.write(_HEADER.pack(kind, len(answer)) + answer)
 
 
-def _load(libraries: Libraries, record: dict[str, Any]) -> str:
+def _load(import_libraries: Callable[[], str]) -> str:
     """Imports the libraries. Returns the reason why forking is unsafe afterwards, or an empty string."""
-    obstacle = libraries.load(record)
+    # The libraries' objects live to the end. A collection that visited them would make a copy duplicate their memory.
+    gc.disable()
+    obstacle = import_libraries()
+    gc.freeze()
+    gc.enable()
     sys.stdout.flush()  # Otherwise each copy would send the buffered text to the simulator.
     if "torch" in sys.modules and sys.modules["torch"].cuda.is_initialized():
         return "its libraries start CUDA when they are imported"
@@ -104,9 +113,21 @@ def _make_copy(pipes: list[str]) -> bool:
         # All copies use the temporary files of the libraries, so only the template removes them.
         for finalizer in list(getattr(weakref.finalize, "_registry", ())):
             finalizer.detach()
+        atexit.register(_unfreeze_for_finalizers)
     for descriptor in (*streams, status):
         os.close(descriptor)
     return is_copy
+
+
+def _unfreeze_for_finalizers() -> None:
+    """Lets the exit collect all objects, as in a new process, if the script has left a file open or a finalizer.
+
+    Frozen objects keep the script's variables alive. Collecting them takes up to a second with PyTorch.
+    """
+    kinds = set(map(type, gc.get_objects())) - {io.FileIO, io.BufferedReader, io.BufferedWriter, io.TextIOWrapper}
+    has_open_file = any(not name.startswith(("pipe:", os.devnull)) for name in _list_open_files().values())
+    if has_open_file or any(hasattr(kind, "__del__") for kind in kinds):
+        gc.unfreeze()
 
 
 def _fork(status: int) -> bool:

@@ -89,6 +89,7 @@ def _restore_terminate_signal() -> None:
 
 def _flush_open_files() -> None:
     """Writes the buffers of all files that Python has open."""
+    gc.unfreeze()  # The files of a template are frozen, and would not be listed.
     for candidate in gc.get_objects():
         if type(candidate) in (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom):
             with suppress(OSError, ValueError):

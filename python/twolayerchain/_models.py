@@ -66,9 +66,7 @@ class Model:
         self.uses_torch = bool(tensors)
         self.on_cpu = self.uses_torch and all(tensor.device.type == "cpu" for tensor in tensors)
         if self.uses_torch:
-            torch = sys.modules["torch"]
-            torch.set_num_threads(1)  # The simulator runs one process per thread.
-            torch.use_deterministic_algorithms(True)
+            sys.modules["torch"].set_num_threads(1)  # The simulator runs one process per thread.
 
         containers = [contents for contents in map(contents_of, state.values()) if contents is not None]
         self._containers = [(one, list(one) if isinstance(one, list) else dict(one)) for one in containers]
@@ -87,6 +85,11 @@ class Model:
         places = [weights.place for weights in self._transmitted if weights.name in statistics]
         self.statistics = places if len(places) < len(self._transmitted) else []
         """The places of the statistics in the vector, in ascending order; empty if there is nothing else."""
+
+    def require_determinism(self) -> None:
+        """Makes PyTorch use deterministic algorithms, for which version 2 takes a second to import its compiler."""
+        if self.uses_torch:
+            sys.modules["torch"].use_deterministic_algorithms(True)
 
     def read(self) -> NDArray[Any]:
         """Returns the current parameters as a new vector."""

@@ -148,8 +148,12 @@ class _Server:
             "I": self._answer_inspection,
             "F": self._answer_frozen_checksum,
         }
+        is_working = False
         while True:
             kind, body = self._pipe.request()
+            if not is_working and kind not in "HFP":  # Many processes only describe themselves.
+                is_working = True
+                self._model.require_determinism()
             handlers[kind](body)
 
     def _answer_hello(self, rule_flags: int) -> None:

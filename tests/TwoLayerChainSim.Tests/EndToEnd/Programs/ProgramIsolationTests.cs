@@ -63,6 +63,44 @@ public class ProgramIsolationTests
     }
 
     [PythonTheory]
+    [InlineData("'Summary.'; import os, sys; from sklearn import mode", "", "None")]
+    [InlineData("import own, sklearn", "own.py", "set set")]
+    [InlineData("import twolayerchain, sklearn", "", "None None")]
+    [InlineData("import sklearn", "colorsys.py", "None set set set set")]
+    public void A_library_is_imported_once_if_nothing_before_it_can_affect_it(string start, string own, string imports)
+    {
+        using var study = new ToyStudy($"def train(net, x, y): net += 0.1\n{Serve}");
+        Prepend(study, start);
+        InstallLibrary(study, "import colorsys, os; mode = os.getenv('MODE'); print(mode, file=open('imports', 'a'))");
+        File.WriteAllText(study.PathOf("start.sh"), "PYTHONPATH=$PYTHONPATH:$PWD/site-packages exec $1 m.py");
+        if (own.Length > 0)
+        {
+            File.WriteAllText(study.PathOf(own), "import os; os.environ['MODE'] = 'set'");
+        }
+
+        File.WriteAllText(
+            study.PathOf("toy.yaml"),
+            File.ReadAllText(study.PathOf("toy.yaml")).Replace("program: [", "program: [sh, start.sh, "));
+
+        study.RunToAccuracy();
+
+        Assert.Equal(imports.Split(' '), File.ReadAllLines(study.PathOf("imports")));
+    }
+
+    [PythonTheory]
+    [InlineData("log = open('log', 'a'); log.write('x')")]
+    [InlineData("class Log:\n def __del__(self, open=open): open('log', 'ab', 0).write(b'x')\nlog = Log()")]
+    public void A_copy_finalises_the_objects_of_its_script_like_a_new_process(string setUp)
+    {
+        using var study = new ToyStudy($"{setUp}\ndef train(net, x, y): net += 0.1\n{Serve}");
+
+        study.RunToAccuracy();
+
+        // Two starts before the self-check, whose process is killed, and the run.
+        Assert.Equal("xxx", File.ReadAllText(study.PathOf("log")));
+    }
+
+    [PythonTheory]
     [InlineData("net = np.random.random(1) / 4")]
     [InlineData("np.random.seed(1); import random; net = np.array([random.random() / 4])")]
     [InlineData("net = np.random.default_rng(int(os.environ['TWOLAYERCHAIN_SEED'])).random(1) / 4")]
@@ -208,7 +246,7 @@ public class ProgramIsolationTests
                   select=lambda d: d.ids)
             """);
         const string BeforeImport = "import atexit; atexit.register(open, 'exit.log', 'w'); f = open('early.log', 'w')";
-        File.WriteAllText(study.PathOf("m.py"), $"{BeforeImport}\n{File.ReadAllText(study.PathOf("m.py"))}");
+        Prepend(study, BeforeImport);
         study.Threads = threads;
 
         var result = study.Run("replications=2");
@@ -281,6 +319,7 @@ public class ProgramIsolationTests
             import torch
             net = torch.nn.ParameterDict({"body": torch.zeros(1), "head": torch.zeros(1)})
             def train(net, x, y):
+                assert torch.are_deterministic_algorithms_enabled()
                 if task.device == 0: net["body"].requires_grad_(False)
                 (-net["body"] - net["head"]).sum().backward()
                 torch.optim.SGD(net.parameters(), lr=0.1).step()
@@ -293,6 +332,9 @@ public class ProgramIsolationTests
         Assert.Equal(2 * 0.1 * 3 / 4, study.Values("accuracy")[^1], 1e-6);
         Assert.DoesNotMatch("warning|not forked", result.Error);
     }
+
+    private static void Prepend(ToyStudy study, string source) =>
+        File.WriteAllText(study.PathOf("m.py"), $"{source}\n{File.ReadAllText(study.PathOf("m.py"))}");
 
     /// <summary>Writes a stand-in for one of the libraries that the template imports.</summary>
     private static void InstallLibrary(ToyStudy study, string source)
