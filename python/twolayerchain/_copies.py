@@ -30,6 +30,47 @@ _SIMULATOR_VARIABLE = "TWOLAYERCHAIN_SIMULATOR_PID"
 _STDIN, _STDOUT, _STDERR = 0, 1, 2
 
 
+class _Teardown:
+    """Skips the dismantling of a copy's interpreter if it has no effect. With PyTorch it takes up to a second."""
+
+    def __init__(self) -> None:
+        self.has_served_all = False
+        """Whether the requests have ended. Until then, the simulator reports the exit code."""
+        self._is_last_handler = False
+        self._copy = -1
+        self._streams = {os.devnull}
+        self._inherited_files: set[str] = set()
+
+    def register(self) -> None:
+        """Registers the exit handler before those of the libraries and the script, so that it runs after them."""
+        self._is_last_handler = atexit._ncallbacks() == 0
+        atexit.register(self._finish)
+
+    def enter_copy(self) -> None:
+        """Notes what the copy has before its script runs."""
+        self._copy, self._inherited_files = os.getpid(), _list_mapped_files()
+        self._streams.update(name for name in _list_open_files().values() if name.startswith("pipe:"))
+
+    def _finish(self) -> None:
+        if not self.has_served_all or os.getpid() != self._copy or self._has_effect():
+            gc.unfreeze()  # Frozen objects would keep the script's variables alive, and its files unflushed.
+        elif self._is_last_handler:
+            os._exit(0)
+
+    def _has_effect(self) -> bool:
+        """Returns whether the script has left a file open, has a finalizer, or has loaded native code of its own."""
+        kinds = set(map(type, gc.get_objects())) - {io.FileIO, io.BufferedReader, io.BufferedWriter, io.TextIOWrapper}
+        installations = (sys.prefix + os.sep, sys.base_prefix + os.sep)
+        return (
+            any(hasattr(kind, "__del__") for kind in kinds)
+            or not self._streams.issuperset(_list_open_files().values())
+            or any(not file.startswith(installations) for file in _list_mapped_files() - self._inherited_files)
+        )
+
+
+teardown = _Teardown()
+
+
 def serve_copies(libraries: Libraries) -> None:
     """Serves as the template. Returns in each copy, or at once if this process is not connected to the simulator."""
     if not _is_connected():
@@ -59,6 +100,7 @@ def _answer_requests(libraries: Libraries) -> None:
     """Returns in each copy. Raises an error in the template when its input ends."""
     with open(os.dup(_STDIN), "rb") as requests, open(os.dup(_STDOUT), "wb", buffering=0) as answers:
         os.dup2(_STDERR, _STDOUT)  # A library may print when it is imported.
+        teardown.register()
         obstacle = _load(libraries.load_leading)
         while True:
             kind, length = _HEADER.unpack(requests.read(_HEADER.size))
@@ -72,6 +114,7 @@ def _answer_requests(libraries: Libraries) -> None:
                     if not obstacle and _make_copy(request["pipes"]):
                         os.environ.update(request["environment"])
                         libraries.enter_copy()
+                        teardown.enter_copy()
                         return
                 except OSError as error:
                     obstacle = f"forking failed ({error.strerror})"
@@ -113,21 +156,9 @@ def _make_copy(pipes: list[str]) -> bool:
         # All copies use the temporary files of the libraries, so only the template removes them.
         for finalizer in list(getattr(weakref.finalize, "_registry", ())):
             finalizer.detach()
-        atexit.register(_unfreeze_for_finalizers)
     for descriptor in (*streams, status):
         os.close(descriptor)
     return is_copy
-
-
-def _unfreeze_for_finalizers() -> None:
-    """Lets the exit collect all objects, as in a new process, if the script has left a file open or a finalizer.
-
-    Frozen objects keep the script's variables alive. Collecting them takes up to a second with PyTorch.
-    """
-    kinds = set(map(type, gc.get_objects())) - {io.FileIO, io.BufferedReader, io.BufferedWriter, io.TextIOWrapper}
-    has_open_file = any(not name.startswith(("pipe:", os.devnull)) for name in _list_open_files().values())
-    if has_open_file or any(hasattr(kind, "__del__") for kind in kinds):
-        gc.unfreeze()
 
 
 def _fork(status: int) -> bool:
@@ -161,6 +192,12 @@ def _exit_template() -> NoReturn:
             os.wait()
     atexit._run_exitfuncs()
     os._exit(0)
+
+
+def _list_mapped_files() -> set[str]:
+    """Returns the files in the memory of this process, which include its native libraries."""
+    with open("/proc/self/maps", errors="replace") as regions:
+        return {line[line.index("/") :].rstrip() for line in regions if "/" in line}
 
 
 def _list_open_files(process: str = "self") -> dict[int, str]:

@@ -7,6 +7,7 @@ import os
 from contextlib import suppress
 
 from . import _pipe
+from ._copies import teardown
 from ._files import watcher
 from ._libraries import libraries
 
@@ -21,7 +22,11 @@ def answer(pipe: _pipe.Pipe, samples_checksum: int = 0) -> None:
         with suppress(OSError):  # The simulator may have been killed.
             pipe.answer("W", os.fsencode(path))
 
-    pipe.on_end = lambda: watcher.report_overwritten(report_overwritten)
+    def end() -> None:
+        teardown.has_served_all = True
+        watcher.report_overwritten(report_overwritten)
+
+    pipe.on_end = end
     files = watcher.end_startup()
     report = {
         "samples": samples_checksum,

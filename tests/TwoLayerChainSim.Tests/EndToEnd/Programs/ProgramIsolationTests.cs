@@ -89,6 +89,7 @@ public class ProgramIsolationTests
 
     [PythonTheory]
     [InlineData("log = open('log', 'a'); log.write('x')")]
+    [InlineData("import atexit; atexit.register(lambda: open('log', 'a').write('x'))")]
     [InlineData("class Log:\n def __del__(self, open=open): open('log', 'ab', 0).write(b'x')\nlog = Log()")]
     public void A_copy_finalises_the_objects_of_its_script_like_a_new_process(string setUp)
     {
