@@ -43,6 +43,6 @@ internal static class EngineChoice
         var events = runs.Sum(run => run.Size.Events);
         var secondsForEvents = new WorkEstimate(events).Seconds;
         var totalSeconds = runs.Sum(run => run.Size.Seconds);
-        return events > FewEvents && secondsForEvents > totalSeconds * 2 / 3;
+        return events > FewEvents && secondsForEvents > totalSeconds * 3 / 4;
     }
 }

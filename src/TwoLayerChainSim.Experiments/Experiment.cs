@@ -45,6 +45,10 @@ internal abstract class Experiment(ResolvedScenario scenario)
             : FormattableString.Invariant($"it would have {rows:N0} rows, and the limit is {DeviceCsv.MaxRows:N0}");
     }
 
+    /// <summary>Says why a wanted devices.csv is left out; empty if it is not.</summary>
+    public string DescribeMissingDevices() =>
+        WantsDevices && FindObstacleToDevices() is { } obstacle ? $"No {DeviceCsv.FileName}: {obstacle}." : "";
+
     /// <summary>Checks the input and loads the data, before anything is written.</summary>
     /// <exception cref="InputException">The input is invalid.</exception>
     public virtual Preparation Prepare(StudyRunner runner) => runner.Prepare(Scenario, Runs);
@@ -79,8 +83,15 @@ internal abstract class Experiment(ResolvedScenario scenario)
         IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null)
     {
         countCopies ??= _ => 1;
+
+        // About half of the training of each further design comes from the cache.
+        var designs = runs.CountBy(run => run.TrainingGroup).ToDictionary();
+        double EstimateSeconds(PlannedRun run) => countCopies(run) * (run.Size with
+        {
+            TrainedSamples = run.Size.TrainedSamples * (1 + (1.0 / designs[run.TrainingGroup])) / 2,
+        }).Seconds;
         double? SumWork(IEnumerable<PlannedRun> some) =>
-            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(run => countCopies(run) * run.Work);
+            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(EstimateSeconds);
         var time = SumWork(runs) is { } seconds
             ? FormattableString.Invariant($"about {seconds:0} s on one core")
             : WorkEstimate.UnknownTime;

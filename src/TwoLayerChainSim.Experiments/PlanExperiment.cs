@@ -19,12 +19,13 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     private const string Continuation = "The plan goes on to confirm it; Ctrl-C ends it with a report.";
 
     private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan FirstRowDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan FirstTableDelay = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan TableInterval = TimeSpan.FromSeconds(30);
 
     // The usual and the maximum time that Estimate spends on trial runs.
-    private static readonly TimeSpan TrialTime = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan MaxTrialTime = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan TrialTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxTrialTime = TimeSpan.FromSeconds(5);
 
     private PlanStudy? _study;
     private PlanState? _state;
@@ -49,18 +50,18 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
 
     private bool IsOperatorQuestion => OperatorQuestion.IsAsked(Scenario);
 
-    /// <summary>Answers <c>--dry-run</c> by timing a few trial runs. It writes no file and trains no model.</summary>
+    /// <summary>Answers <c>--dry-run</c> with at most a few short runs. It writes no file and trains nothing.</summary>
     /// <returns>
     /// The sentences of the answer that need no search, and a table of each candidate's expected runs and seconds.
     /// </returns>
     public (ImmutableArray<string> Known, ResultTable Work) Estimate(CancellationToken cancellation)
     {
         using var trial = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var study = new PlanStudy(Scenario, new StudyRunner(cancellation: trial.Token));
+        var study = new PlanStudy(Scenario, new StudyRunner(cancellation: trial.Token) { IsDryRun = true });
         var session = new PlanSession(study, clock);
         var answer = new PlanAnswer(study, session.Beforehand);
         trial.CancelAfter(MaxTrialTime);
-        var trialTime = study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
+        var trialTime = study.IsEstimate || study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
         return ([.. answer.Known.Select(Vocabulary.Reword)], answer.Tables.Work(session.Estimate(trialTime)));
     }
 
@@ -116,10 +117,17 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         var nextForecast = ForecastInterval;
         var nextTable = FirstTableDelay;
         string? shownAnswer = null;
+        var shownRows = new HashSet<RunKey>();
         progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs")); // There is no forecast yet.
         return (getState, getSecondsLeft) =>
         {
             var elapsed = clock.GetElapsedTime(start);
+            if (study.SurveysShards && elapsed >= FirstRowDelay && shownRows.Count < study.Points.Length)
+            {
+                var rows = new ShardAnswer(study, getState()).DescribeNewRows(shownRows);
+                Array.ForEach(rows, row => Show([Vocabulary.Reword(row)], null));
+            }
+
             if (elapsed < nextForecast)
             {
                 return;

@@ -150,9 +150,6 @@ internal sealed class StudyReport(
     private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)
     {
         var legend = experiment.Legend;
-        var noDevices = experiment.WantsDevices && experiment.FindObstacleToDevices() is { } obstacle
-            ? $"No {DeviceCsv.FileName}: {obstacle}."
-            : string.Empty;
 
         // The other runs of a search are trials, which may be invalid on purpose.
         var planned = _runs.Select(run => run.Key.Point).ToHashSet();
@@ -172,7 +169,7 @@ internal sealed class StudyReport(
                 "trace-ends", Importance.Caveat, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
             .. StudyFinding.From("data", Importance.Setup, _dataNotes),
             .. StudyFinding.From("own-rules", Importance.Setup, OwnRuleText.Describe(points)),
-            .. StudyFinding.From("no-devices", Importance.Setup, noDevices),
+            .. StudyFinding.From("no-devices", Importance.Setup, experiment.DescribeMissingDevices()),
         ];
     }
 

@@ -20,7 +20,20 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
 
     public override bool IsSearch => true;
 
-    public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "At most ", suite.GetRunLimit);
+    public override ResultTable DryRunTable
+    {
+        get
+        {
+            var bound = ListWork(Runs, titlePrefix: "At most ", suite.GetRunLimit);
+            var series = suite.Series.DistinctBy(one => one.Steps[0].Run.Key);
+            var rounds = PlanRounds(suite.CreateSearch(findResult: _ => null), series);
+            var seconds = rounds.Sum(one => one.Round.LaterWork)
+                + rounds.SelectMany(one => one.Round.Runs).DistinctBy(run => run.Key).Sum(run => run.Work);
+            return Runs.Any(run => run.Size.IsTimeUnknown)
+                ? bound
+                : bound with { Title = FormattableString.Invariant($"{bound.Title}; typically {seconds:0} s") };
+        }
+    }
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {

@@ -47,14 +47,22 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
             Log.Warning(warning);
         }
 
-        if (parsed.GetValue(SharedOptions.DryRun))
+        var isDryRun = parsed.GetValue(SharedOptions.DryRun);
+        if ((isDryRun || scenario.Settings.DeviceTable == DeviceTable.Always)
+            && experiment.DescribeMissingDevices() is [_, ..] noDevices)
+        {
+            Log.Warning(noDevices);
+        }
+
+        if (isDryRun)
         {
             // Preparing the runs detects invalid input, which throws.
-            var prepared = Preparation.Create(experiment.Scenario, experiment.Runs);
+            var prepared = Preparation.Create(experiment.Scenario, experiment.Runs, isDryRun: true);
             ScenarioSource.PrintDiagnostics(prepared.ListFileWarnings());
             var plan = experiment.DryRunTable;
             var format = parsed.GetValue(SharedOptions.Format)!;
-            terminal.Write(plan with { Title = plan.Title + memory.TitleSuffix }, format);
+            plan = plan with { Title = plan.Title + memory.TitleSuffix };
+            terminal.WriteWork(plan, format, isVerbose: parsed.GetValue(SharedOptions.Verbose));
             return ExitCodes.Done;
         }
 

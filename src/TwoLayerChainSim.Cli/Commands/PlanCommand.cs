@@ -59,7 +59,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
 
     private static readonly Option<bool> DryRun = new(SharedOptions.DryRun.Name)
     {
-        Description = "Estimates runs and time from a short trial; writes nothing",
+        Description = "Estimates runs and time; writes nothing",
     };
 
     public Command Create()

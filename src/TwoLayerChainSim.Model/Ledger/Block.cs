@@ -86,7 +86,7 @@ public sealed record Block(
         && (Header, Transactions, Certificate) == (other.Header, other.Transactions, other.Certificate);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => HashCode.Combine(Header, Transactions, Certificate);
+    public override int GetHashCode() => Header.GetHashCode();
 
     /// <summary>Returns the reason why this block cannot follow <paramref name="previous"/>; null if it can.</summary>
     public string? LinkProblem(string chain, Block? previous)

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -5,6 +7,26 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class DryRunTests
 {
+    [Fact]
+    public void A_large_dry_run_is_short_and_warns_of_a_missing_table()
+    {
+        var command = "compare --sites 80 --devices 1600 --set device-table=always --dry-run".Split(' ');
+
+        var result = InProcessCli.RunAsTyped(command);
+
+        Assert.InRange(result.Out.Count('\n'), 5, 10);
+        Assert.Contains("No devices.csv", result.Error);
+        Assert.Equal(1 + 24, InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out.Count('\n'));
+    }
+
+    [Fact]
+    public void A_dry_run_generates_no_large_data()
+    {
+        var scenario = ScenarioReader.ReadText("network: {mec-nodes: 80}", "s.yaml").Scenario!;
+
+        Assert.Empty(Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns(), isDryRun: true).Data);
+    }
+
     [Theory]
     [InlineData("run")]
     [InlineData("compare")]

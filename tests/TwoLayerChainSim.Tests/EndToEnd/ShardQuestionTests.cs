@@ -10,6 +10,17 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string SlowChain = "--sites 16 --devices 16 --set consensus.processing=100ms";
 
+    [Fact]
+    public void Unsafe_shards_get_one_run_unless_the_answer_quotes_them()
+    {
+        var folder = Plan([.. SlowChain.Split(' '), "--compromised", "2"]).Folder;
+
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv"));
+
+        Assert.Equal(
+            [":4", "unsafe:1", "unsafe:4", "use:4"], rows.Select(row => $"{row["advice"]}:{row["runs"]}").Order());
+    }
+
     [Theory]
     [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard\\.")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]

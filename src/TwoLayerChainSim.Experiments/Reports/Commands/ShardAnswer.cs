@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
@@ -23,6 +24,14 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
     private bool IsNoneSafe => _survey.Safe.IsEmpty && _survey.Rows[0].Reason == PlanCandidate.TooRisky;
 
     public Figure? Draw() => ShardFigure.Build(study, _survey, Chosen);
+
+    /// <summary>Describes the candidates that have a delay and were not shown yet, and adds them to these.</summary>
+    public string[] DescribeNewRows(HashSet<RunKey> shown) => state.Candidates.Any(row => row.Trial is not null) ? [] :
+    [
+        .. _survey.Rows.Where(row => _survey.HasDelay(row) && shown.Add(row.Key)).Select(row =>
+            $"So far, {Names(row)}{(_survey.Safe.Contains(row) ? "" : " (unsafe)")}: "
+            + $"{Number(_survey.EstimateDelay(row).Mean!.Value)} s per episode."),
+    ];
 
     public StudyAnswer Build()
     {

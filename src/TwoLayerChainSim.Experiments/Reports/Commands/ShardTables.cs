@@ -39,9 +39,12 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
         {
             Column<PlanCandidate>[] speed =
             [
-                new("Episode (s)", row => survey.EstimateDelay(row) is { Mean: not null } delay
-                    ? EstimateText.FormatForTable(delay)
-                    : null),
+                new("Episode (s)", row => survey.EstimateDelay(row) switch
+                {
+                    { Count: 1, Mean: { } only } when survey.Runs > 1 => $"{PlanWords.Number(only)} (1 run)",
+                    { Mean: not null } delay => EstimateText.FormatForTable(delay),
+                    _ => null,
+                }),
                 new("Episodes/h", row => survey.EstimateEpisodesPerHour(row).Mean is { } episodes
                     ? PlanWords.Number(RoundToThreeDigits(episodes))
                     : null),

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </summary>
 internal static class BroadcastWork
 {
-    /// <summary>A message has events for its first and last bit, and often one for a busy port.</summary>
+    /// <summary>The work of a message in events: its two own ones, and a share of those of its batch.</summary>
     private const double EventsPerMessage = 2.6;
 
     /// <summary>

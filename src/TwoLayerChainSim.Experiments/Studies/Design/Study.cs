@@ -25,6 +25,9 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 
     public bool Trains => Trials is null && Scenario.Trains;
 
+    /// <summary>A text that is equal for the designs that train at one point in one replication.</summary>
+    public string TrainingGroup => Trains ? $"{Key.Replication} {string.Join(',', Key.Swept)}" : Key.RunId;
+
     public RunPurpose Purpose => RunPurpose.Of(Key);
 
     public static IReadOnlyList<string> ListSweptKeys(IEnumerable<PlannedRun> runs) =>

@@ -18,12 +18,12 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
     // Typical speeds of one processor core. An event of a chain includes its share of the work on links and ledgers,
     // which a plain event does not have.
-    private const double EventsPerSecond = 4.5e5;
+    private const double EventsPerSecond = 7.5e5;
     private const double PlainEventsPerSecond = 2e6;
-    private const double SamplesPerSecond = 2e5;
+    private const double SamplesPerSecond = 3.5e5;
 
     /// <summary>The time for the coherence blocks of one device's transfers in an episode.</summary>
-    private const double FadingSecondsPerDevice = 7e-5;
+    private const double FadingSecondsPerDevice = 3e-5;
 
     // The costs of a local chain, fitted to runs with 200 to 500 devices in a cell.
     private const double SecondsPerMessageAndHearer = 2e-8;
@@ -107,11 +107,12 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             FadingSeconds = hasManyBlocks ? FadingSecondsPerDevice * episodes * plan.Devices : 0,
         };
 
-        // Shared MEC nodes cost an extra 0.3 microseconds per event and 35 microseconds per device and episode. Both
-        // numbers are fitted to runs of 72 to 8,000 devices.
+        // Shared MEC nodes cost an extra 20 microseconds per device and episode, and 400 per local chain. Both numbers
+        // are fitted to plans for 72 to 3,000 devices.
+        var localChains = committeeGroups.Where(one => one.Kind.Layer != ChainLayers.Global).Sum(one => one.Count);
         return plan.World.Load.Tasks == 0
             ? estimate
-            : estimate with { SharingSeconds = (0.3e-6 * events) + (35e-6 * episodes * plan.Devices) };
+            : estimate with { SharingSeconds = episodes * ((20e-6 * plan.Devices) + (400e-6 * localChains)) };
     }
 
     /// <summary>Estimates all consensus trials of a point of the command <c>stress</c>.</summary>
@@ -138,7 +139,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     private WorkEstimate AddLocalChains(ResolvedScenario scenario, CommitteeGroup chains)
     {
         var messages = chains.Count * CountMessages(scenario[chains.Kind.Consensus].Value.Text, chains.Members);
-        double hearers = scenario.Settings.World.D2d.Enabled ? chains.CellDevices : 0;
+        var d2d = scenario.Settings.World.D2d;
+        var selected = d2d.Relays == D2dRelays.All ? null : scenario.Settings.Schemes.TwoLayer.SelectedDevices;
+        double hearers = d2d.Enabled ? Math.Min(chains.CellDevices, selected ?? int.MaxValue) : 0;
         var devicePairs = chains.Count * hearers * hearers;
         return this with
         {

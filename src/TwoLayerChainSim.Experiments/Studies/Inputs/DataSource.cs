@@ -30,6 +30,11 @@ internal sealed record DataSource(string Name, DigitData Images)
         return learning.Data != ImageOrigin.Program || learning.ProgramFacts is not null;
     }
 
+    /// <summary>Returns whether a scenario's digits take more than about half a second to generate.</summary>
+    internal static bool IsSlowToGenerate(ResolvedScenario scenario) =>
+        scenario.Settings.World.Learning is { Data: ImageOrigin.Generated } learning
+        && learning.TrainSamples + learning.TestSamples > 30_000;
+
     /// <summary>Loads or generates the images that a scenario asks for.</summary>
     /// <exception cref="InputException">The files of the data directory cannot be used.</exception>
     public static DataSource Load(ResolvedScenario scenario)

@@ -13,7 +13,7 @@ internal sealed class PlanSession
     /// </summary>
     private const int FirstLook = 16;
 
-    private const int MaximumTimingRounds = 20;
+    private const int MaximumTrialRounds = 20;
 
     private readonly PlanStudy _study;
     private readonly TimeProvider _clock;
@@ -68,21 +68,22 @@ internal sealed class PlanSession
     /// <summary>The state before any run.</summary>
     public PlanState Beforehand => new(_candidates, Runs: 0);
 
-    /// <summary>Times a few runs, which are not kept, and predicts the work on each candidate.</summary>
-    /// <param name="enough">
-    /// The time to spend on timing. Zero makes no runs; otherwise at least two rounds over the candidates are made.
-    /// </param>
-    public ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> Estimate(TimeSpan enough)
+    /// <summary>Predicts the work on each candidate, from the scores of a few runs that are not kept.</summary>
+    /// <param name="limit">The limit on the estimated time of those runs.</param>
+    public ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> Estimate(TimeSpan limit)
     {
-        var start = _clock.GetTimestamp();
-        var rounds = enough > TimeSpan.Zero ? MaximumTimingRounds : 0;
+        var secondsLeft = limit.TotalSeconds;
+        var trials =
+            from round in Enumerable.Range(0, MaximumTrialRounds)
+            from k in Enumerable.Range(0, Math.Min(FirstLook, _searched))
+            select (k, _study.Points[_tried[k]].WithReplication(round));
         try
         {
-            for (var round = 0; round < rounds && (round < 2 || _clock.GetElapsedTime(start) < enough); round++)
+            foreach (var (k, run) in trials.TakeWhile(trial => (secondsLeft -= trial.Item2.Work) > 0))
             {
-                for (var k = 0; k < Math.Min(FirstLook, _tried.Length); k++)
+                if (_study.Runner.Simulate(_study.Scenario, [run], _study.Measure) is [{ IsFinished: true } result])
                 {
-                    TimeTrialRun(k, replication: round);
+                    _forecast.Add(k, PlanSample.FromResult(result));
                 }
             }
         }
@@ -96,7 +97,11 @@ internal sealed class PlanSession
             return [];
         }
 
-        var runCounts = _forecast.Runs(ExpectVariationRuns);
+        // A survey also times the public network, and often has a close call.
+        var added = !_study.IsEstimate ? 0
+            : PlanVariation.OfPublicNetwork(_study.Scenario).Count()
+                + (_study.IsQuick || _searched == 1 ? 0 : ShardSurvey.AddedRuns);
+        var runCounts = _forecast.Runs(ExpectVariationRuns).Select((runs, k) => k < _searched ? runs + added : runs);
         return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * EstimateSeconds(k)))];
 
         double? EstimateSeconds(int k) =>
@@ -254,21 +259,6 @@ internal sealed class PlanSession
         var runs = new PlanRuns(first, _study.Runner, _study.Measure, _budget);
         runs.EnsureInTurns(first.Select((_, k) => (k, Runs: 1)));
         return candidates.Select((one, k) => one with { Samples = runs.Used(k) });
-    }
-
-    private void TimeTrialRun(int k, int replication)
-    {
-        var run = _study.Points[_tried[k]].WithReplication(replication);
-        var began = _clock.GetTimestamp();
-        var cpuBefore = Environment.CpuUsage.TotalTime;
-        if (_study.Runner.Simulate(_study.Scenario, [run], _study.Measure) is [{ IsFinished: true } result])
-        {
-            // Other programs inflate the wall time, and the JIT compiler's threads inflate the processor time.
-            var wallSeconds = _clock.GetElapsedTime(began).TotalSeconds;
-            var cpuSeconds = (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds;
-            _forecast.AddTime(k, Math.Min(wallSeconds, cpuSeconds));
-            _forecast.Add(k, PlanSample.FromResult(result));
-        }
     }
 
     private ReplicationResult MeasureTimed(RunKey key, RunFactory factory, CancellationToken cancellation)

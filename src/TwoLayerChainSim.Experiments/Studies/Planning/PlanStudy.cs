@@ -20,6 +20,9 @@ internal sealed class PlanStudy
     /// </remarks>
     private const double HopelessLoad = 2;
 
+    /// <summary>The most MEC nodes for which a dry run simulates decisions to bound the throughput.</summary>
+    private const int MaxNodesForDryBounds = 128;
+
     private readonly PlanSettings _settings;
 
     private readonly ImmutableArray<(string Key, double Each)> _prices;
@@ -184,8 +187,9 @@ internal sealed class PlanStudy
         }
 
         // A block carries at most one model of each task, so the sum is the capacity in episodes per second.
-        var groups = shared.Bounds();
-        var capacity = groups.Sum(
+        var isSkipped = Runner.IsDryRun && world.Options.MecNodes > MaxNodesForDryBounds;
+        var groups = isSkipped ? [] : shared.Bounds();
+        var capacity = isSkipped ? double.PositiveInfinity : groups.Sum(
             group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
         var reason = shared.SmallestChain switch
         {
@@ -200,7 +204,7 @@ internal sealed class PlanStudy
         };
         return candidate.LeaveOutFor(reason) with
         {
-            Bound = groups.MinBy(group => group.Bound.BlocksPerSecond),
+            Bound = isSkipped ? null : groups.MinBy(group => group.Bound.BlocksPerSecond),
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }

@@ -34,12 +34,14 @@ internal sealed record Preparation(
     /// <summary>Loads the data, creates the factories and checks that the runs can be built.</summary>
     /// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
     /// <param name="programs">The user's training programs. Null if the caller only checks the input.</param>
+    /// <param name="isDryRun">True to skip large generated data, without which the runs cannot train.</param>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
     public static Preparation Create(
         ResolvedScenario scenario,
         IReadOnlyList<PlannedRun> runs,
         Func<Engine.IEventCalendar>? calendar = null,
-        LearningPrograms? programs = null)
+        LearningPrograms? programs = null,
+        bool isDryRun = false)
     {
         WorkLimits.Check(scenario, runs);
 
@@ -47,6 +49,7 @@ internal sealed record Preparation(
         var data = runs
             .Where(run => run.Trains && DataSource.IsKnown(run.Scenario))
             .Select(run => run.Scenario)
+            .Where(point => !(isDryRun && DataSource.IsSlowToGenerate(point)))
             .DistinctBy(point => DataSource.GetIdentity(point))
             .ToDictionary(
                 point => DataSource.GetIdentity(point),

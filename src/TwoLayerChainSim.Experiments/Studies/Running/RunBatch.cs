@@ -71,9 +71,7 @@ internal sealed class RunBatch
     private PlannedRun[][] PlanSimulations() =>
     [
         .. (_measure is null && !RecordsDevices ? EqualRuns.Group(_runs) : _runs.Chunk(1))
-            .GroupBy(runs => runs[0] is { Trains: true, Key: var key }
-                ? $"{key.Replication} {string.Join(',', key.Swept)}"
-                : runs[0].Key.RunId)
+            .GroupBy(runs => runs[0].TrainingGroup)
             .OrderByDescending(twins => Math.ILogB(twins.Max(runs => runs[0].Work)))
             .ThenBy(twins => twins.First()[0].Key.Replication)
             .SelectMany(twins => twins),

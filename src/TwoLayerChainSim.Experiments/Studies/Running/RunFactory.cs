@@ -125,8 +125,8 @@ internal sealed class RunFactory(
             }
         }
 
-        // A run cannot train yet if the data belong to a user's program that has not started.
-        var isDataUnknown = data is null && options.Learning is { Data: ImageOrigin.Program, ProgramFacts: null };
+        // A run cannot train if the data belong to a user's program that has not started, or if a dry run skipped them.
+        var isDataUnknown = data is null && (!DataSource.IsKnown(scenario) || DataSource.IsSlowToGenerate(scenario));
         var isSetUpOnly = change is { Episodes: 0 };
         var trains = scenario.Trains && !isDataUnknown && !isSetUpOnly;
 

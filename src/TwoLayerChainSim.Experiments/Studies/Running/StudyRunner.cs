@@ -43,6 +43,9 @@ internal sealed class StudyRunner(
     /// <summary>The runs of earlier studies, which are not repeated; null for none.</summary>
     public RunCache? Cache { get; init; }
 
+    /// <summary>True if no run that trains will be executed.</summary>
+    public bool IsDryRun { get; init; }
+
     public int Threads => settings.Threads;
 
     public IProgress<ExperimentProgress> Progress => progress;
@@ -69,7 +72,7 @@ internal sealed class StudyRunner(
     /// <exception cref="InputException">A run is too large or cannot be built.</exception>
     public Preparation Prepare(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
     {
-        var prepared = Preparation.Create(Introduce(scenario), Introduce(runs), settings.Calendar, programs);
+        var prepared = Preparation.Create(Introduce(scenario), Introduce(runs), settings.Calendar, programs, IsDryRun);
         foreach (var (point, factory) in prepared.Factories)
         {
             _factories[point] = factory;

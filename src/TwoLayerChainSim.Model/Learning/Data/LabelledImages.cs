@@ -43,6 +43,9 @@ public sealed class LabelledImages
     /// <summary>Number of images.</summary>
     public int Count => _labels.Length;
 
+    /// <summary>A key for caches that tells sets of images apart without keeping their pixels alive.</summary>
+    internal object Identity { get; } = new();
+
     /// <summary>Features (pixels) per image.</summary>
     public int FeatureCount { get; }
 

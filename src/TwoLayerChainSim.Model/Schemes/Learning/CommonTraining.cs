@@ -130,7 +130,7 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// The key of the random stream that orders the samples: seed, replication, device, episode.
 /// </param>
 /// <param name="Start">The digest of the model from which training starts.</param>
-/// <param name="Data">The data set that the samples come from.</param>
+/// <param name="Data">The identity of the data set that the samples come from.</param>
 /// <param name="Samples">The hash of the device's samples and labels.</param>
 /// <param name="Program">
 /// The model object that identifies the user's training program; null for the built-in training.
@@ -141,5 +141,5 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// may get another number in a run with more devices or with sybil identities.
 /// </param>
 internal readonly record struct TrainingKey(
-    ulong Stream, Digest Start, LabelledImages Data, ulong Samples, TrainingOptions Options,
+    ulong Stream, Digest Start, object Data, ulong Samples, TrainingOptions Options,
     IModelSize? Program = null, bool IsMalicious = false, int Device = 0);

@@ -45,4 +45,18 @@ public sealed record LearningMaterial(
     /// <summary>For each MEC node that poisons its reference update, the samples on which that is trained.</summary>
     internal IReadOnlyDictionary<int, TrainingShard> PoisonedReferences { get; init; } =
         new Dictionary<int, TrainingShard>();
+
+    internal bool IsAttacking(Trainee trainee) => MaliciousDevices.Contains(trainee.Device) && !trainee.Behaves;
+
+    internal TrainingShard GetTrainingData(Trainee trainee)
+    {
+        var shard = Shards[trainee.Device];
+        if (trainee.Behaves)
+        {
+            // A malicious device that behaves honestly in this episode trains on its original images and labels.
+            shard = Backdoor?.Restore(shard) ?? shard.WithTrueLabels();
+        }
+
+        return trainee.Share == 1 ? shard : shard.First(trainee.Samples(shard.Count));
+    }
 }

@@ -5,6 +5,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The placement of the cells and devices of a simulated world, and the devices' learning tasks.</summary>
 internal static class WorldLayout
 {
+    /// <summary>The latest mesh. Most runs of a study have the same one, and 1,000 sites need 500,000 links.</summary>
+    private static Tuple<BackboneOptions, BackboneGraph>? _latestMesh;
+
     /// <summary>
     /// Creates the cells of a replication, and places its devices at random or as the user's list says.
     /// </summary>
@@ -13,7 +16,7 @@ internal static class WorldLayout
         // Each task in a cell has its own devices there.
         var tasksByCell = FederatedTask.TasksOfCells(options);
         int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
-        var graph = options.BackboneGraph ?? BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
+        var graph = options.BackboneGraph ?? GetFullMesh(options);
 
         if (!options.HasCellsAtSites)
         {
@@ -55,5 +58,16 @@ internal static class WorldLayout
             var devicesInCell = physicalDevicesByCell[device.Cell];
             return tasks[(int)((long)device.IndexInCell * tasks.Length / devicesInCell)];
         }
+    }
+
+    private static BackboneGraph GetFullMesh(WorldOptions options)
+    {
+        if (_latestMesh is not var (links, mesh) || mesh.Nodes.Length != options.MecNodes || links != options.Backbone)
+        {
+            mesh = BackboneGraph.FullMesh(options.MecNodes, options.Backbone);
+            _latestMesh = new(options.Backbone, mesh);
+        }
+
+        return mesh;
     }
 }

@@ -11,6 +11,23 @@ public class TrainingTests
     private static readonly LabelledImages Data = Clusters(400, 20, 3);
 
     [Fact]
+    public void The_fused_step_has_the_bits_of_a_separate_one_at_every_width() =>
+        Assert.All(Enumerable.Range(1, 75), width =>
+        {
+            var model = DenseNetwork.Mlp(20, width, 3);
+            float[] Create() => new float[model.ParameterCount];
+            var (start, gradient, update) = (Create(), Create(), Create());
+            var streams = new RandomStreams(1, 0);
+            model.Initialise(start, streams.Stream("start"));
+            model.CreateWorkspace(1).Gradient(start, Data.Features().AsSpan(0, 20), Data.Labels[..1], gradient);
+
+            new LocalTraining(model, new() { LocalEpochs = 1, LearningRate = 0.3f })
+                .Train(Shard(0, 1), start, streams.Stream("order"), update);
+
+            Assert.Equal(start.Zip(gradient, (value, slope) => (-0.3f * slope) + value - value), update);
+        });
+
+    [Fact]
     public void Training_lowers_the_loss_and_finds_the_classes()
     {
         var start = Start();

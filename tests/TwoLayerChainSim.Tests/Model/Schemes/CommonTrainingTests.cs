@@ -11,8 +11,39 @@ public class CommonTrainingTests
     private static readonly TrainingShard Shard = new(Images, [1, 2, 3]);
     private int _computed;
 
+    [Theory]
+    [InlineData("two-layer", 1)]
+    [InlineData("two-layer", 2)]
+    [InlineData("flchain", 2)]
+    [InlineData("flchain-edge", 2)]
+    public void Designs_that_use_the_same_updates_share_all_training(string scheme, int shards)
+    {
+        string[] settings =
+        [
+            SchemeRuns.Training, "learning.partition=quantity-skew", "two-layer.quality-check=none", "load.tasks=1",
+            "load.task-cells=0", "gmuc.chains=area", $"gmuc.shards={shards}",
+        ];
+        var common = new CommonTraining();
+        Digest Run(string name) => SchemeRuns.Execute(SchemeRuns.Create(name, 0, settings, 1, common)).Model().Digest;
+
+        Assert.Equal(Run("vanilla-plain"), Run(scheme));
+        Assert.Equal(2 * 12, common.Additions);
+    }
+
     [Fact]
-    public void A_cached_update_is_reused_once_by_another_run()
+    public void A_mean_that_was_changed_no_longer_stands_for_its_updates()
+    {
+        var learning = SchemeRuns.Create("flchain", SchemeRuns.Training).Tasks[0].Task.Learning;
+        var start = learning.InitialModel;
+        var mean = learning.Mean(cell: 0, learning.Train(start, [new(0), new(1)], episode: 1));
+
+        Array.Clear(mean.Delta!);
+
+        Assert.Equal(start.Parameters, learning.Aggregate(start, [mean]).Model.Parameters);
+    }
+
+    [Fact]
+    public void A_cached_update_is_reused_by_all_other_runs()
     {
         var common = new CommonTraining();
         var first = Train(common, episodes: 3);
@@ -20,7 +51,7 @@ public class CommonTrainingTests
         Assert.Equal(first, Train(common, episodes: 3));
         Assert.Equal(3, _computed);
         Train(common, episodes: 3);
-        Assert.Equal(6, _computed);
+        Assert.Equal(3, _computed);
     }
 
     [Fact]
@@ -38,8 +69,8 @@ public class CommonTrainingTests
     {
         var common = new CommonTraining(mostParameters: 2 * 10);
         Train(common, episodes: 3);
-        Train(common, episodes: 3, replication: 2);
-        Train(common, episodes: 3, replication: 2);
+        Train(common, episodes: 3, replication: 1);
+        Train(common, episodes: 3, replication: 1);
 
         Assert.Equal(3 + 3 + 1, _computed);
     }
@@ -55,6 +86,10 @@ public class CommonTrainingTests
 
     /// <summary>Malicious devices strike in both, and a malfunctioning MEC node corrupts updates in transit.</summary>
     [Theory]
+    [InlineData("two-layer")]
+    [InlineData("vanilla-plain")]
+    [InlineData("blade-fl")]
+    [InlineData("smart-contract")]
     [InlineData("flchain")]
     [InlineData("blockfl-pow")]
     public void Shared_training_gives_the_same_models_as_separate_training(string scheme)
@@ -76,7 +111,7 @@ public class CommonTrainingTests
     private LocalUpdate[] Train(CommonTraining common, int episodes, int replication = 0) => common.Train(
         [.. Enumerable.Range(0, episodes).Select(episode =>
             new TrainingKey(
-                replication, new RandomStreams(1, replication).Key("training", 0, episode), default, Images,
+                new RandomStreams(1, replication).Key("training", 0, episode), default, Images,
                 Shard.Hash(), new()))],
         episode =>
         {
@@ -84,5 +119,6 @@ public class CommonTrainingTests
             return LocalUpdate.StandIn(0, 3, episode);
         },
         parameters: 10,
-        threads: 1);
+        threads: 1,
+        runStart: common.Additions);
 }

@@ -89,6 +89,9 @@ public class WorkEstimateTests
         Assert.EndsWith("lower --threads", fourAtOnce.FindWarning(availableBytes: 2.5e9), StringComparison.Ordinal);
         Assert.Contains("devices-per-mec", fourAtOnce.FindWarning(availableBytes: 5e8), StringComparison.Ordinal);
         Assert.Contains("GB of memory", fourAtOnce.TitleSuffix, StringComparison.Ordinal);
+
+        var fewSelected = scenario.Changed(new ScenarioOverride("two-layer.selected-devices", "10"));
+        Assert.InRange(WorkEstimate.EstimateRun(fewSelected).LocalChainBytes, 0, 1e6);
     }
 
     [Fact]

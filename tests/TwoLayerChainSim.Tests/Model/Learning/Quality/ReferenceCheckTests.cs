@@ -8,6 +8,18 @@ namespace TwoLayerChainSim.Tests.Model.Learning.Quality;
 /// <summary>The reference check against vectors that were computed from its definition by another program.</summary>
 public class ReferenceCheckTests
 {
+    [Theory]
+    [InlineData(0.1424f, true)] // The cosine 0.99 has the tangent 0.14249.
+    [InlineData(0.1426f, false)]
+    public void A_copy_is_found_wherever_it_differs(float difference, bool isCopy) =>
+        Assert.All(Enumerable.Range(1, 15), place =>
+        {
+            var (original, copy) = (new float[16], new float[16]);
+            (original[0], copy[0], copy[place]) = (3, 1, difference);
+
+            Assert.Equal([false, isCopy], ReferenceCheck.FindCopies([new(0, 1, original), new(1, 1, copy)]));
+        });
+
     [Fact]
     public void Updates_follow_the_reference_or_are_rejected()
     {
