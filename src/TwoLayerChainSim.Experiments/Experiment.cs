@@ -93,7 +93,7 @@ internal abstract class Experiment(ResolvedScenario scenario)
         double? SumWork(IEnumerable<PlannedRun> some) =>
             some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(EstimateSeconds);
         var time = SumWork(runs) is { } seconds
-            ? FormattableString.Invariant($"about {seconds:0} s on one core")
+            ? $"about {WorkEstimate.FormatTime(seconds)}"
             : WorkEstimate.UnknownTime;
         return ResultTable.Of(
             "runs",

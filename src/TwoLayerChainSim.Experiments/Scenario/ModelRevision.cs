@@ -82,9 +82,6 @@ internal static class ModelRevision
         new(5, "the handovers of moving devices", "movement.model!=none"),
         new(5, "the risk that a chain breaks during an outage", "plan.outages!=0"),
         new(5, "the number of runs in a survey of shards", "plan.devices!=0"),
-        new(5, "the rounding of a mean of means",
-            "learning.mode=real and scheme=two-layer|two-layer-capped|flchain-edge|hierarchical-fedavg "
-                + "or aggregation.at-edge=true or gmuc.shards!=1"),
         new(5, "the pandas Series that the rules of learning programs return", "learning.program!=none"),
     ];
 

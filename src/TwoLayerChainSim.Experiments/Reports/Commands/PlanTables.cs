@@ -164,7 +164,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             "runs",
             $"About {work.Sum(row => row.Runs)} runs, " + (work.Any(row => row.Seconds is null)
                 ? WorkEstimate.UnknownTime
-                : FormattableString.Invariant($"{work.Sum(row => row.Seconds):0} s on one core")),
+                : WorkEstimate.FormatTime(work.Sum(row => row.Seconds ?? 0))),
             [
                 .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double? Seconds)>(
                     key, row => row.Candidate.Values[i])),

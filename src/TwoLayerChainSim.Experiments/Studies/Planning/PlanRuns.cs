@@ -58,7 +58,7 @@ internal sealed class PlanRuns(
     }
 
     /// <summary>Gives each of some candidates its first runs, in turns. No other run is computed ahead.</summary>
-    /// <param name="counts">The candidates, each with its number of runs.</param>
+    /// <param name="counts">The candidates in their order, each with its number of runs.</param>
     public void EnsureInTurns(IEnumerable<(int Candidate, int Runs)> counts)
     {
         (int Candidate, int Replication)[] turns =
@@ -66,7 +66,7 @@ internal sealed class PlanRuns(
             .. from count in counts
                from replication in Enumerable.Range(0, count.Runs)
                where !_used[count.Candidate].ContainsKey(replication)
-               orderby replication, firstRuns[count.Candidate].Work
+               orderby replication
                select (count.Candidate, replication),
         ];
         PlannedRun[] runs = [.. turns.Select(turn => firstRuns[turn.Candidate].WithReplication(turn.Replication))];

@@ -178,11 +178,18 @@ internal sealed class PlanSession
     /// <summary>Runs all candidates in turns. An estimate adds runs while its recommendation is in doubt.</summary>
     private PlanState Survey(PlanRuns runs, PlanSearch search)
     {
+        // The quickest rows come first, unless an early end needs the fewest shards for its answer.
+        var order = Enumerable.Range(0, _tried.Length);
+        if (_study.IsEstimate && _budget.Left >= _tried.Length)
+        {
+            order = order.OrderBy(k => _study.Points[_tried[k]].Work);
+        }
+
         int used;
         do
         {
             used = _budget.Used;
-            runs.EnsureInTurns(_forecast.SurveyRuns.Index());
+            runs.EnsureInTurns(order.Select(k => (k, _forecast.SurveyRuns[k])));
             var survey = new ShardSurvey(_study, Snapshot(runs, search).Candidates);
             foreach (var (row, wanted) in _study.IsEstimate ? survey.ListOpenRows() : [])
             {
