@@ -16,13 +16,6 @@ internal static class MerkleTree
     /// <summary>Maximum number of subtrees that are hashed on the calling thread alone.</summary>
     private const int MaxSequentialSubtrees = 10;
 
-    /// <summary>Computes the root digest; for no transactions, the digest of empty input.</summary>
-    public static Digest ComputeRoot(ImmutableArray<Transaction> transactions) => Summarise(transactions, 0).Root;
-
-    /// <summary>Creates the proof that the transaction at <paramref name="index"/> is in the list.</summary>
-    public static MerkleProof Prove(ImmutableArray<Transaction> transactions, int index) =>
-        Summarise(transactions, index).Proof!;
-
     /// <summary>Computes the root and the proof of one transaction in a single pass.</summary>
     public static MerkleSummary Summarise(ImmutableArray<Transaction> transactions, int index)
     {

@@ -45,10 +45,10 @@ internal static class LedgerZoo
     private static string? MerklePath(bool isPlanted)
     {
         var entries = Entries();
-        var root = MerkleTree.ComputeRoot(entries);
+        var root = MerkleTree.Summarise(entries, 0).Root;
         for (var place = 0; place < entries.Length; place++)
         {
-            var proof = MerkleTree.Prove(entries, place);
+            var proof = MerkleTree.Summarise(entries, place).Proof!;
             for (var other = 0; other < entries.Length; other++)
             {
                 var holds = isPlanted ? proof.Index < proof.Count : proof.Verify(entries[other], root);

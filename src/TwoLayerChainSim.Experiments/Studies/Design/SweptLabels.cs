@@ -19,7 +19,10 @@ internal sealed class SweptLabels
         var key = value.Key.Path;
         var text =
             value.Key.Kind == KeyKind.Quantity ? NumberText.FormatShortest(value.Value.Number) : value.Value.Yaml;
-        if (_labels.TryGetValue((key, text), out var known))
+
+        // Files in different folders may have the same name.
+        var identity = value.Key.Kind == KeyKind.File ? value.Value.Text : text;
+        if (_labels.TryGetValue((key, identity), out var known))
         {
             return known;
         }
@@ -33,7 +36,7 @@ internal sealed class SweptLabels
             label = Shorten(stem, NameRule.MaxLength - suffix.Length) + suffix;
         }
 
-        _labels.Add((key, text), label);
+        _labels.Add((key, identity), label);
         return label;
     }
 

@@ -10,6 +10,8 @@ internal sealed class PlanBudget(int runs)
     public int Left => runs - Used;
 
     public bool IsCancelled { get; set; }
+
+    public bool IsOpen => !IsCancelled && Left > 0;
 }
 
 /// <summary>The samples of a plan's candidates, and their cost to the budget.</summary>
@@ -91,7 +93,7 @@ internal sealed class PlanRuns(
     /// <summary>Requests one run. Returns null if it failed or the plan must stop.</summary>
     private PlanSample? Consume(int candidate, int replication, IEnumerable<PlannedRun>? following)
     {
-        if (_hasFailed[candidate] || _budget.IsCancelled || _budget.Left == 0)
+        if (_hasFailed[candidate] || !_budget.IsOpen)
         {
             return null;
         }

@@ -133,7 +133,8 @@ internal sealed class PlanSession
             var surveyed = Survey(runs, search);
             if (_study.IsEstimate)
             {
-                return Conclude(analysis.AddToSurvey(Recommend(surveyed), RunEachOnce));
+                return Conclude(analysis.AddToSurvey(
+                    Recommend(surveyed), (rows, variation) => RunEachOnce(rows, variation, ReportProgress)));
             }
 
             onSurvey?.Invoke(surveyed);
@@ -243,8 +244,7 @@ internal sealed class PlanSession
         var id = (candidate.Key, variation.Name);
         if (!_variationRuns.TryGetValue(id, out var runs))
         {
-            var mayRun = !_budget.IsCancelled && _budget.Left > 0;
-            _variationRuns[id] = runs = mayRun && _study.PrepareVariation(candidate, variation) is { } first
+            _variationRuns[id] = runs = _budget.IsOpen && _study.PrepareVariation(candidate, variation) is { } first
                 ? new PlanRuns([first], _study.Runner, _study.Measure, _budget)
                 : null;
             runs?.Sampled += (_, _) => onRun();
@@ -254,16 +254,19 @@ internal sealed class PlanSession
     }
 
     /// <summary>Returns changed candidates with their first run, or without any if the change is invalid.</summary>
-    private IEnumerable<PlanCandidate> RunEachOnce(ImmutableArray<PlanCandidate> candidates, PlanVariation variation)
+    private IEnumerable<PlanCandidate> RunEachOnce(
+        ImmutableArray<PlanCandidate> candidates, PlanVariation variation, Action onRun)
     {
-        ImmutableArray<PlannedRun> first =
-            [.. candidates.Select(one => _study.PrepareVariation(one, variation)).OfType<PlannedRun>()];
+        ImmutableArray<PlannedRun> first = _budget.IsOpen
+            ? [.. candidates.Select(one => _study.PrepareVariation(one, variation)).OfType<PlannedRun>()]
+            : [];
         if (first.Length < candidates.Length)
         {
             return candidates.Select(one => one with { Samples = [] });
         }
 
         var runs = new PlanRuns(first, _study.Runner, _study.Measure, _budget);
+        runs.Sampled += (_, _) => onRun();
         runs.EnsureInTurns(first.Select((_, k) => (k, Runs: 1)));
         return candidates.Select((one, k) => one with { Samples = runs.Used(k) });
     }

@@ -19,8 +19,8 @@ internal sealed record Summands(ImmutableArray<ModelUpdate> Updates, long Sample
     /// <summary>Lists the updates behind those that a rule used; null unless the rule is the weighted mean.</summary>
     public static Summands? Collect(IAggregationRule rule, IEnumerable<LocalUpdate> updates, AggregationOutcome outcome)
     {
-        LocalUpdate[] used = [.. updates.IntersectBy(outcome.Participants, update => update.Device)];
-        return rule is FedAvg && used.Length > 0 && used.All(update => update.Freshness == 1)
+        LocalUpdate[] used = rule is FedAvg ? [.. updates.IntersectBy(outcome.Participants, one => one.Device)] : [];
+        return used.Length > 0 && used.All(update => update.Freshness == 1)
             ? Join([.. used.Select(Expand)])
             : null;
     }

@@ -9,21 +9,21 @@ public class MerkleTreeTests
 {
     [Fact] // RFC 6962, section 2.1.
     public void The_root_of_an_empty_list_is_the_digest_of_empty_input() =>
-        Assert.Equal(Digest.Of([]), MerkleTree.ComputeRoot([]));
+        Assert.Equal(Digest.Of([]), MerkleTree.Summarise([], 0).Root);
 
     [Fact] // RFC 6962, section 2.1: the tree over three leaves splits after the second.
     public void An_odd_leaf_moves_up_unchanged()
     {
         var list = Transactions(3);
         var left = Hash(1, MerkleTree.HashLeaf(list[0]), MerkleTree.HashLeaf(list[1]));
-        Assert.Equal(Hash(1, left, MerkleTree.HashLeaf(list[2])), MerkleTree.ComputeRoot(list));
+        Assert.Equal(Hash(1, left, MerkleTree.HashLeaf(list[2])), MerkleTree.Summarise(list, 0).Root);
     }
 
     [Fact] // The flaw of duplicating the last leaf (CVE-2012-2459).
     public void Repeating_the_last_transaction_changes_the_root()
     {
         var list = Transactions(3);
-        Assert.NotEqual(MerkleTree.ComputeRoot(list), MerkleTree.ComputeRoot([.. list, list[2]]));
+        Assert.NotEqual(MerkleTree.Summarise(list, 0).Root, MerkleTree.Summarise([.. list, list[2]], 0).Root);
     }
 
     [Fact]
@@ -34,7 +34,8 @@ public class MerkleTreeTests
         list[0].CopyTo(entry);
         Assert.Equal(Digest.Of([0, .. entry]), MerkleTree.HashLeaf(list[0]));
         Assert.NotEqual(
-            MerkleTree.ComputeRoot(list), Hash(0, MerkleTree.HashLeaf(list[0]), MerkleTree.HashLeaf(list[1])));
+            MerkleTree.Summarise(list, 0).Root,
+            Hash(0, MerkleTree.HashLeaf(list[0]), MerkleTree.HashLeaf(list[1])));
     }
 
     [Fact]
@@ -42,10 +43,10 @@ public class MerkleTreeTests
         Assert.All(Enumerable.Range(1, 40), count =>
         {
             var list = Transactions(count);
-            var root = MerkleTree.ComputeRoot(list);
+            var root = MerkleTree.Summarise(list, 0).Root;
             for (var index = 0; index < count; index++)
             {
-                var proof = MerkleTree.Prove(list, index);
+                var proof = MerkleTree.Summarise(list, index).Proof!;
                 Assert.Equal([index], Enumerable.Range(0, count).Where(other => proof.Verify(list[other], root)));
             }
         });
@@ -54,8 +55,8 @@ public class MerkleTreeTests
     public void A_proof_with_a_changed_sibling_or_length_fails()
     {
         var list = Transactions(5);
-        var root = MerkleTree.ComputeRoot(list);
-        var proof = MerkleTree.Prove(list, 2);
+        var root = MerkleTree.Summarise(list, 0).Root;
+        var proof = MerkleTree.Summarise(list, 2).Proof!;
         var altered = proof with { Siblings = proof.Siblings.SetItem(1, Digest.Of([9])) };
         var shorter = proof with { Siblings = proof.Siblings.RemoveAt(2) };
         var longer = proof with { Siblings = proof.Siblings.Add(root) };
@@ -70,10 +71,11 @@ public class MerkleTreeTests
     public void Large_trees_match_the_definition(int count)
     {
         var list = Transactions(count);
-        var root = MerkleTree.ComputeRoot(list);
+        var root = MerkleTree.Summarise(list, 0).Root;
         Assert.Equal(Defined(list.AsSpan()), root);
         Assert.All(
-            [0, 1023, count - 1], index => Assert.True(MerkleTree.Prove(list, index).Verify(list[index], root)));
+            [0, 1023, count - 1],
+            index => Assert.True(MerkleTree.Summarise(list, index).Proof!.Verify(list[index], root)));
     }
 
     internal static ImmutableArray<Transaction> Transactions(int count) =>
