@@ -92,10 +92,7 @@ internal sealed class CommandLine(
             }
 
             root.Options.Remove(root.Options.OfType<HelpOption>().Single());
-            var help = new HelpOption("--help", "-h");
-            help.Action = new HelpWithExample((HelpAction)help.Action!, commands);
-            root.Add(help);
-
+            root.Add(new HelpOption("--help", "-h") { Action = new HelpWithExample(commands) });
             return Parse(root, args);
         }
     }

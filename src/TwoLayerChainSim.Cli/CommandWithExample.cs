@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Cli.Commands;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>A command with an example call, which its help shows and a test executes.</summary>
@@ -16,7 +18,7 @@ internal sealed class CommandWithExample : Command
             Add(argument);
         }
 
-        foreach (var option in options)
+        foreach (var option in options.Distinct())
         {
             Add(option);
         }
@@ -24,4 +26,7 @@ internal sealed class CommandWithExample : Command
 
     /// <summary>The example call, including the program name.</summary>
     public string Example { get; }
+
+    /// <summary>The command behind a study that can run in parts; null for others.</summary>
+    public ExperimentCommand? Study { get; init; }
 }

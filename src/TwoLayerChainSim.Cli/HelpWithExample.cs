@@ -1,15 +1,16 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
+using System.CommandLine.Parsing;
 
 namespace TwoLayerChainSim.Cli;
 
-/// <summary>The standard help of System.CommandLine, with the commands in groups and an example.</summary>
+/// <summary>The help, with the commands or options in groups, and an example.</summary>
 /// <param name="groups">The commands by their heading.</param>
-internal sealed class HelpWithExample(HelpAction help, ILookup<string, Command> groups) : SynchronousCommandLineAction
+internal sealed class HelpWithExample(ILookup<string, Command> groups) : SynchronousCommandLineAction
 {
-    private const int OptionsWidth = 110;
-    private const int OverviewWidth = 80;
-    private const int NameWidth = 15;
+    private const int Width = 80;
+    private const int CommandWidth = 15;
+    private const int OptionWidth = 27;
 
     public override bool ClearsParseErrors => true;
 
@@ -18,8 +19,7 @@ internal sealed class HelpWithExample(HelpAction help, ILookup<string, Command> 
         var output = parseResult.InvocationConfiguration.Output;
         if (parseResult.CommandResult.Command is CommandWithExample command)
         {
-            help.MaxWidth = OptionsWidth;
-            help.Invoke(parseResult);
+            WriteCommand(output, command, parseResult);
             output.WriteLine($"Example:\n  {command.Example}");
             return ExitCodes.Done;
         }
@@ -28,22 +28,54 @@ internal sealed class HelpWithExample(HelpAction help, ILookup<string, Command> 
         output.WriteLine($"{root.Description}\n\nUsage:\n  twolayerchain <command> [options]\n");
         foreach (var group in groups)
         {
-            WriteSection(output, group.Key, group);
+            WriteSection(output, group.Key, group, CommandWidth);
         }
 
-        WriteSection(output, "Options:", root.Options);
+        WriteSection(output, "Options:", root.Options, CommandWidth);
         output.WriteLine("Example:\n  twolayerchain run");
         return ExitCodes.Done;
     }
 
-    private static void WriteSection(TextWriter output, string heading, IEnumerable<Symbol> symbols)
+    private static void WriteCommand(TextWriter output, Command command, ParseResult parsed)
+    {
+        var path = parsed.Tokens.Where(token => token.Type == TokenType.Command).Select(token => token.Value);
+        var arguments = command.Arguments.Select(
+            one => one.Arity.MinimumNumberOfValues == 0 ? $"[{Name(one)}]" : Name(one));
+        output.WriteLine(string.Join('\n', TextTable.ToLines(command.Description!, Width)));
+        output.WriteLine($"\nUsage:\n  twolayerchain {string.Join(' ', path.Concat(arguments))} [options]\n");
+
+        var options = command.Options.Where(option => !option.Hidden).Append(SharedOptions.Quiet).ToArray();
+        var deployment = options.Contains(QuestionOptions.All[0]) ? QuestionOptions.All.Intersect(options) : [];
+        var execution = options.IntersectBy(SharedOptions.ExecutionOptions.Select(one => one.Name), one => one.Name);
+        (string Heading, IEnumerable<Symbol> Symbols)[] sections =
+        [
+            ("Arguments:", command.Arguments), ("Deployment:", deployment),
+            ("Options:", options.Except(deployment).Except(execution)), ("Execution and output:", execution),
+            ("Commands:", command.Subcommands),
+        ];
+        foreach (var (heading, symbols) in sections.Where(section => section.Symbols.Any()))
+        {
+            WriteSection(output, heading, symbols, OptionWidth);
+        }
+    }
+
+    private static string Name(Symbol symbol) => symbol switch
+    {
+        Option { HelpName: { } value } => $"{symbol.Name} <{value}>",
+        Argument argument => $"<{argument.HelpName ?? argument.Name}>",
+        _ => symbol.Name,
+    };
+
+    private static void WriteSection(TextWriter output, string heading, IEnumerable<Symbol> symbols, int nameWidth)
     {
         output.WriteLine(heading);
         foreach (var symbol in symbols)
         {
-            foreach (var (index, line) in TextTable.ToLines(symbol.Description!, OverviewWidth - NameWidth).Index())
+            var name = $"  {Name(symbol)}";
+            var lines = TextTable.ToLines(symbol.Description!, Width - nameWidth);
+            foreach (var (index, line) in (name.Length < nameWidth ? lines : lines.Prepend("")).Index())
             {
-                output.WriteLine((index == 0 ? $"  {symbol.Name}" : "").PadRight(NameWidth) + line);
+                output.WriteLine(((index == 0 ? name : "").PadRight(nameWidth) + line).TrimEnd());
             }
         }
 

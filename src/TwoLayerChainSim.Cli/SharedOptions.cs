@@ -10,11 +10,11 @@ namespace TwoLayerChainSim.Cli;
 internal static class SharedOptions
 {
     public static Option<string?> Seed { get; } =
-        CreateTextOption("--seed", "Seed of all random streams (key seed)", "n");
+        CreateTextOption("--seed", "Seed of all random streams", "n");
 
     /// <summary>The option that sets the number of replications of each scheme in runs that train a model.</summary>
     public static Option<string?> Replications { get; } =
-        CreateTextOption("--replications", "Independent runs per scheme that trains (key replications)", "n");
+        CreateTextOption("--replications", "Independent runs per design", "n");
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
@@ -22,7 +22,7 @@ internal static class SharedOptions
             "name|dir");
 
     public static Option<string?> Scheme { get; } = WithCompletions(
-        CreateTextOption("--scheme", "Scheme to simulate (key scheme); see list", "name"), GetChoices("scheme"));
+        CreateTextOption("--scheme", "The one design to simulate; see list", "name"), GetChoices("scheme"));
 
     /// <summary>The option of the command <c>why</c> that names further schemes to show side by side.</summary>
     public static Option<string[]> Beside { get; } = WithCompletions(
@@ -35,24 +35,22 @@ internal static class SharedOptions
         GetChoices("scheme"));
 
     public static Option<string?> Incentive { get; } = WithCompletions(
-        CreateTextOption(
-            "--incentive", "Incentive of all runs (key incentive), or several a,b to compare (key compare.incentives)",
-            "name[,name]"),
+        CreateTextOption("--incentive", "Such as contract. Compare takes a list", "name"),
         GetChoices("incentive"));
 
     public static Option<string[]> Set { get; } =
-        CreateKeyValueOption("--set", "Set a scenario key; repeatable", "key=value");
+        CreateKeyValueOption("--set", "Any other key; repeatable, see list --keys", "key=value");
 
     public static Option<string[]> Variant { get; } = new("--variant")
     {
-        Description = "A named curve to compare, a scheme, or a name in compare.variants; repeatable",
-        HelpName = "\"NAME: key=value, ...\"",
+        Description = "Your own, as \"NAME: key=value, ...\", or the name of a design; repeatable",
+        HelpName = "design",
     };
 
     /// <summary>The option that shortens a study by capping its replications and trials.</summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
-        Description = "Fewer replications: 2 for training, 5 per delay point, 1 and 50 trials per stress point",
+        Description = "At most 2 replications (5 in curves of delay); in stress 1, and 50 trials",
     };
 
     public static Option<long?> Threads { get; } = CreateIntegerOption(
@@ -93,7 +91,7 @@ internal static class SharedOptions
         "--part", "Run part k of n into its own subfolder of --output; see collect", "k/n");
 
     public static Option<string> Engine { get; } = CreateChoiceOption(
-        "--engine", "Event engine; does not affect results (auto prefers simsharp)", EngineChoice.Names);
+        "--engine", "Event engine, which changes no result", EngineChoice.Names);
 
     public static Option<bool> Verbose { get; } = new("--verbose")
     {
@@ -124,6 +122,16 @@ internal static class SharedOptions
             GetChoices("map.by")), "map.by"),
     ];
 
+    public static ImmutableArray<(Option<string?> Option, string Key)> PlanOptions { get; } =
+    [
+        (CreateTextOption("--deadline", "Time within which 95 % of episodes must finish", "time"), "plan.deadline"),
+        (CreateTextOption("--outages", "Sites that may be down at once", "n"), "plan.outages"),
+    ];
+
+    /// <summary>The options that concern only one invocation, and no result.</summary>
+    public static Option[] ExecutionOptions =>
+        [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Quiet, Engine, DryRun];
+
     /// <summary>The options of most commands that read a scenario.</summary>
     public static IEnumerable<Option> ScenarioOptions => [Set, Seed, Replications, Data, Quick, Format];
 
@@ -132,7 +140,7 @@ internal static class SharedOptions
     {
         foreach (var pair in parsed.GetValue(Set)!)
         {
-            yield return ParseOverride(pair);
+            yield return ScenarioOverride.Parse(pair);
         }
 
         (Option<string?> Option, string Key)[] optionsWithKeys =
@@ -141,6 +149,7 @@ internal static class SharedOptions
             (Replications, "replications"),
             (Scheme, "scheme"),
             .. MapOptions,
+            .. PlanOptions,
         ];
         foreach (var (option, key) in optionsWithKeys)
         {
@@ -170,13 +179,6 @@ internal static class SharedOptions
             yield return new ScenarioOverride("learning.data-directory", folder, Data.Name);
             yield return new ScenarioOverride("learning.data", "idx", Data.Name);
         }
-    }
-
-    /// <summary>Splits a <c>key=value</c> of <c>--set</c>.</summary>
-    public static ScenarioOverride ParseOverride(string pair)
-    {
-        var separator = pair.IndexOf('=', StringComparison.Ordinal);
-        return new ScenarioOverride(pair[..separator], pair[(separator + 1)..]);
     }
 
     /// <summary>Returns the execution settings. Options that the command does not have take their defaults.</summary>
@@ -214,7 +216,6 @@ internal static class SharedOptions
                 Output = part is null ? output : Path.Combine(output!, part.FolderName),
                 Force = force,
                 Resume = resume,
-                HasMergedParts = ScenarioSource.IsSubstituted(parsed),
             },
         };
     }
@@ -232,11 +233,10 @@ internal static class SharedOptions
     /// </summary>
     private static ImmutableArray<string> GetPortableArguments(ParseResult parsed)
     {
-        Option[] localOptions = [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Quiet, Engine];
         var words = ImmutableArray.CreateBuilder<string>();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {
-            var localOption = Array.Find(localOptions, option => option.Name == parsed.Tokens[i].Value);
+            var localOption = Array.Find(ExecutionOptions, option => option.Name == parsed.Tokens[i].Value);
             if (localOption is null)
             {
                 words.Add(parsed.Tokens[i].Value);
@@ -306,8 +306,8 @@ internal static class SharedOptions
     {
         var option = new Option<string>(name)
         {
-            Description = description,
-            HelpName = string.Join('|', words),
+            Description = $"{description}: {words[0]} (default), {string.Join(", ", words[1..])}",
+            HelpName = "word",
             DefaultValueFactory = _ => words[0],
         };
         option.AcceptOnlyFromAmong(words);

@@ -62,7 +62,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         var answer = new PlanAnswer(study, session.Beforehand);
         trial.CancelAfter(MaxTrialTime);
         var trialTime = study.IsEstimate || study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
-        return ([.. answer.Known.Select(Vocabulary.Reword)], answer.Tables.Work(session.Estimate(trialTime)));
+        return ([.. answer.Preamble.Select(Vocabulary.Reword)], answer.Tables.Work(session.Estimate(trialTime)));
     }
 
     public override Preparation Prepare(StudyRunner runner)
@@ -74,9 +74,9 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     /// <summary>An operator's question is also answered under other assumptions, which are chosen later.</summary>
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared)
     {
-        var note = OperatorQuestion.HasChosenEnvironment(Scenario)
+        var note = PlanAssumptions.HasChosenEnvironment(Scenario)
             ? string.Empty
-            : $"{OperatorQuestion.AssumedEnvironmentComment}\n";
+            : $"{PlanAssumptions.EnvironmentComment}\n";
         return (
             StudyFacts.FormatConfig(recorded, $"# Planned\n{note}", IsOperatorQuestion ? null : prepared.Runs),
             Study.Scenario.Configuration);
@@ -85,7 +85,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         var session = new PlanSession(Study, clock);
-        Show(new PlanAnswer(Study, session.Beforehand).Known.Select(Vocabulary.Reword), null);
+        Show(new PlanAnswer(Study, session.Beforehand).Preamble.Select(Vocabulary.Reword), null);
         _state = session.Run(
             CreateProgressCallback(Study, runner.Progress),
             surveyed => Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Tables.Rounded)));
@@ -95,15 +95,22 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var answer = new PlanAnswer(Study, _state ?? throw new InvalidOperationException("the search has not run"));
+        var advice = _state.Best ?? _state.Varied;
+        if (advice is { Samples.Count: > 0 })
+        {
+            RecommendedScenario.Write(results.Folder, Study, _state, advice);
+        }
+
         return new StudyAnalysis((table, _) => answer.BuildContent(table))
         {
+            IsDescribed = run => advice is null || run.Key == advice.Key,
             BuildTables = content => content.Tables,
             AdjustFacts = facts => facts with
             {
                 Verdicts = [.. answer.Verdicts, .. facts.Verdicts],
                 AnswersQuestion = true,
                 Title = IsOperatorQuestion && facts.Title == Scenario.Name
-                    ? OperatorQuestion.Title(Study.Scenario)
+                    ? Study.Title
                     : facts.Title,
             },
         };

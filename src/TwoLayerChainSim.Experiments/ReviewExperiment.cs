@@ -12,11 +12,11 @@ namespace TwoLayerChainSim.Experiments;
 /// The command <c>collect</c> repeats the whole search, and finds every run in the merged journals.
 /// </remarks>
 /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
-internal sealed class ReviewExperiment(ResolvedScenario scenario, bool mayAddRuns = true)
-    : Experiment(ComparisonTerms.DeriveKeys(scenario))
+internal sealed class ReviewExperiment(ResolvedScenario scenario, int revision = ModelRevision.Current)
+    : Experiment(ComparisonTerms.DeriveKeys(scenario, revision))
 {
     private ImmutableArray<RankingQuestion> _questions =
-        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario), mayAddRuns);
+        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario, revision), revision);
 
     private ImmutableArray<AssumptionReview> _reviews = [];
 
@@ -33,7 +33,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario, bool mayAddRun
     public override Preparation Prepare(StudyRunner runner)
     {
         // The alternatives to the size of the model depend on what a training program reports.
-        _questions = RankingQuestion.Create(runner.Introduce(Scenario), mayAddRuns);
+        _questions = RankingQuestion.Create(runner.Introduce(Scenario), revision);
         return base.Prepare(runner);
     }
 

@@ -25,7 +25,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         ]);
         return new StudyAnalysis((table, summary) => ComparisonReport
             .BuildCurves(table, summary, ComparisonFigures.Accuracy)
-            .Conclude(() => RunAnswer.Build(table, Scenario.Settings, means)))
+            .Conclude(() => RunAnswer.Build(table, Scenario, means)))
         {
             Means = means,
             HasPlayer = true,

@@ -49,9 +49,7 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
         PartFolder.MergeJournals(parts, output);
         try
         {
-            // Make the repeated command use the parts' stored settings, whatever its scenario file says now.
-            ScenarioSource.Substitute(resume, RecoverScenario(parts[0], resume, dataFolder));
-            return await resume.InvokeAsync(parsed.InvocationConfiguration, cancellation);
+            return await PublishAsync(parts[0], resume, dataFolder);
         }
         catch (Exception failure) when (failure is InputException or ResultFolderException { IsBadInput: true })
         {
@@ -79,15 +77,19 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
             : resume;
     }
 
-    /// <summary>Returns the scenario with the settings that a part stored, for use on this machine.</summary>
+    /// <summary>Repeats the command with the settings that a part stored, whatever its file says now.</summary>
     /// <param name="dataFolder">The folder to which the data set has moved; null if it has not.</param>
-    private static ResolvedScenario RecoverScenario(PartFolder part, ParseResult resume, string? dataFolder)
+    private static Task<int> PublishAsync(PartFolder part, ParseResult resume, string? dataFolder)
     {
-        ScenarioOverride[] movedData = dataFolder is null ? [] : [new("learning.data-directory", dataFolder, "--data")];
-        var fileArgument = resume.CommandResult.Command.Arguments.OfType<Argument<string?>>().FirstOrDefault();
-        var file = fileArgument is null ? null : resume.GetValue(fileArgument);
+        if (resume.CommandResult.Command is not CommandWithExample { Study: { } study, Arguments: [var file] })
+        {
+            throw new InputException($"{Path.Combine(part.Folder, PartNote.FileName)}: its command has no parts");
+        }
 
-        var localScenario = ScenarioSource.Read(file, resume, movedData).Scenario;
-        return PartScenario.Recover(part, localScenario, file, [.. movedData, .. SharedOptions.GetOverrides(resume)]);
+        var question = QuestionOptions.Read(resume.GetValue((Argument<string?>)file), resume);
+        question = dataFolder is null ? question : question.With(new("learning.data-directory", dataFolder, "--data"));
+        var local = QuestionResolver.Resolve(question, study.Terms).Scenario;
+        var stored = PartScenario.Recover(part, local, question.File, question.LiteralKeys);
+        return study.CollectAsync(stored, question, resume);
     }
 }

@@ -11,22 +11,17 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         Description = "Try the plausible alternatives to every setting, and report those that change the winner",
     };
 
-    private static readonly Argument<string?> File = SharedOptions.CreateScenarioArgument();
+    public override CommandTerms Terms => CommandTerms.Compare;
 
     public override Command Create() => Create(
         name: "compare",
         description: "Compares the schemes: accuracy against episode, and delay against devices",
         example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
-        extraOptions: [.. QuestionOptions.All, SharedOptions.Variant, SharedOptions.Incentive, Assumptions],
-        (scenario, parsed) => parsed.GetValue(Assumptions)
-            ? new ReviewExperiment(scenario, MayAddRuns(parsed))
-            : new CompareExperiment(Comparison.Create(
-                parsed.GetValue(File) is null ? PublicNetwork.AddWhatIf(scenario) : scenario, MayAddRuns(parsed))),
-        File);
+        [.. QuestionOptions.All, Assumptions]);
 
-    /// <summary>Returns false if the command finishes the runs of a release that did not time the deployment.</summary>
-    private static bool MayAddRuns(ParseResult parsed) =>
-        !parsed.GetValue(SharedOptions.Resume)
-        || EarlierStudy.Read(SharedOptions.GetSettings(parsed).Location.Output!, new DiskStore()) is not { } earlier
-        || StoredConfig.Find(earlier.Basis) is not { PredatesOwnDeployment: true };
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
+        parsed.GetValue(Assumptions)
+            ? new ReviewExperiment(scenario, question.Revision)
+            : new CompareExperiment(Comparison.Create(
+                question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario, question.Revision));
 }

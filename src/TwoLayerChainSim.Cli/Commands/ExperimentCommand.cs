@@ -4,42 +4,46 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal abstract class ExperimentCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ICliCommand
 {
+    public virtual CommandTerms Terms => CommandTerms.Common;
+
     public abstract Command Create();
 
+    /// <summary>Publishes the merged parts of a study, with the scenario that they stored.</summary>
+    public Task<int> CollectAsync(ResolvedScenario stored, Question question, ParseResult parsed) =>
+        RunAsync(new ScenarioReadResult(stored, []), question, parsed, hasMergedParts: true);
+
+    protected abstract Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed);
+
     /// <summary>Creates a command with the options that all experiment commands share.</summary>
-    /// <param name="file">The argument for the scenario file, or null for an optional one.</param>
-    protected Command Create(
-        string name,
-        string description,
-        string example,
-        IEnumerable<Option> extraOptions,
-        Func<ResolvedScenario, ParseResult, Experiment> createExperiment,
-        Argument<string?>? file = null)
+    protected Command Create(string name, string description, string example, params IEnumerable<Option> options)
     {
-        file ??= SharedOptions.CreateScenarioArgument();
+        var file = SharedOptions.CreateScenarioArgument();
+        var execution = SharedOptions.ExecutionOptions.Where(option => !option.Recursive);
         var command = new CommandWithExample(
-            name, description, example, file,
-            [
-                .. extraOptions, .. SharedOptions.ScenarioOptions, SharedOptions.Threads, SharedOptions.Output,
-                SharedOptions.Force,
-                SharedOptions.Resume, SharedOptions.Part, SharedOptions.Progress, SharedOptions.Engine,
-                SharedOptions.DryRun, SharedOptions.Verbose,
-            ]);
-        command.SetAction((parsed, _) => RunAsync(parsed.GetValue(file), parsed, createExperiment));
+            name, description, example, file, [.. options, .. SharedOptions.ScenarioOptions, .. execution])
+        {
+            Study = this,
+        };
+        command.SetAction((parsed, _) =>
+        {
+            var question = QuestionOptions.Read(parsed.GetValue(file), parsed);
+            return RunAsync(QuestionResolver.Resolve(question, Terms), question, parsed, hasMergedParts: false);
+        });
         return command;
     }
 
     private async Task<int> RunAsync(
-        string? file, ParseResult parsed, Func<ResolvedScenario, ParseResult, Experiment> createExperiment)
+        ScenarioReadResult read, Question question, ParseResult parsed, bool hasMergedParts)
     {
-        var read = ScenarioSource.Read(file, parsed);
         if (read.Scenario is not { } scenario)
         {
             ScenarioSource.PrintDiagnostics(read.Diagnostics);
             return ExitCodes.BadInput;
         }
 
-        var experiment = createExperiment(scenario, parsed);
+        var experiment = CreateExperiment(scenario, question, parsed);
+        var fitted = SampleShares.Fit(scenario, experiment.Runs.Where(run => run.Trains).Select(run => run.Scenario));
+        experiment = fitted == scenario ? experiment : CreateExperiment(fitted, question, parsed);
         ScenarioSource.PrintDiagnostics(InapplicableSettings.FindWarnings(read, experiment.Runs));
         var memory = new MemoryForecast(experiment.Runs, SharedOptions.GetThreadCount(parsed));
         if (memory.FindWarning(MemoryShortage.AvailableBytes) is { } warning)
@@ -71,6 +75,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             var settings = SharedOptions.GetSettings(parsed, experiment.IsSearch ? null : experiment.Runs);
+            settings = settings with { Location = settings.Location with { HasMergedParts = hasMergedParts } };
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 

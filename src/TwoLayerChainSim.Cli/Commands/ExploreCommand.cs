@@ -14,7 +14,7 @@ internal sealed class ExploreCommand(Terminal terminal, Interruption interruptio
         var file = SharedOptions.CreateScenarioArgument();
         var command = new CommandWithExample(
             "explore", "Opens a local page on which you move sliders and watch the curves", example: "explore", file,
-            [Port, SharedOptions.Threads]);
+            [.. QuestionOptions.All, SharedOptions.Seed, SharedOptions.Replications, Port, SharedOptions.Threads]);
         command.SetAction((parsed, _) => RunAsync(parsed.GetValue(file), parsed));
         return command;
     }
@@ -30,7 +30,7 @@ internal sealed class ExploreCommand(Terminal terminal, Interruption interruptio
 
     private async Task<int> RunAsync(string? file, ParseResult parsed)
     {
-        var form = new ExploreForm(parsed.RootCommandResult.Command, file);
+        var form = new ExploreForm(QuestionOptions.Read(file, parsed));
         ProgramNotice.Write([form.Base, .. ListVariants(form.Base)]);
         var settings = new ExperimentSettings { Threads = SharedOptions.GetThreadCount(parsed) };
         using var server = new ExploreServer(form, settings, (int?)parsed.GetValue(Port));

@@ -29,7 +29,7 @@ internal sealed class GameCommand(Terminal terminal) : ICliCommand
     {
         var runner = new GameRunner(TimeProvider.System)
         {
-            Overrides = [.. parsed.GetValue(_set)!.Select(SharedOptions.ParseOverride)],
+            Overrides = [.. parsed.GetValue(_set)!.Select(ScenarioOverride.Parse)],
         };
         var (outcome, errors) = runner.Run(file, SharedOptions.GetSettings(parsed));
         if (outcome is null)

@@ -7,12 +7,23 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class MapCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
 {
+    public override CommandTerms Terms => CommandTerms.Map;
+
     public override Command Create() => Create(
         name: "map",
         description: "Shows which design wins for each combination of two settings, and why",
         example: "map topologies/map-size.yaml --x network.devices-per-mec=5,20 --y network.mec-nodes=4,7 "
             + "--replications 3",
-        extraOptions: [.. SharedOptions.MapOptions.Select(entry => entry.Option), SharedOptions.Variant],
-        createExperiment: (scenario, _) => new MapExperiment(scenario),
-        file: SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true));
+        [.. QuestionOptions.All, .. SharedOptions.MapOptions.Select(entry => entry.Option)]);
+
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
+    {
+        string[] keys = [.. ((string[])["map.x", "map.y"]).Where(key => !scenario.HasDefault(key))];
+        Axis[] axes = [.. keys.Select(key => Axis.Parse(scenario[key].Value.Text, scenario[key].Origin, key))];
+        return new MapExperiment(scenario.Changed(
+            from pair in keys.Zip(axes)
+            let totals = FlagAxes.KeepTotals(pair.Second, question, axes).Suffix[pair.Second.Suffix.Length..]
+            where totals.Length > 0
+            select new ScenarioOverride(pair.First, scenario[pair.First].Value.Text + totals)));
+    }
 }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Studies.Programs;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
@@ -29,7 +31,8 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         };
         var command = new CommandWithExample(
             "new", "Writes a commented scenario to start from", example: "new my-study", name,
-            [.. QuestionOptions.All, From, Python, CSharp]);
+            [.. QuestionOptions.All, SharedOptions.Scheme, SharedOptions.Seed, SharedOptions.Replications,
+                From, Python, CSharp]);
         command.SetAction(parsed => Run(parsed.GetValue(name), parsed));
         return command;
     }
@@ -40,7 +43,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         var csharp = parsed.GetValue(CSharp);
         if (parsed.GetValue(From) is { } from)
         {
-            return python || csharp || QuestionOptions.AreGiven(parsed)
+            return python || csharp || QuestionOptions.Read(file: null, parsed).ToArguments() is [_, ..]
                 ? throw new InputException(
                     "--python, --csharp and options such as --sites write a scenario of their own; leave out --from")
                 : CopyBuiltInScenario(from, name);
@@ -89,25 +92,45 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         // The C# example is a program of its own that includes the simulator, so it replaces "twolayerchain".
         var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
 
-        ScenarioReadResult Read(IEnumerable<ScenarioOverride> overrides) =>
-            ScenarioReader.ReadText(ScenarioTemplate.Write(name), scenarioFile, overrides);
-        var changes = QuestionOptions.Translate(parsed, others: [], Read);
-        var read = Read(changes);
-        var designs = read.Scenario?.Settings.Compare.Designs ?? throw new InputException(read.Diagnostics);
+        var question = QuestionOptions.Read(file: null, parsed).With(new("name", name));
+        var read = QuestionResolver.Resolve(question, CommandTerms.Compare);
+        ScenarioSource.PrintDiagnostics([.. read.Diagnostics.Where(diagnostic => !diagnostic.IsOnlyForFaults)]);
+        if (read.Scenario is not { } scenario)
+        {
+            return ExitCodes.BadInput;
+        }
+
+        if (question.Designs is [var only] && !question.Sets(DesignNames.Key))
+        {
+            scenario = scenario.Changed(new ScenarioOverride(DesignNames.Key, only));
+        }
+
+        // The examples do not exist yet, so no scenario that names them can be resolved.
         List<(string File, string Text)> files = [];
+        var values = SampleShares.Fit(scenario, [scenario]).Values;
+        void AddExample(string file, string example, string key, ImmutableArray<string> items)
+        {
+            files.Add((file, ReadExample(example)));
+            var list = new ScenarioValue($"[{string.Join(", ", items)}]", Text: "", Number: 0, items);
+            values = values.SetItem(ScenarioKeys.IndexOf(key), new(ScenarioKeys.Get(key), list, new(file)));
+        }
+
         if (python)
         {
-            files.Add(($"{name}.py", ReadExample("my_model.py")));
-            changes.Add(new("learning.program", $"[python, {name}.py]"));
+            AddExample($"{name}.py", "my_model.py", ProgramRecord.ProgramKey, ["python", $"{name}.py"]);
         }
 
         if (csharp)
         {
-            files.Add(($"{name}.cs", ReadExample("my-scheme.cs")));
-            changes.Add(new(CompareSettings.DesignsKey, $"[{string.Join(", ", designs.Union([ExampleScheme]))}]"));
+            var designs = scenario.Settings.Compare.Designs.Union([ExampleScheme]);
+            AddExample($"{name}.cs", "my-scheme.cs", CompareSettings.DesignsKey, [.. designs]);
         }
 
-        files.Insert(0, (scenarioFile, ScenarioTemplate.Write(name, command, changes)));
+        // A relative path must not leave the folder of its scenario.
+        static string Locate(ScenarioKey key, string path) =>
+            Path.GetRelativePath(".", path) is not ['.', '.', ..] and var relative ? relative : path;
+        var keys = ScenarioWriter.Format(values, Locate, ScenarioTemplate.GetComment);
+        files.Insert(0, (scenarioFile, ScenarioTemplate.WriteHead(name, command) + keys));
         return Save(files, $"{command} compare {scenarioFile}");
     }
 

@@ -6,13 +6,14 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class RunCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
 {
+    public override CommandTerms Terms => CommandTerms.Run;
+
     public override Command Create() => Create(
         name: "run",
         description: "Runs one scheme and shows each episode, with means over the replications",
         example: "run --scheme flchain",
-        extraOptions: [.. QuestionOptions.AllBut(QuestionOptions.Designs), SharedOptions.Scheme],
-        createExperiment: (scenario, _) => new RunExperiment(scenario),
-        file: SharedOptions.CreateFileArgument(
-            "Scenario file; without it, a small built-in one or, with --sites and the like, that of compare",
-            isRequired: false));
+        [.. QuestionOptions.All, SharedOptions.Scheme]);
+
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
+        new RunExperiment(scenario);
 }

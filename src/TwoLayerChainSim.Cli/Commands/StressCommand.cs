@@ -6,10 +6,14 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class StressCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
 {
+    public override CommandTerms Terms => CommandTerms.Stress;
+
     public override Command Create() => Create(
         name: "stress",
         description: "Finds the share of attackers that breaks each design, and how often consensus fails",
         example: "stress topologies/stress-gmuc.yaml --quick",
-        extraOptions: [.. QuestionOptions.AllBut(QuestionOptions.Attackers), SharedOptions.Variant],
-        createExperiment: (scenario, _) => StressExperiment.Create(scenario));
+        QuestionOptions.AllBut(Flag.Attackers));
+
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
+        StressExperiment.Create(scenario);
 }

@@ -6,18 +6,19 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class SweepCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
 {
+    private readonly Option<string[]> _axes = SharedOptions.CreateKeyValueOption(
+        "--axis", "A key or an option's name with its values; repeatable, the first is the x axis", "key=a,b,c");
+
+    private readonly Option<string[]> _metric = new("--metric")
+    {
+        Description = "Metric to plot (default: key sweep.metrics); repeatable, see list metrics",
+        HelpName = "name",
+    };
+
     public override Command Create()
     {
-        var axes = SharedOptions.CreateKeyValueOption(
-            "--axis", "Key and values to sweep (default: key sweep.axes); repeatable, the first is the x axis",
-            placeholder: "key=a,b,c");
-        var metric = new Option<string[]>("--metric")
-        {
-            Description = "Metric to plot (default: key sweep.metrics); repeatable, see list metrics",
-            HelpName = "name",
-        };
-        metric.CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
-        metric.Validators.Add(result =>
+        _metric.CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
+        _metric.Validators.Add(result =>
         {
             foreach (var error in result.Tokens.Select(name => FindMetricError(name.Value)).OfType<string>())
             {
@@ -28,19 +29,22 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
             "sweep", "Runs a scenario for every combination of the given settings",
             example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
                 + "scheme=two-layer,flchain",
-            extraOptions: [axes, metric, .. QuestionOptions.All, SharedOptions.Scheme, SharedOptions.Variant],
-            createExperiment: (scenario, parsed) => new SweepExperiment(new SweepStudy(
-                scenario, AddDesigns(ParseAxes(parsed.GetValue(axes) ?? []), scenario, parsed),
-                parsed.GetValue(metric) ?? [])));
+            [_axes, _metric, .. QuestionOptions.All, SharedOptions.Scheme]);
     }
 
-    /// <summary>Makes the schemes of <c>--designs</c> the curves, in place of the file's axis of schemes.</summary>
-    private static ImmutableArray<Axis> AddDesigns(
-        ImmutableArray<Axis> axes, ResolvedScenario scenario, ParseResult parsed) =>
-        QuestionOptions.ListDesigns(parsed) is { } designs
-            ? (axes.IsEmpty ? Axis.FromSweep(scenario).RemoveAll(axis => axis.Key == "scheme") : axes)
-                .Add(new Axis("scheme", [.. designs]) { Source = QuestionOptions.Designs.Name })
-            : axes;
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
+    {
+        var given = ParseAxes(parsed.GetValue(_axes) ?? []);
+        ImmutableArray<Axis> axes = [.. given.Select(axis => FlagAxes.KeepTotals(axis, question, given))];
+        if (question.Designs is [_, ..] designs)
+        {
+            // The designs are the curves, in place of the file's axis of schemes.
+            axes = (axes.IsEmpty ? Axis.FromSweep(scenario).RemoveAll(axis => axis.Key == DesignNames.Key) : axes)
+                .Add(new Axis(DesignNames.Key, [.. designs]) { Source = Flag.Designs.Option });
+        }
+
+        return new SweepExperiment(new SweepStudy(scenario, axes, parsed.GetValue(_metric) ?? []));
+    }
 
     /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
     private static string? FindMetricError(string name)

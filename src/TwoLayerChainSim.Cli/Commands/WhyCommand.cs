@@ -43,9 +43,9 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             example: "why topologies/feng2022.yaml --episode 3",
             file,
             [
-                Episode, SharedOptions.Scheme, SharedOptions.Variant, SharedOptions.Beside, Play, Trace, TraceNodes,
-                .. QuestionOptions.AllBut(QuestionOptions.Designs),
-                SharedOptions.Set, SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
+                Episode, SharedOptions.Scheme, SharedOptions.Beside, Play, Trace, TraceNodes,
+                .. QuestionOptions.All,
+                SharedOptions.Replications, SharedOptions.Seed, SharedOptions.Threads, SharedOptions.Format,
                 SharedOptions.Verbose,
             ]);
         command.SetAction(parsed => Run(parsed.GetValue(file), parsed));
@@ -54,9 +54,8 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private int Run(string? file, ParseResult parsed)
     {
-        // The command explains delays only, so no model is trained.
-        var timingOnly = new ScenarioOverride("learning.mode", "timing-only", Option: "why");
-        var read = ScenarioSource.Read(file, parsed, timingOnly);
+        var question = QuestionOptions.Read(file, parsed);
+        var read = QuestionResolver.Resolve(question, CommandTerms.Why);
         var hasFaults = read.Scenario?.Settings.World.Faults.Faults.Any() ?? false;
         ScenarioSource.PrintDiagnostics([.. read.Diagnostics.Where(item => hasFaults || !item.IsOnlyForFaults)]);
         if (read.Scenario is not { } scenario)
@@ -64,7 +63,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             return ExitCodes.BadInput;
         }
 
-        var subjects = GetSubjects(scenario, parsed);
+        var subjects = GetSubjects(scenario, question, parsed);
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
         ScenarioSource.PrintCorrections(scenario, points);
         ScenarioSource.PrintDiagnostics([.. new IgnoredKeys(scenario, points).ListUnread()]);
@@ -82,7 +81,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 explanations.Count > 0 ? explanations[0].Episode.Episode : (int?)parsed.GetValue(Episode);
             var explanation =
                 explainer.Explain(episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token);
-            explanations.Add(explanation with { Scheme = subject.Name });
+            var mean = episodeNumber is null
+                ? explainer.MeasureMean(SharedOptions.GetThreadCount(parsed), interruption.Token)
+                : null;
+            explanations.Add(explanation with { Scheme = subject.Name, Mean = mean });
         }
 
         var vocabulary = Vocabulary.Choose([.. subjects.Select(subject => subject.Scenario.Settings)]);
@@ -119,22 +121,23 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
     /// Returns the subjects: the scenario's variants or, if it has none, its own scheme. The schemes that
     /// <c>--beside</c> names for comparison follow.
     /// </summary>
-    private static Subject[] GetSubjects(ResolvedScenario scenario, ParseResult parsed)
+    private static Subject[] GetSubjects(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
-        // --scheme without --variant ignores the variants that the file defines.
-        var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null
-            && (parsed.GetValue(SharedOptions.Variant) is null or []);
-        var variants = isOneScheme ? [] : scenario.Settings.Compare.Variants;
-        var variantSubjects =
-            variants.Select(variant => new Subject(variant.Name, Label: variant.Name, scenario.WithVariant(variant)));
-        var besideSubjects = parsed.GetValue(SharedOptions.Beside)!.Distinct()
-            .Select(scheme => scenario.Changed(new ScenarioOverride("scheme", scheme, SharedOptions.Beside.Name)))
-            .Select(CreateSchemeSubject);
-        return [.. variantSubjects.DefaultIfEmpty(CreateSchemeSubject(scenario)), .. besideSubjects];
-    }
+        static Subject Create(ResolvedScenario design) =>
+            new(design.Settings.Scheme, SchemeStyle.Get(DesignNames.Identify(design)).Label, design);
+        Subject CreateNamed(string name) =>
+            Create(scenario.Changed(new ScenarioOverride(DesignNames.Key, name, SharedOptions.Beside.Name)));
 
-    private static Subject CreateSchemeSubject(ResolvedScenario scenario) =>
-        new(scenario.Settings.Scheme, SchemeStyle.Get(scenario.Settings.Scheme).Label, scenario);
+        // --scheme without --variant ignores the variants that the file defines.
+        var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null && question.Variants.IsEmpty;
+        var variants = (isOneScheme ? [] : scenario.Settings.Compare.Variants)
+            .Select(variant => new Subject(variant.Name, Label: variant.Name, scenario.WithVariant(variant)));
+        return
+        [
+            .. variants.Concat(question.Designs.Select(CreateNamed)).DefaultIfEmpty(Create(scenario)),
+            .. parsed.GetValue(SharedOptions.Beside)!.Distinct().Select(CreateNamed),
+        ];
+    }
 
     /// <summary>Returns the path of the page that <c>--play</c> requests, or null without that option.</summary>
     private static string? GetPlayerPath(ParseResult parsed, long devices)
@@ -161,6 +164,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
     private void Print(List<Explanation> explanations, Subject[] subjects, Vocabulary vocabulary, ParseResult parsed)
     {
         var document = ToJson(explanations[0]);
+        document["mean_delay_s"] = explanations[0].Mean?.Mean;
         if (explanations.Count > 1)
         {
             document["beside"] = new JsonArray([.. explanations.Skip(1).Select(ToJson)]);

@@ -19,10 +19,9 @@ internal enum ControlKind
 
 /// <summary>A control of the page. Its choices are the only values that a request may carry.</summary>
 /// <param name="Key">The scenario key that it sets.</param>
-/// <param name="Option">The option of <c>compare</c> for that key; null to use <c>--set</c>.</param>
 /// <param name="Initial">The value of the base scenario.</param>
 internal sealed record ExploreControl(
-    string Id, string Label, ControlKind Kind, string Key, string? Option, string Initial,
+    string Id, string Label, ControlKind Kind, string Key, string Initial,
     (string Value, string Text)[] Choices)
 {
     /// <summary>The value that leaves a key to the scenario or its environment.</summary>
@@ -39,6 +38,9 @@ internal sealed record ExploreControl(
         ("City with multicast", $"{City}&network=metro-5g"),
     ];
 
+    /// <summary>The flag that takes the control's values; null if they are set as a key.</summary>
+    public Flag? Flag => Flag.All.LastOrDefault(flag => flag.Key == Key && !flag.IsSwitch && flag != Flag.Devices);
+
     public bool Allows(string value) => value == Initial
         || (Kind == ControlKind.Boxes ? value.Split(',', StringSplitOptions.RemoveEmptyEntries) : [value])
             .All(one => Choices.Any(choice => choice.Value == one));
@@ -47,21 +49,21 @@ internal sealed record ExploreControl(
     public static ExploreControl[] Create(ResolvedScenario scenario)
     {
         ExploreControl CreateSlider(
-            string id, string label, string key, string? option, double[] steps, Func<double, string>? format = null)
+            string id, string label, string key, double[] steps, Func<double, string>? format = null)
         {
             format ??= NumberText.FormatShortest;
             var own = scenario[key].Value is { Text: "all" } ? double.MaxValue : scenario[key].Value.Number;
             var values = steps.Append(own).Order().Select(step => step == double.MaxValue ? "all" : format(step));
             return new(
-                id, label, ControlKind.Slider, key, option, own == double.MaxValue ? "all" : format(own),
+                id, label, ControlKind.Slider, key, own == double.MaxValue ? "all" : format(own),
                 [.. values.Distinct().Select(value => (value, value))]);
         }
 
-        ExploreControl CreateList(string id, string label, string key, string? option, params (string, string)[] items)
+        ExploreControl CreateList(string id, string label, string key, params (string, string)[] items)
         {
             var own = scenario[key].Value.Text;
             var choices = items.UnionBy([(own, own)], item => item.Item1);
-            return new(id, label, ControlKind.List, key, option, own, [.. choices]);
+            return new(id, label, ControlKind.List, key, own, [.. choices]);
         }
 
         var compare = scenario.Settings.Compare;
@@ -73,33 +75,33 @@ internal sealed record ExploreControl(
         ];
         return
         [
-            CreateSlider("sites", "Sites", "network.mec-nodes", "--sites", [2, 3, 4, 8, 12, 16, 24, 32, 48, 64, 100]),
-            CreateSlider("devices", "Devices per site", ComparisonTerms.DevicesKey, null, [2, 5, 10, 15, 20, 30, 50]),
-            CreateSlider("shards", "Shards", "gmuc.shards", "--shards", [1, 2, 3, 4, 5, 6, 8, 12]),
+            CreateSlider("sites", "Sites", "network.mec-nodes", [2, 3, 4, 8, 12, 16, 24, 32, 48, 64, 100]),
+            CreateSlider("devices", "Devices per site", ComparisonTerms.DevicesKey, [2, 5, 10, 15, 20, 30, 50]),
+            CreateSlider("shards", "Shards", "gmuc.shards", [1, 2, 3, 4, 5, 6, 8, 12]),
             CreateSlider(
-                "voters", "Voters per cell", "two-layer.lmuc-committee", null, [3, 4, 7, 10, 20, double.MaxValue]),
+                "voters", "Voters per cell", "two-layer.lmuc-committee", [3, 4, 7, 10, 20, double.MaxValue]),
             CreateSlider(
-                "attackers", "Attacking devices", "attacks.malicious-fraction", "--attackers",
+                "attackers", "Attacking devices", "attacks.malicious-fraction",
                 [0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6], share => $"{100 * share:0.###}%"),
             CreateSlider(
-                "compromised", "Compromised sites", "attacks.malicious-mec-nodes", null, [0, 1, 2, 3, 5, 10, 20, 33]),
+                "compromised", "Compromised sites", "attacks.malicious-mec-nodes", [0, 1, 2, 3, 5, 10, 20, 33]),
             CreateSlider(
-                "rate", "Rate between sites", "backbone.rate", null, [1e7, 2e7, 5e7, 1e8, 2e8, 5e8, 1e9, 1e10],
+                "rate", "Rate between sites", "backbone.rate", [1e7, 2e7, 5e7, 1e8, 2e8, 5e8, 1e9, 1e10],
                 rate => SettingText.Format("backbone.rate", rate)),
             CreateList(
-                "network", "Network", ComparisonTerms.EnvironmentKey, "--environment", ("public-5g", "Public 5G"),
+                "network", "Network", ComparisonTerms.EnvironmentKey, ("public-5g", "Public 5G"),
                 ("metro-5g", "5G with multicast"), ("public-lte", "Public LTE"), ("rural-lte", "LTE with multicast"),
                 ("campus", "Campus"), ("wide-area", "Worldwide sites"), ("feng2022", "The paper's")),
-            new("model", "Model size", ControlKind.List, "learning.parameters", "--parameters", Own,
-                [(Own, "Default"), ("25k", "100 kB"), ("250k", "1 MB"), ("2.5M", "10 MB"), ("25M", "100 MB")]),
+            new("model", "Model size", ControlKind.List, "learning.parameters", Own,
+                [(Own, "As given"), ("25k", "100 kB"), ("250k", "1 MB"), ("2.5M", "10 MB"), ("25M", "100 MB")]),
             CreateList(
-                "incentive", "Incentive", "incentive", null, ("none", "None"), ("stackelberg", "Stackelberg prices"),
+                "incentive", "Incentive", "incentive", ("none", "None"), ("stackelberg", "Stackelberg prices"),
                 ("contract", "Reputation contract"), ("combined", "Both")),
             CreateList(
-                "check", "Update check", "compare.defence", null, ("same", "In every design"),
+                "check", "Update check", "compare.defence", ("same", "In every design"),
                 ("own", "As published"), ("none", "None")),
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
-                ControlKind.Boxes, CompareSettings.DesignsKey, "--designs",
+                ControlKind.Boxes, CompareSettings.DesignsKey,
                 string.Join(',', offered.Union(designs).Intersect(designs)),
                 [.. offered.Union(designs).Select(name => (name, SchemeStyle.Get(name).Label))]),
         ];

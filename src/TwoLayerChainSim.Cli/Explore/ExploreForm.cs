@@ -6,18 +6,10 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Cli.Explore;
 
-/// <summary>A command line, and the scenario that its command reads from it.</summary>
-internal sealed record Question(string[] Arguments, ResolvedScenario Scenario)
-{
-    /// <summary>The command as text for a shell.</summary>
-    public string Text => string.Join(' ', Arguments.Prepend("twolayerchain").Select(word =>
-        word.All(letter => char.IsAsciiLetterOrDigit(letter) || "-_.,/=%".Contains(letter))
-            ? word
-            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"));
-}
+/// <summary>A command line that the page shows, and the scenario that it gives.</summary>
+internal sealed record ShownCommand(string Name, string Text, ResolvedScenario Scenario);
 
-/// <summary>The translation of the page's controls into command lines.</summary>
-/// <remarks>The commands' own parser reads these lines, so a displayed command gives the displayed numbers.</remarks>
+/// <summary>The translation of the page's controls into questions.</summary>
 internal sealed class ExploreForm
 {
     /// <summary>The keys that add studies which the page does not show.</summary>
@@ -25,35 +17,36 @@ internal sealed class ExploreForm
     [
         CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, ComparisonTerms.DelayNodesKey,
         "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.edge", "compare.incentives",
-        "compare.malicious-validators",
+        "compare.malicious-validators", CompareSettings.SharesKey, "plan.vary", "plan.targets", "plan.devices",
+        "plan.sites", "plan.deadline", "plan.model-size",
     ];
 
-    /// <summary>The keys that plan must not take from a file: it lays out the shards and computes their risk.</summary>
-    private static readonly string[] SurveyedKeys =
-        ["gmuc.shard-mec-nodes", "gmuc.strategy", "attacks.malicious-mec-nodes"];
+    private readonly Question _start;
 
-    private readonly Command _root;
-    private readonly string? _file;
-
-    /// <summary>
-    /// The designs for a file that names none; otherwise null. They make its comparison a plain one, because the
-    /// paper's curves need over a thousand runs.
-    /// </summary>
-    private readonly string? _addedDesigns;
-
-    /// <exception cref="InputException">The scenario file is invalid.</exception>
-    public ExploreForm(Command root, string? file)
+    /// <exception cref="InputException">The question is invalid.</exception>
+    public ExploreForm(Question question)
     {
-        (_root, _file) = (root, file);
-        Base = Ask("compare", []).Scenario;
-        if (Base.Settings.Compare is { IsPlain: false } && Base.HasDefault("compare.delay-schemes")
-            && Base.HasDefault("compare.accuracy-schemes"))
+        StartValues = question.ToArguments() is [] ? "sites=8&devices=5&attackers=20%25" : string.Empty;
+        var given = Resolve(question, CommandTerms.Common);
+        string[] untimed = given.Settings.Compare.DelayReplications == 0 ? ["compare.delay-replications"] : [];
+        question = FurtherStudyKeys.Concat(untimed).Where(key => !given.HasDefault(key))
+            .Aggregate(question, (asked, key) => asked.With(new(key, ResolvedScenario.Default[key].Value.Yaml)));
+
+        // The sliders give devices per site and a share of attackers, which must hold when the sites change.
+        question = new[] { Flag.Devices, Flag.Attackers }.Where(question.Has)
+            .Aggregate(question, (asked, flag) => asked.With(new(flag.Key, given[flag.Key].Value.Yaml)));
+        if (question.File is null)
         {
-            string[] designs = [Base.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
-            _addedDesigns = string.Join(',', designs.Distinct());
-            Base = Ask("compare", Set(CompareSettings.DesignsKey, $"[{_addedDesigns}]")).Scenario;
+            // Without a named network, compare would time a second one.
+            question = question.With(Flag.Environment, given.Settings.Environment);
         }
 
+        // The paper's curves need over a thousand runs, so a file without designs gets a plain comparison.
+        string[] designs = [given.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
+        var lacksDesigns = !given.Settings.Compare.IsPlain && given.HasDefault("compare.delay-schemes")
+            && given.HasDefault("compare.accuracy-schemes");
+        _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
+        Base = Resolve(_start, CommandTerms.Common);
         Controls = ExploreControl.Create(Base);
     }
 
@@ -61,8 +54,8 @@ internal sealed class ExploreForm
 
     public ExploreControl[] Controls { get; }
 
-    /// <summary>The values with which the page opens. Without a file, they fill all charts within seconds.</summary>
-    public string StartValues => _file is null ? "sites=8&devices=5&attackers=20%25" : string.Empty;
+    /// <summary>The values with which the page opens. Without a question, they fill all charts in seconds.</summary>
+    public string StartValues { get; }
 
     /// <summary>Returns each control's value in a request; null if the request has anything else.</summary>
     public Dictionary<string, string>? ReadValues(NameValueCollection query)
@@ -73,85 +66,60 @@ internal sealed class ExploreForm
     }
 
     /// <exception cref="InputException">The values contradict each other.</exception>
-    public Question AskComparison(Dictionary<string, string> values, bool trains)
+    public ShownCommand AskComparison(Dictionary<string, string> values, bool trains)
     {
-        var changed = ListChanged(values);
-        if (changed.FirstOrDefault(control => values[control.Id] is "") is { } empty)
+        var question = Ask(values, trains);
+        var scenario = Resolve(question, CommandTerms.Compare);
+        var text = ShellText.Format(["compare", .. question.ToArguments()]);
+        return new("compare", text, SampleShares.Fit(scenario, [scenario]));
+    }
+
+    /// <summary>Asks how many shards suit the first design that has any. Plan takes a file as it is.</summary>
+    /// <param name="designs">One run of each compared design.</param>
+    /// <exception cref="InputException">The deployment has no plan.</exception>
+    public ShownCommand AskShards(Dictionary<string, string> values, IEnumerable<PlannedRun> designs)
+    {
+        var design = designs.FirstOrDefault(run => new PlanDesign(run.Scenario).HasShards)
+            ?? throw new InputException("Only two-layer and FLchain have shards.");
+        var (id, deployment) = (design.Key.Scheme, Ask(values, trains: false));
+        var index = design.Scenario.Settings.Compare.Variants.Select(variant => variant.Id).ToList().IndexOf(id);
+        var plan = deployment.File is null ? new Question()
+            : deployment.Without(Flag.Shards.Key).Without(Flag.Designs.Key);
+        plan = plan with { Variants = [deployment.Variants.ElementAtOrDefault(index) ?? id] };
+        if (plan.File is not null)
         {
-            throw new InputException([new(Severity.Error, ValueOrigin.Default, empty.Key, "choose at least one")]);
+            return new("plan", ShellText.Format(["plan", .. plan.ToArguments()]), Resolve(plan, CommandTerms.Plan));
         }
 
-        return Ask("compare",
-        [
-            .. changed.SelectMany(control => ToOptions(control, values)),
-            .. _addedDesigns is null || changed.Any(control => control.Kind == ControlKind.Boxes)
-                ? []
-                : Set(CompareSettings.DesignsKey, $"[{_addedDesigns}]"),
-            .. Reset(FurtherStudyKeys),
-            .. Base.Settings.Compare.DelayReplications == 0 ? Reset("compare.delay-replications") : [],
-            .. trains == Base.Trains ? [] : Set("learning.mode", trains ? "real" : "timing-only"),
-        ]);
+        var file = ScenarioWriter.Format(Resolve(deployment, CommandTerms.Compare).Values, (_, path) => path, _ => "");
+        var text = $"{ShellText.Format(["new", "mine", .. deployment.ToArguments()])} && "
+            + ShellText.Format(["plan", "mine.yaml", .. plan.ToArguments()]);
+        return new("plan", text, Resolve(plan, CommandTerms.Plan with { Text = file }));
     }
 
-    /// <summary>Asks how many shards suit the first design that has any, with all but its own layout.</summary>
-    /// <param name="designs">The scenarios of the compared designs.</param>
-    /// <exception cref="InputException">The deployment has no plan.</exception>
-    public Question AskShards(IEnumerable<ResolvedScenario> designs)
+    private static Question SetDesigns(Question question, string names) =>
+        question.With(new(Flag.Designs.Key, $"[{names}]"));
+
+    private static ResolvedScenario Resolve(Question question, CommandTerms terms) =>
+        ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, terms));
+
+    private Question Ask(Dictionary<string, string> values, bool trains)
     {
-        var compared = designs.FirstOrDefault(one => new PlanDesign(one).HasShards)
-            ?? throw new InputException("Only two-layer and FLchain have shards.");
-        var (design, world) = (new PlanDesign(compared), compared.Settings.World);
-        var compromised = world.Attacks.MaliciousMecNodes;
-        string[] options =
-        [
-            "--sites", $"{world.MecNodes}", "--devices", $"{world.DeviceCount}",
-            "--environment", compared.Settings.Environment,
-            .. compromised == 0 ? [] : (string[])["--compromised", $"{compromised}"],
-            .. design.Scheme == Base.Settings.Scheme ? [] : Set("scheme", design.Scheme),
-            .. Reset(SurveyedKeys),
-            .. _file is not null && Base.Trains ? Set("learning.mode", "timing-only") : [],
-        ];
+        var question = _start;
+        foreach (var control in Controls.Where(control => values[control.Id] != control.Initial))
+        {
+            question = (control, values[control.Id]) switch
+            {
+                (_, "") => throw new InputException(
+                    [new(Severity.Error, ValueOrigin.Default, control.Key, "choose at least one")]),
+                ({ Kind: ControlKind.Boxes }, var names) => (question.Sets(control.Key)
+                    ? SetDesigns(question, names).With(new(Variant.Key, "{}"))
+                    : question.With(Flag.Designs, names)) with { Variants = [] },
+                ({ Flag: { } flag }, var text) => question.With(flag, text),
+                (_, var text) => question.With(new(control.Key, text)),
+            };
+        }
 
-        // Plan has other assumptions than compare, and knows neither the controls nor the variants.
-        var assumed = Ask("plan", options).Scenario;
-        var differing = compared.Values.Where(value => !IsLeftToPlan(value) && design.Reads(value.Key.Path)
-            && value.Value.Yaml != assumed[value.Key.Path].Value.Yaml);
-        return Ask("plan", [.. options, .. differing.SelectMany(value => Set(value.Key.Path, value.Value.Yaml))]);
-    }
-
-    private static bool IsLeftToPlan(ResolvedValue value) => value.Key.Path switch
-    {
-        "name" or "description" or "episodes" or "replications" or "gmuc.shards" or InputFiles.Key => true,
-        "gmuc.chains" or "gmuc.shared-sending" or "load.tasks" or "load.task-cells" => true,
-
-        // Plan's own values of these keys serve its method, so only a user's choice replaces them.
-        "consensus.patience" or "radio.fading" => value.Origin == ValueOrigin.Default,
-        var key => SurveyedKeys.Contains(key) || value.Key.Section is "compare" or "plan",
-    };
-
-    private static string[] Set(string key, string value) => ["--set", $"{key}={value}"];
-
-    private string[] ToOptions(ExploreControl control, Dictionary<string, string> values) => control switch
-    {
-        { Kind: ControlKind.Boxes } when _addedDesigns is not null =>
-            [.. Set(control.Key, $"[{values[control.Id]}]"), .. Reset(Variant.Key)],
-        { Option: { } option } => [option, values[control.Id]],
-        _ => Set(control.Key, values[control.Id]),
-    };
-
-    private IEnumerable<string> Reset(params string[] keys) =>
-        keys.Where(key => !Base.HasDefault(key)).SelectMany(key => Set(key, ResolvedScenario.Default[key].Value.Yaml));
-
-    /// <summary>A question without a file always names its network, or compare would time a second one.</summary>
-    private ExploreControl[] ListChanged(Dictionary<string, string> values) =>
-        [.. Controls.Where(one => values[one.Id] != one.Initial || (_file is null && one.Id == "network"))];
-
-    private Question Ask(string command, string[] options)
-    {
-        string[] arguments = _file is null ? [command, .. options] : [command, _file, .. options];
-        var parsed = CommandLine.Parse(_root, arguments);
-        var read = command == "plan" ? PlanCommand.Read(_file, parsed) : ScenarioSource.Read(_file, parsed);
-        return new Question(arguments, read.Scenario ?? throw new InputException(
-            [.. read.Diagnostics.Where(diagnostic => diagnostic.Severity == Severity.Error)]));
+        return trains == Base.Trains ? question : question.With(new("learning.mode", trains ? "real" : "timing-only"));
     }
 }

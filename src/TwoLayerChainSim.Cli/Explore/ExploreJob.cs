@@ -55,9 +55,9 @@ internal sealed class ExploreJob(
         .Add($"{_activity} <progress aria-hidden=\"true\" value=\"{value.Done}\" max=\"{value.Total}\"></progress>")
         .ToString());
 
-    private static PlannedQuestion Plan(Question question) => new(question, Comparison.Create(question.Scenario));
+    private static PlannedQuestion Plan(ShownCommand question) => new(question, Comparison.Create(question.Scenario));
 
-    private static void CheckWork(Question question, double seconds)
+    private static void CheckWork(ShownCommand question, double seconds)
     {
         if (seconds > MaxSeconds)
         {
@@ -79,7 +79,7 @@ internal sealed class ExploreJob(
         {
             var cause = error is InputException { Diagnostics: [var first, ..] } ? first : null;
             var control = form.Controls.FirstOrDefault(one => one.Key == cause?.Key)
-                ?? form.Controls.FirstOrDefault(one => cause is not null && one.Option == cause.Origin.Source);
+                ?? form.Controls.FirstOrDefault(one => cause is not null && one.Flag?.Option == cause.Origin.Source);
             var note = ExplorePage.WriteNote(cause is null ? error.Message : Describe(cause, control));
             show(part, note);
             if (part == "answer" && control is not null)
@@ -122,7 +122,7 @@ internal sealed class ExploreJob(
     private void SurveyShards()
     {
         _activity = "Trying shards";
-        var question = form.AskShards(_timing.Value.ListDesigns().Select(run => run.Scenario));
+        var question = form.AskShards(values, _timing.Value.ListDesigns());
         var candidates = PlanStudy.ListCandidates(question.Scenario);
         CheckWork(question, ShardSurvey.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
         var plan = new PlanExperiment(question.Scenario, TimeProvider.System);
@@ -155,7 +155,7 @@ internal sealed class ExploreJob(
         }
     }
 
-    private sealed record PlannedQuestion(Question Question, Comparison Comparison)
+    private sealed record PlannedQuestion(ShownCommand Question, Comparison Comparison)
     {
         /// <summary>Returns one run of each design in the user's own deployment.</summary>
         /// <exception cref="InputException">The comparison leaves all of them out.</exception>

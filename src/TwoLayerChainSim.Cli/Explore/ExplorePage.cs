@@ -71,14 +71,14 @@ internal static class ExplorePage
         return html.ToString();
     }
 
-    public static string WriteCommand(Question question)
+    public static string WriteCommand(ShownCommand question)
     {
         var yaml = ReportPage.ToDataUrl("text/yaml", question.Scenario.ToYaml(mayMoveDefaults: true));
         return new Html().Add($"<p><code>{question.Text}</code>")
-            .Add($"<a download=\"{question.Arguments[0]}.yaml\" href=\"{yaml}\">Scenario</a></p>").ToString();
+            .Add($"<a download=\"{question.Name}.yaml\" href=\"{yaml}\">Scenario</a></p>").ToString();
     }
 
-    public static string WriteShards(ReportContent content, Question question)
+    public static string WriteShards(ReportContent content, ShownCommand question)
     {
         var panels = content.Figures.Where(figure => figure.Id == ShardFigure.Id).SelectMany(figure => figure.Subplots)
             .Select(panel => WriteFigure(panel with { Id = $"{panel.Id}-{panel.Y.Column}" }));

@@ -129,6 +129,11 @@ internal static class AnswerText
         List<string> closing =
             [.. answer.Caveats.Take(caveats).SelectMany(caveat => FormatItem(Bullet, caveat.Text, MaxCaveatLines))];
         closing.AddRange(setup);
+        if (answer.ScenarioFile is { } file && Path.GetDirectoryName(report) is { } folder)
+        {
+            closing.Add($"Try it: {ShellText.Format("run", Path.Combine(folder, file))}");
+        }
+
         closing.Add(FormatHint(answer.Caveats.Count - caveats, omittedStudies: 0));
         return report is null ? closing : [.. closing, $"Report: {report}"];
     }

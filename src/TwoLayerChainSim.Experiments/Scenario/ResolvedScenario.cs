@@ -71,6 +71,9 @@ internal sealed class ResolvedScenario
     /// <summary>Returns whether a key has the value that it has in an empty scenario.</summary>
     public bool HasDefault(string key) => this[key].Value.Yaml == Default[key].Value.Yaml;
 
+    /// <summary>Returns whether a file, an option or a command set a key.</summary>
+    public bool IsWritten(string key) => this[key].Origin != ValueOrigin.Default;
+
     /// <summary>Returns whether a person set a value. The lines of a config.yaml do not count.</summary>
     public bool IsChosen(ResolvedValue value) =>
         value.Origin != ValueOrigin.Default && value.Origin != ValueOrigin.Derived
@@ -80,15 +83,19 @@ internal sealed class ResolvedScenario
     public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
 
     /// <summary>Applies the changes of a variant, then overrides, and validates the resulting scenario.</summary>
-    public ScenarioReadResult WithChanges(IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides)
+    /// <param name="derive">Sets further values before the validation.</param>
+    public ScenarioReadResult WithChanges(
+        IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides,
+        Action<ScenarioLayers>? derive = null)
     {
         // Treat the values as if the user had written them, and read the scenario again.
         var diagnostics = new DiagnosticList();
-        var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
-        binder.BindResolved(Values.Concat(changes));
-        binder.BindOverrides(overrides);
-        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, Stored);
-        if (read.Scenario is not { } changed || (_program is null && Stored is null))
+        var layers = new ScenarioLayers(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, Stored);
+        layers.Set(Values.Concat(changes));
+        layers.Set(overrides);
+        derive?.Invoke(layers);
+        var read = layers.Validate();
+        if (read.Scenario is not { } changed || _program is null)
         {
             return read;
         }

@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Option">The command-line option that gave the value, for messages.</param>
 internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set")
 {
+    /// <summary>Splits a <c>key=value</c>.</summary>
+    public static ScenarioOverride Parse(string pair) => new(pair.Split('=', 2)[0], pair.Split('=', 2)[1]);
+
     /// <summary>Creates the override of a key whose value is a list of texts.</summary>
     public static ScenarioOverride OfList(string key, IEnumerable<string> items, string option = "--set")
     {
@@ -33,10 +36,15 @@ internal static class ScenarioReader
     public static ScenarioReadResult ReadFile(string file, params IEnumerable<ScenarioOverride> overrides)
     {
         var diagnostics = new DiagnosticList();
-        return ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
-            ? Read(text, file, GetFolder(file), overrides, diagnostics)
-            : new ScenarioReadResult(null, [.. diagnostics.Sorted()]);
+        return OpenFile(file, overrides, diagnostics)?.Validate() ?? new(null, [.. diagnostics.Sorted()]);
     }
+
+    /// <summary>Returns the layers of a file and its overrides; null if the file cannot be loaded.</summary>
+    public static ScenarioLayers? OpenFile(
+        string file, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics) =>
+        ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
+            ? OpenText(text, file, GetFolder(file), overrides, diagnostics)
+            : null;
 
     /// <param name="file">Name for messages; its folder is the base of relative paths.</param>
     public static ScenarioReadResult ReadText(
@@ -47,11 +55,11 @@ internal static class ScenarioReader
     /// <param name="folder">The base of relative paths.</param>
     public static ScenarioReadResult ReadText(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides) =>
-        Read(text, file, Path.GetFullPath(folder), overrides, new DiagnosticList());
+        OpenText(text, file, Path.GetFullPath(folder), overrides, new DiagnosticList()).Validate();
 
     private static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
 
-    private static ScenarioReadResult Read(
+    public static ScenarioLayers OpenText(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
@@ -84,9 +92,6 @@ internal static class ScenarioReader
 
         binder.BindOverrides(overrides);
         binder.BindName(file);
-        var result = ScenarioResolver.Resolve(binder.Written, diagnostics, stored);
-        return stored is not null && result.Scenario is { } scenario
-            ? result with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
-            : result;
+        return new ScenarioLayers(binder, diagnostics, stored);
     }
 }

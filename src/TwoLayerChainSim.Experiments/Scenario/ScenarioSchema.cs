@@ -85,8 +85,12 @@ internal static class ScenarioSchema
 
     private static JsonObject DescribeList(JsonObject item) => new() { ["type"] = "array", ["items"] = item };
 
-    private static JsonObject DescribeChoices(ScenarioKey key) =>
-        new() { ["enum"] = new JsonArray([.. key.Choices.Select(choice => JsonValue.Create(choice.Name))]) };
+    private static JsonObject DescribeChoices(ScenarioKey key)
+    {
+        var names = key.Choices.Select(choice => choice.Name)
+            .Concat(DesignNames.AreChoicesOf(key) ? DesignNames.ListOthers() : []);
+        return new() { ["enum"] = new JsonArray([.. names.Select(name => JsonValue.Create(name))]) };
+    }
 
     private static JsonObject DescribeRange(string type, ScenarioKey key) => new()
     {

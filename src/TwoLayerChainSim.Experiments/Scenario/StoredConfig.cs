@@ -26,9 +26,6 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     /// </summary>
     public bool PredatesStoredAxes => Revision < FirstRevisionWithAxes;
 
-    /// <summary>True if <c>compare</c> timed only the sizes of <c>compare.delay-devices</c>.</summary>
-    public bool PredatesOwnDeployment => Revision < 4;
-
     /// <summary>True if <c>plan</c> did not try edge averaging as a remedy.</summary>
     public bool PredatesEdgeRemedy => Revision < 4;
 

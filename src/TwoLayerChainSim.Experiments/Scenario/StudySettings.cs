@@ -35,6 +35,8 @@ internal enum CompareDefence
 internal sealed record CompareSettings
 {
     public const string DesignsKey = "compare.designs";
+    public const string SizesKey = "compare.delay-devices";
+    public const string SharesKey = "compare.malicious-fractions";
     public const string StudiesKey = "compare.studies";
     public const string TradeOffKey = "compare.trade-off";
     public const int MaxDelayEpisodes = 10_000;
@@ -145,6 +147,11 @@ internal sealed record CompareSettings
             + "tries stress.misbehaviours on them; 0 does not ask",
         "[P]", 0, 333, Before = "0", SinceRevision = 3)]
     public int MaliciousValidators { get; init; }
+
+    [Setting(
+        "Shares of malicious devices, each with a panel of accuracy; [] for only attacks.malicious-fraction", "[P]",
+        0, 1, When = "learning.mode=real", Before = "[]", SinceRevision = 5)]
+    public ImmutableArray<double> MaliciousFractions { get; init; } = [];
 
     public bool IsPlain => !Designs.IsEmpty;
 

@@ -15,6 +15,7 @@ internal static class DryRun
         try
         {
             read = OperatorQuestion.Expand(read);
+            read = read.Scenario is { } own ? read with { Scenario = SampleShares.Fit(own, [own]) } : read;
         }
         catch (InputException exception) when (exception.Diagnostics.Count > 0)
         {

@@ -13,7 +13,8 @@ public class ExperimentLayeringTests
     /// <summary>Each subfolder may use only those before it. "." stands for the files of the folder itself.</summary>
     [Theory]
     [InlineData(
-        "Studies", "Inputs", "Design", "Programs", "Running", "Explaining", "Calibration", "Assumptions", "Planning",
+        "Studies", "Inputs", "Questions", "Design", "Programs", "Running", "Explaining", "Calibration", "Assumptions",
+        "Planning", "Commands",
         "Suite", ".")]
     [InlineData("Reports", "Text", "Explaining", "Page", "Commands", "Suite")]
     public void A_subfolder_uses_only_the_subfolders_before_it(string folder, params string[] order)

@@ -95,7 +95,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(command, yaml, "network.devices-per-mec=1");
 
-        Assert.Matches(@"(Per episode with|fastest with) 4 MEC nodes × 1 device\b", answer);
+        Assert.Matches(@"(Per episode with|fastest with) 4 sites × 1 device\b", answer);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var first = Ask($"compare --output {folder}", yaml);
         var again = Ask(Compare, File.ReadAllText(Path.Combine(folder, "config.yaml")));
 
-        Assert.Contains("4 MEC nodes × 3 devices", first, StringComparison.Ordinal);
+        Assert.Contains("4 sites × 3 devices", first, StringComparison.Ordinal);
         Assert.Equal(first.Split("Report:")[0], again.Split("Report:")[0]);
     }
 
@@ -124,7 +124,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         ]);
 
         Assert.Matches("Design Episode .*Accuracy ─", same);
-        Assert.Matches("Trained on 3 MEC nodes × 10 devices, .* 4 sites × 2 devices", other);
+        Assert.Matches("Trained on 3 sites × 10 devices, .* 4 sites × 2 devices", other);
         Assert.DoesNotMatch("Design Episode .*Accuracy ─", other);
     }
 
@@ -135,7 +135,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var answer = Ask(
             command, Timed, "scheme=two-layer", "network.mec-nodes=10", "gmuc.shards=2", "gmuc.shard-mec-nodes=4");
 
-        Assert.Contains("8 of 10 MEC nodes × 3 devices in 2 tasks", answer, StringComparison.Ordinal);
+        Assert.Contains("8 of 10 sites × 3 devices in 2 tasks", answer, StringComparison.Ordinal);
     }
 
     [Theory]

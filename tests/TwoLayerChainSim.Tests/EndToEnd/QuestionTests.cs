@@ -28,12 +28,12 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"run --attackers 25% {Timed}", "25 % malicious")]
     [InlineData($"run --attackers 0.25 {Timed}", "25 % malicious")]
     [InlineData($"run --attackers 3 {Timed}", "25 % malicious")]
-    [InlineData($"run classroom --shards 1 {Timed}", "feng2022 with 4 MEC nodes × 3 devices;")]
+    [InlineData($"run classroom --shards 1 {Timed}", "feng2022 with 4 sites × 3 devices;")]
     [InlineData($"sweep --axis compression.bits=8,32 --designs FLchain,central {Timed}", "Vanilla (plain)")]
     [InlineData($"compare --variant two-layer-tuned --variant blockfl-pow {Timed}", "BlockFL (PoW)")]
     [InlineData($"run --set attacks.malicious-mec-nodes=1 --set attacks.mec-attack=lie {Timed}", "(lying)")]
     [InlineData($"stress --set stress.trials=1 {Timed}", "Byzantine")]
-    [InlineData("why --environment campus --episodes 1", "campus with 4 MEC nodes × 3 devices")]
+    [InlineData("why --environment campus --episodes 1", "campus with 4 sites × 3 devices")]
     [InlineData("plan --deadline 1h --quick --environment campus --shards 1 --attackers 25%", "campus")]
     public void Each_command_takes_the_options(string command, string expected) =>
         Assert.Contains(expected, Ask($"{command} --sites 4 --devices 12").Result.Out.ReplaceLineEndings(" "));

@@ -20,9 +20,15 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 
         // Accuracies from another deployment stay out of the table, and their sentence names it.
         var isOneDeployment = delays.Point.Designs[0].Trains;
-        string[] accuracy =
-            results.Trained is { } trained ? [DescribeAccuracies(trained, isOneDeployment ? null : trained.Size)] : [];
-        var verdict = string.Join(' ', [delays.Describe(), .. isOneDeployment ? accuracy : []]);
+        string[] accuracy = results.Shares is [.., var (percent, most)]
+            ? [DescribeAccuracies(most.Points[0], $"With {percent} attackers, ")]
+            : results.Trained is { } trained
+                ? [DescribeAccuracies(trained, isOneDeployment ? "" : $"Trained on {trained.Size}, ")]
+                : [];
+        var scope = results.Shares is []
+            ? string.Empty
+            : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
+        var verdict = string.Join(' ', [scope + delays.Describe(), .. isOneDeployment ? accuracy : []]);
         return new StudyAnswer(verdict, new ComparisonTable(results, delays).Build())
         {
             FigureId = figureId,
@@ -71,12 +77,11 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     }
 
     /// <summary>Names the most accurate designs.</summary>
-    /// <param name="deployment">The size of the training runs, if it differs from that of the table.</param>
-    private string DescribeAccuracies(PointResult trained, string? deployment)
+    /// <param name="opening">The words that name the training runs, if they are not those of the delays.</param>
+    private string DescribeAccuracies(PointResult trained, string opening)
     {
         var ranking = trained.Rank(Metrics.Accuracy, results.SelectRivals(trained));
-        var opening = deployment is null ? string.Empty : $"Trained on {deployment}, ";
-        string Begin(string word) => deployment is null ? word : opening + word.ToLowerInvariant();
+        string Begin(string word) => opening is "" ? word : opening + word.ToLowerInvariant();
         if (ranking.Designs is not [var best, .., var worst])
         {
             return string.Concat(ranking.Designs.Select(

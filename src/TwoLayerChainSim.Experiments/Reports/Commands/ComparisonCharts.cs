@@ -25,8 +25,20 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         var (accuracy, paper) = (DrawCurves(StudyKind.Accuracy), DrawCurves(StudyKind.PaperAccuracy));
         var (delay, stated) = (DrawCurves(StudyKind.Delay), DrawCurves(StudyKind.StatedDelay));
         var city = DrawCurves(StudyKind.City);
-        var plain = results.Settings.IsPlain && accuracy.Length + delay.Length is > 0 and <= MaxPanels
-            ? NoteStandIn(OverviewFigure.BuildPlain([.. accuracy, .. delay.Select(CountAllDevices)]))
+        Figure[] byShare =
+        [
+            .. from share in results.Shares
+               from figure in DrawCurves(share.Result)
+               select figure with
+               {
+                   Title = figure.Title.Replace("by episode", $"with {share.Percent} attackers"),
+                   Y = figure.Y with { Includes = [0, 1] },
+               },
+        ];
+        var isPlain = results.Settings.IsPlain && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
+        var plain = isPlain || byShare.Length > 0
+            ? NoteStandIn(OverviewFigure.BuildPlain(
+                [.. byShare.Length > 0 ? byShare : accuracy, .. delay.Select(CountAllDevices)]))
             : null;
         var byTime = TryDraw("accuracy by time", StudyKind.Accuracy, result => accuracy
             .Select(figure => figure with { Targets = results.Settings.TargetAccuracy })
@@ -81,8 +93,10 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     private Figure[] TryDraw(string subject, StudyKind kind, Func<StudyResult, IEnumerable<Figure?>> draw) =>
         optional.TryBuild<Figure[]>(subject, () => [.. results.List(kind).SelectMany(draw).OfType<Figure>()], []);
 
-    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the schemes", kind, result =>
-        ComparisonFigures.FindLabels(result.Study)!.Draw(result.Summary).Select(results.Legend.Apply));
+    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the schemes", kind, DrawCurves);
+
+    private IEnumerable<Figure> DrawCurves(StudyResult result) =>
+        ComparisonFigures.FindLabels(result.Study)!.Draw(result.Summary).Select(results.Legend.Apply);
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
         TryDraw("the stages of the delay", kind, result => StageFigures.Build(delays, result.Summary, _schemeOfDesign));
@@ -100,6 +114,8 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         return delay with
         {
             Description = delay.Description.Replace("devices per MEC node", "devices", StringComparison.Ordinal),
+            Title = results.Shares is [] ? delay.Title
+                : $"{delay.Title}, {100 * _training?.World.Attacks.MaliciousFraction:0.#} % attackers",
             X = new FigureAxis("devices", "Devices", "1"),
             Curves = [.. delay.Curves.Select(Convert)],
         };

@@ -23,6 +23,16 @@ internal sealed record ComparisonResult(
     /// <summary>The training runs in the scenario's own deployment; null if none finished.</summary>
     public PointResult? Trained => Find(StudyKind.Accuracy)?.Points.FirstOrDefault();
 
+    /// <summary>The training runs by their share of malicious devices; empty unless there are several shares.</summary>
+    public (string Percent, StudyResult Result)[] Shares => Find(StudyKind.OtherShare) is null ? [] :
+    [
+        .. from result in List(StudyKind.Accuracy, StudyKind.OtherShare)
+           where result.Points.Length > 0
+           let share = result.Points[0].Settings.World.Attacks.MaliciousFraction
+           orderby share
+           select ($"{100 * share:0.#} %", result),
+    ];
+
     /// <summary>The verdict on delay; null if no run gave a result.</summary>
     public DelayVerdict? Verdict => field ??= FindVerdict();
 

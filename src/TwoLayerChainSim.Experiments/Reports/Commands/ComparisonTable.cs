@@ -30,7 +30,9 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         [
             ("Design", results.Legend.Label),
             ("Episode", id => Format(_point.FindMean(id, Metrics.Delay), "s")),
-            .. verdict.IsCity ? ListCityColumns() : results.Settings.IsPlain ? ListPlainColumns() : ListChainColumns(),
+            .. verdict.IsCity ? ListCityColumns()
+                : results.Shares.Length > 0 ? ListShareColumns()
+                : results.Settings.IsPlain ? ListPlainColumns() : ListChainColumns(),
         ];
         var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
             .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
@@ -55,6 +57,14 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             : null),
         ("Ledger trusts", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
     ];
+
+    private IEnumerable<(string, Func<string, string?>)> ListShareColumns()
+    {
+        foreach (var (percent, result) in results.Shares)
+        {
+            yield return ($"{percent} attack", id => Format(result.Points[0].FindMean(id, Metrics.Accuracy), "1"));
+        }
+    }
 
     private (string, Func<string, string?>)[] ListPlainColumns() =>
     [

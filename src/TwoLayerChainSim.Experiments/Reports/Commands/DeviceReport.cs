@@ -96,7 +96,7 @@ internal sealed class DeviceReport(
         {
             Lowest = 0,
             Highest = 1,
-            IncludesZero = true,
+            Includes = [0],
             TargetName = "threshold",
         };
         var description = "Mean reputation of honest and of malicious devices after each episode, with 95 % intervals. "
@@ -111,7 +111,7 @@ internal sealed class DeviceReport(
     {
         Figure Draw(string title, string quantity) => CurveChart.Create(
             "earnings", title, description: string.Empty, Episodes,
-            new FigureAxis($"cumulative_{quantity}", "Tokens per device", Unit: "1") { IncludesZero = true },
+            new FigureAxis($"cumulative_{quantity}", "Tokens per device", Unit: "1") { Includes = [0] },
             ListCurves(designs, quantity));
         var pay = Draw("(a) Cumulative pay", Income);
         var currencies = designs.Length > 1 ? " Designs may pay in different currencies." : "";

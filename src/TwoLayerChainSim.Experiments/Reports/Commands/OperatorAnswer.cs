@@ -19,7 +19,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
 
     public static StudyFinding AssumedModel { get; } = new(
         "assumed-model", Importance.Caveat,
-        "The assumed model is very small. Give the size of yours, for example with --parameters 1.6M.");
+        "The assumed model is very small. Give the size of yours, for example with --model-size 5MB.");
 
     /// <summary>True if the table of options has rows that the sentences cannot replace.</summary>
     public bool HasRemedies => Recommended.Length > 0;
@@ -48,7 +48,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     {
         get
         {
-            if (OperatorQuestion.HasAssumedModel(study.Scenario))
+            if (PlanAssumptions.HasAssumedModel(study.Scenario))
             {
                 yield return AssumedModel;
             }
@@ -149,12 +149,12 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     private string DescribeModel()
     {
         var world = study.ScenarioOf(chosen).Settings.World;
-        var size = OperatorQuestion.FormatModelSize(ScenarioWork.Parameters(world.Learning));
+        var size = ScenarioWork.FormatModelSize(ScenarioWork.Parameters(world.Learning));
         var tasks = world.Tasks == 1
             ? string.Empty
             : Invariant($"{world.Tasks:N0} tasks of {world.DeviceCount / world.Tasks:N0} devices, each with ");
         var trainingSeconds = chosen.Samples.Average(run => run.TrainingSeconds);
-        var model = OperatorQuestion.HasAssumedModel(study.Scenario) ? "an assumed model" : "a model";
+        var model = PlanAssumptions.HasAssumedModel(study.Scenario) ? "an assumed model" : "a model";
         return $"{tasks}{model} of {size} that trains in {Number(trainingSeconds)} s";
     }
 

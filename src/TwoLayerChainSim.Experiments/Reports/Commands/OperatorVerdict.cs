@@ -17,7 +17,11 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
 
     private readonly PlanDesign _design = new(study.ScenarioOf(chosen));
 
-    public string Text => $"{DescribeDesign()} {DescribeOtherChain()}".TrimEnd();
+    public string Text => $"{DescribeDesign()}{AllVoting} {DescribeOtherChain()}".TrimEnd();
+
+    /// <summary>Empty until the search has ended with an answer.</summary>
+    private string AllVoting =>
+        state is { Best: not null, Varied: not null } ? new PlanSetup(study, state).AllVoting : string.Empty;
 
     /// <summary>
     /// Whether the best candidate is not confirmed, but several runs met the deadline clearly, with at most half of the
@@ -36,11 +40,14 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
     private bool IsAnyOpen => state.Candidates.Any(candidate => candidate.Verdict == PlanVerdict.Open);
 
     /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
-    private bool IsDesignVaried => OperatorSetup.IsVaried(study.Scenario, "scheme");
+    private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, "scheme");
 
     /// <summary>The design and its configuration, such as "two-layer with 2 shards of 6 validators".</summary>
     private string Option =>
-        IsDesignVaried || chosen.SoleDesign is not null ? FullName(chosen) : $"{_design.Name} with {FullName(chosen)}";
+        (IsDesignVaried || chosen.SoleDesign is not null ? FullName(chosen) : $"{_design.Name} with {FullName(chosen)}")
+        + (PlanVariation.FindFewerVoters(study.ScenarioOf(chosen)) is { } voters
+            ? $" and {Phrases.Count([voters], "voter")} per site"
+            : string.Empty);
 
     /// <summary>The deadline as the user wrote it, and in seconds too if it has another unit.</summary>
     private string Deadline

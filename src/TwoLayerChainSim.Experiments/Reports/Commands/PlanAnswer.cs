@@ -69,6 +69,9 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         .. study.Remarks,
     ];
 
+    /// <summary>The sentences that precede the runs.</summary>
+    public IEnumerable<string> Preamble => [.. Known, .. new PlanSetup(study, state).Announce()];
+
     /// <summary>The safety of the best candidate, as a caveat if its attackers can break a shard.</summary>
     private StudyFinding[] Safety => (state.Best ?? state.Varied) is { Safety: { } safety } chosen
         ? [new("capture", Weigh(safety), DescribeSafety(safety, study.HasAttackers)),
@@ -81,7 +84,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         .. StudyFinding.From("ledgers", Importance.Caveat, _answer is null ? "" : DescribeLedgerProblems(_answer)),
         .. state.Assumptions.Select(DescribeAssumption),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
-        new StudyFinding("run-count", Importance.Setup, RunCount),
+        new StudyFinding("run-count", Importance.Setup, new PlanSetup(study, state).Describe()),
     ];
 
     private ImmutableArray<StudyFinding> Findings =>
@@ -108,7 +111,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         // An assumption gets no sentence if no candidate meets the deadline before or after its change.
         .. state.Assumptions.Where(effect => state.Best is not null || effect.Choice is not null)
             .Take(MaxSentences).Select(DescribeAssumption),
-        new StudyFinding("run-count", Importance.Setup, RunCount),
+        new StudyFinding("run-count", Importance.Setup, new PlanSetup(study, state).Describe()),
     ];
 
     /// <summary>
@@ -127,12 +130,10 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             if (_operator is not null)
             {
                 var shards = _operator.HasRemedies ? null : _shards;
-                var setup = OperatorSetup.DescribeBriefly(study.Scenario);
                 return new StudyAnswer(Recommendation, shards?.Tables.Rounded ?? _operator.OptionTable)
                 {
                     Explanation = [.. _operator.Summary.Where(sentence => sentence.Length > 0)],
                     FigureId = shards?.Draw()?.Id ?? DeadlineFigure.Id,
-                    Findings = [new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)],
                 };
             }
 
@@ -141,14 +142,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             return new StudyAnswer(verdict, Tables.ExcerptAround(state.Best ?? state.Candidates[0]));
         }
     }
-
-    private string RunCount => (study.AcceptedRisk is { } risk ? $"Accepted risk: {FormatLimit(risk)}. " : "")
-        + Invariant($"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}") + state switch
-    {
-        { IsOutOfRuns: true } => " so far, the limit of plan.runs.",
-        { IsInterrupted: true } => " so far.",
-        _ => ".",
-    };
 
     /// <summary>The main sentence. Without an answer, it names the cheapest promising open candidate, if any.</summary>
     private string Recommendation => _operator?.Verdict.Text ?? (_answer, state.Best) switch
@@ -254,6 +247,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         var answer = _shards is { HasVerdict: true } ? _shards.Build().With(SurveyFindings) : Decision.With(Findings);
+        answer = state.Best is null ? answer : answer with { ScenarioFile = RecommendedScenario.FileName };
         var tables = study.IsEstimate ? new OutcomeTables([Tables.All.Exact[0]], Rounded: []) : Tables.All;
         return new(_shards?.Draw() is { } chart ? [.. figures, chart] : figures, answer)
         {

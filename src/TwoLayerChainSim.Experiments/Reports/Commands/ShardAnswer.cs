@@ -39,7 +39,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var outages = scenario.Settings.Plan.Outages > 0 && _survey.Runs > 0
             ? "The delays are with all sites up. With --deadline, the outages are simulated too."
             : string.Empty;
-        var isModelAssumed = OperatorQuestion.HasAssumedModel(scenario) && _survey.Runs > 0;
+        var isModelAssumed = PlanAssumptions.HasAssumedModel(scenario) && _survey.Runs > 0;
         return new StudyAnswer(DescribeVerdict(), Tables.Rounded)
         {
             Explanation = Chosen is null ? [] : [DescribeMoreShards(Chosen)],
@@ -49,7 +49,6 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
                 .. StudyFinding.From("close-call", Importance.Caveat, DescribeDoubt()),
                 .. isModelAssumed ? [OperatorAnswer.AssumedModel] : (StudyFinding[])[],
                 .. StudyFinding.From("outages", Importance.Caveat, outages),
-                new(StudyAnswer.SetupId, Importance.Setup, OperatorSetup.DescribeWithSize(scenario)),
             ],
         };
     }
@@ -78,7 +77,9 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0 }
             ? $", and {CountFaultySites(best.Safety)} cannot break a shard"
             : string.Empty;
-        return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{instead}{safety}.";
+        var setup = new PlanSetup(study, state);
+        return $"Use {Names(best)}{setup.Voters}: an episode takes {FormatDelay(best)}{instead}{setup.AssumedModel}"
+            + $"{safety}.{setup.AllVoting}";
     }
 
     private string DescribeMoreShards(PlanCandidate best)
@@ -104,8 +105,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
     private static string DescribeBottleneck(PlanCandidate candidate)
     {
         var (stage, seconds) = candidate.LongestStage;
-        var share = seconds / candidate.Samples.Average(run => run.Stages.Select(one => one.Seconds)
-            .Where(double.IsFinite).Sum());
+        var share = seconds / candidate.Samples.Average(run => run.MeanSeconds);
         var resource = candidate.Busiest is { Share: >= BusyShare } busy
             ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
             : string.Empty;

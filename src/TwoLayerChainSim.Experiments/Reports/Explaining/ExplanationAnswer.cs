@@ -18,7 +18,10 @@ internal static class ExplanationAnswer
     public static StudyAnswer Build(IReadOnlyList<Explanation> explanations, ResolvedScenario[] scenarios)
     {
         var first = explanations[0];
-        var verdict = $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
+        var verdict = first.Mean is { Mean: { } mean, Count: var runs }
+            ? $"An episode of {first.Scheme} takes {FormatSeconds(mean)} on average ({Phrases.Count([runs], "run")}). "
+                + $"Episode {first.Episode.Episode}, the first run's longest, took {FormatSeconds(GetDelay(first))}."
+            : $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
         if (first.Path?.Segments.MaxBy(segment => segment.Time) is { } longest)
         {
             var step = ExplanationText.DescribeSegment(longest, first.Names);

@@ -1,10 +1,12 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.World;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
@@ -14,30 +16,49 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A number that varies between runs is given as a range.</remarks>
 internal static class SetupText
 {
-    /// <summary>Returns the sentence "Simulated: ..."; empty if no run finished.</summary>
-    public static string Describe(ImmutableArray<ObservedPoint> points)
+    /// <summary>Returns the sentence on the deployment that every command uses; empty if no run finished.</summary>
+    public static string Describe(ImmutableArray<ObservedPoint> points, string opening = "Simulated")
     {
         if (points.IsEmpty)
         {
             return string.Empty;
         }
 
+        ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
         var environments = Join(points.Select(point => point.Settings.Environment).Distinct());
-        var size = DescribeSize([.. points.Select(point => point.Run.Scenario)]);
         var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
-        var activity = points[0].Run.Trains ? $"training on {splits}" : "timing only";
-        var delays = SiteDistances.DescribeDelays(points.Select(point => point.Run.Scenario));
+        var backbones = scenarios.DistinctBy(one =>
+            (one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text));
         string?[] clauses =
         [
-            activity, $"{environments} with {size}", DescribeMovement(points), DescribeLoad(points),
-            DescribeServices(points.Select(point => point.Settings)), delays, .. DescribeAttackers(points),
+            points[0].Run.Trains ? $"training on {splits}" : "timing only",
+            $"{environments} with {DescribeSize(scenarios)}", DescribeVoters(points), DescribeMovement(points),
+            FindCommon(points.Select(point => DescribeModel(point.Settings))),
+            FindCommon(backbones.Select(LinkText.Describe)), DescribeServices(points.Select(point => point.Settings)),
+            SiteDistances.DescribeDelays(scenarios), .. DescribeAttackers(points).DefaultIfEmpty("no attackers"),
         ];
-        return $"Simulated: {string.Join("; ", clauses.OfType<string>())}.";
+        return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";
     }
 
-    /// <summary>Returns the sentence that follows a command's own setup; empty if the devices stand still.</summary>
-    public static string Supplement(ImmutableArray<ObservedPoint> points) =>
-        DescribeMovement(points) is { } movement ? $"{Capitalise(movement)}." : string.Empty;
+    /// <summary>Returns null for a property that the study varies.</summary>
+    private static string? FindCommon(IEnumerable<string> texts) =>
+        texts.Distinct().Take(2).ToArray() is [var only] ? only : null;
+
+    private static string? DescribeVoters(ImmutableArray<ObservedPoint> points)
+    {
+        string[] voters =
+        [
+            .. points.Where(point => point.Settings.Scheme == TwoLayerScheme.Entry.Name)
+                .Select(point => point.Run.Scenario[Flag.Voters.Key].Value.Text).Distinct(),
+        ];
+        return voters switch
+        {
+            [] => null,
+            ["all"] => "all devices vote",
+            ["1"] => "1 voter per site",
+            _ => $"{Join(voters, "or")} voters per site",
+        };
+    }
 
     /// <summary>Says how the devices move; null if they stand still.</summary>
     /// <remarks>The limit of handovers is stated here, because graver caveats could displace a caveat.</remarks>
@@ -84,11 +105,10 @@ internal static class SetupText
             [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
         var clauses = new List<string>();
         ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
-        if (filtered is [var first, ..])
+        if (filtered.Length > 0)
         {
-            var check = first.Run.Scenario["aggregation.check"].Value.Text;
             var designs = JoinFirst(filtered.Select(point => point.Label));
-            clauses.Add($"the update check '{check}' to {designs} (off with compare.defence=own)");
+            clauses.Add($"two-layer's update check to {designs} (off with --as-published)");
         }
 
         if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.Trains))
@@ -101,20 +121,23 @@ internal static class SetupText
             clauses.Add($"{moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
-        return clauses.Count == 0 ? string.Empty : $"Added: {string.Join("; ", clauses)}.";
+        var samples = ListSetBy(SampleShares.Origin, SampleShares.Key) is [var divided, ..]
+            ? $" The data suffice for only {divided.Settings.World.Learning.SamplesPerDevice} samples per device."
+            : string.Empty;
+        return ((clauses.Count == 0 ? "" : $"Added: {string.Join("; ", clauses)}.") + samples).Trim();
     }
 
-    /// <summary>Returns the nodes, devices and tasks that take part, such as "3 MEC nodes × 10 devices".</summary>
+    /// <summary>Returns the nodes, devices and tasks that take part, such as "3 sites × 10 devices".</summary>
     public static string DescribeSize(params ResolvedScenario[] scenarios)
     {
         var worlds = scenarios.Select(scenario => scenario.Settings.World).ToArray();
-        var nodes = Count(worlds.Select(world => world.MecNodes), "MEC node");
+        var nodes = Count(worlds.Select(world => world.MecNodes), "site");
         var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
         var tasks = Count(worlds.Select(world => world.Tasks), "task");
-        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}"
-            : worlds.Any(world => world is { Shards: > 1, Gmuc.Chains: ChainMembers.Area })
-                ? $" in {Count(worlds.Select(world => world.Shards), "shard")}"
+        var inShards = worlds.Any(world => world is { Shards: > 1, Gmuc.Chains: ChainMembers.Area })
+            ? $" in {Count(worlds.Select(world => world.Shards), "shard")}"
             : string.Empty;
+        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
         if (worlds.Any(world => world.DeviceList is not null))
         {
             var total = Count(worlds.Select(world => world.DeviceCount), "device");
@@ -124,12 +147,13 @@ internal static class SetupText
 
             // If each replication draws other sites, the cell sizes vary. They were counted in replication 0 only.
             var scope = worlds.Any(DeviceFile.VariesByReplication) ? " in replication 0" : string.Empty;
-            return $"{nodes} and {total} ({range} per node{scope}){inTasks}";
+            return $"{nodes} and {total} ({range} per site{scope}){inTasks}";
         }
 
         if (worlds.Any(world => world.Load.Tasks > 1 || (world.Load.Tasks == 1 && world.CellsPerTask < world.MecNodes)))
         {
-            return $"{nodes} and {tasks} of {Count(worlds.Select(world => world.CellsPerTask), "cell")} × {devices}";
+            var sites = Count(worlds.Select(world => world.CellsPerTask), "site");
+            return $"{nodes}{inShards} and {tasks} of {sites} × {devices}";
         }
 
         var cells = worlds.Select(world => (double)world.Tasks * world.CellsPerTask);
@@ -144,35 +168,28 @@ internal static class SetupText
         .SelectMany(point => point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label))
         .Select(BuiltInVariants.Describe);
 
-    /// <summary>Names the model's size and the links, on which delays mainly depend.</summary>
-    /// <returns>Null if the points differ in them, and for radio unless the scenario is a plain one.</returns>
-    private static string? DescribeLoad(ImmutableArray<ObservedPoint> points)
+    /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
+    private static string DescribeModel(ScenarioSettings settings)
     {
-        static string? Describe(ObservedPoint point)
-        {
-            var world = point.Settings.World;
-            var size = FormattableString.Invariant($"{ScenarioWork.Parameters(world.Learning):N0} parameters");
-            var rate = Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s");
-            if (world.IsWired || !point.Settings.Compare.IsPlain)
-            {
-                return world is { IsWired: true, BackboneFile: null } ? $"{size}; {rate} between MEC nodes" : null;
-            }
-
-            var holder = point.Run.Scenario["backbone.port"].Value.Text == "shared" ? "node" : "link";
-            var backbone = world.BackboneFile is null ? $" and {rate} per {holder}" : "";
-            return $"times for {size}{backbone}";
-        }
-
-        return points.Select(Describe).Distinct().ToArray() is [var only] ? only : null;
+        var (world, model) = (settings.World, settings.World.Learning.SizeOfModel());
+        var isOfEnvironment = EnvironmentCatalog.Find(settings.Environment).Find("learning.operations")?.Value
+            == $"{model.OperationCount}";
+        var isDense = world.Learning is { Operations: 0 } and ({ Parameters: > 0 } or { ProgramModel: null })
+            && model.OperationCount <= model.ParameterCount;
+        var kind = isOfEnvironment ? "convolutional " : isDense ? "dense " : "";
+        var seconds = ScenarioWork.TrainingCycles(world) / ProcessorSpeeds.GetSlowestHz(world);
+        return $"times for a {kind}model of {ScenarioWork.FormatModelSize(model.ParameterCount)}"
+            + (settings.HasUnequalData || seconds == 0
+                ? ""
+                : $", trained in up to {EstimateText.WithUnit(seconds, "s", digits: 2)}");
     }
 
-    /// <summary>Returns false for a scheme that is never attacked, or that has a check of its own.</summary>
+    /// <summary>Returns false for a scheme that has a check of its own.</summary>
     private static bool HasCommonCheck(ObservedPoint point)
     {
         var (world, schemes) = (point.Settings.World, point.Settings.Schemes);
         var without = world with { Aggregation = world.Aggregation with { Check = QualityCheck.None } };
-        return !point.Scheme.IgnoresAttacks
-            && point.Scheme.Check(world, schemes) != point.Scheme.Check(without, schemes);
+        return point.Scheme.Check(world, schemes) != point.Scheme.Check(without, schemes);
     }
 
     private static string DescribeData(ObservedPoint point)
@@ -203,7 +220,7 @@ internal static class SetupText
 
         if (points.Any(point => point.MalfunctioningNodes > 0))
         {
-            yield return Count(points.Select(point => point.MalfunctioningNodes), "malfunctioning MEC node");
+            yield return Count(points.Select(point => point.MalfunctioningNodes), "malfunctioning site");
         }
 
         // Nodes that corrupt are already counted among the malfunctioning ones.
@@ -211,7 +228,7 @@ internal static class SetupText
         if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
         {
             var kinds = attacks.Where(attack => attack.MaliciousMecNodes > 0).Select(attack => attack.MecAttack);
-            yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "malicious MEC node")} "
+            yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "compromised site")} "
                 + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))})";
         }
     }

@@ -46,6 +46,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
     public string? FigureId { get; init; }
 
+    /// <summary>The scenario in the result folder with which <c>run</c> repeats the verdict; null for none.</summary>
+    public string? ScenarioFile { get; init; }
+
     /// <summary>True if the later caveats give way to all rows of the table.</summary>
     public bool IsTableWhole { get; init; }
 
@@ -115,7 +118,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             [
                 .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
                 .. Findings,
-                .. StudyFinding.From("movement", Importance.Setup, hasOwnSetup ? SetupText.Supplement(points) : ""),
                 .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
                 .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
                 .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),

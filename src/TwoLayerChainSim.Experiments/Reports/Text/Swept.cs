@@ -44,7 +44,7 @@ internal static class Swept
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
     public static string GetUnit(string axis)
     {
-        var keyIndex = ScenarioKeys.IndexOf(axis);
+        var keyIndex = ScenarioKeys.IndexOf(axis == Flag.ModelSize.Name ? "plan.model-size" : axis);
         return keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
     }
 

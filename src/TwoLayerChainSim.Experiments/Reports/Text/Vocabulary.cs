@@ -26,7 +26,7 @@ internal sealed partial record Vocabulary(string Device, string Node)
         // These cells are the rectangles of a figure.
         ("winner of each cell", "winner of each point"), ("cells without a clear", "points without a clear"),
         ("an edge server", "a site"), ("edge server", "site"), ("base station", "site"), ("MEC node", "site"),
-        ("cell", "site"), ("device", "participant"), ("phone", "participant"),
+        ("cell", "site"), ("site", "site"), ("device", "participant"), ("phone", "participant"),
     ];
 
     public static Vocabulary Mobile { get; } = new("device", "MEC node");

@@ -243,7 +243,7 @@ internal sealed class DependentDefaults
     /// <summary>Changes the value of a key, unless the user set it.</summary>
     private void Set(string key, double number)
     {
-        if (_scenario[key].Origin == ValueOrigin.Default && number != Number(key))
+        if (!_scenario.IsWritten(key) && number != Number(key))
         {
             _changed[key] = number;
         }

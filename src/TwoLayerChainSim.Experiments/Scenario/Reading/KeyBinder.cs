@@ -165,6 +165,12 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         else if (CheckUnique(path, key, seen))
         {
             _written[index] = new(value, value.Origin, folder);
+            if (path == DesignNames.Key && value is TextNode name && DesignNames.FindVariant(name.Value) is { } variant)
+            {
+                // Other keys of the same source take precedence, wherever they stand.
+                BindResolved(variant.Changes.Where(change => !seen.ContainsKey(change.Key.Path))
+                    .Select(change => change with { Origin = value.Origin }));
+            }
         }
     }
 

@@ -48,7 +48,7 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     protected bool HaveFailed(params IEnumerable<string> keys) => failed.Overlaps(keys);
 
     /// <summary>Returns whether the user set the key, in a file or on the command line.</summary>
-    protected bool IsWritten(string key) => scenario[key].Origin != ValueOrigin.Default;
+    protected bool IsWritten(string key) => scenario.IsWritten(key);
 
     /// <summary>Returns the numeric value of a key in SI units.</summary>
     protected double Number(string key) => scenario[key].Value.Number;

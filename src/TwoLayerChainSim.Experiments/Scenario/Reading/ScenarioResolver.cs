@@ -27,7 +27,7 @@ internal static class ScenarioResolver
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, stored);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
 
-        scenario = failed.Count == 0 ? DependentDefaults.Apply(scenario) : scenario;
+        scenario = DependentDefaults.Apply(scenario);
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();

@@ -55,4 +55,11 @@ internal static class ScenarioWork
         var parameters = learning.ProgramModel?.ParameterCount ?? learning.CreateModel().ParameterCount;
         return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * parameters));
     }
+
+    /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>
+    public static string FormatModelSize(double parameters)
+    {
+        var kilobytes = parameters * BytesPerValue / 1e3;
+        return kilobytes < 999.5 ? $"{kilobytes:G3} kB" : $"{kilobytes / 1000:0.##} MB";
+    }
 }

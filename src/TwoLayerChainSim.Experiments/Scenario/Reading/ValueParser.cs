@@ -157,6 +157,11 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return CreateWord(node.Value);
         }
 
+        if (DesignNames.AreChoicesOf(key) && DesignNames.FindId(node.Value) is { } design)
+        {
+            return CreateWord(key.Path == DesignNames.Key ? DesignNames.GetScheme(design) : design);
+        }
+
         // Accept the former name of a choice, unless it implied a further field (Adds) that the user must now write.
         // For example, the former fault kind "pause" is now "crash" with the field "pause: true".
         var renamed = RenamedWords.Find(node.Value, key.IsChoice);

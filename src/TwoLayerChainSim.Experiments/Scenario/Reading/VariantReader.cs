@@ -31,9 +31,9 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// line are added after them, unless <c>stress.schemes</c> is empty. One with the same id replaces the scenario's.
     /// </remarks>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, a scheme, or an existing or a built-in variant.</param>
-    public static ScenarioReadResult Replace(ResolvedScenario scenario, IEnumerable<string> texts)
+    public static void Replace(ScenarioLayers layers, IEnumerable<string> texts)
     {
-        var diagnostics = new DiagnosticList();
+        var (scenario, diagnostics) = (layers.Draft, layers.Diagnostics);
         var origin = new ValueOrigin(Option);
         var existing = scenario[Variant.Key];
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
@@ -52,7 +52,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         foreach (var text in texts)
         {
             var known = Find(existing.Value.Variants, text) ?? Find(BuiltInVariants.All, text);
-            var scheme = SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == text);
+            var scheme = SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == DesignNames.FindId(text));
             var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
             {
@@ -80,9 +80,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
         }
 
-        return diagnostics.HasErrors
-            ? new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()])
-            : scenario.WithChanges([new ResolvedValue(existing.Key, reader.Value, origin)], overrides: []);
+        layers.Set([new ResolvedValue(existing.Key, reader.Value, origin)]);
     }
 
     /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>

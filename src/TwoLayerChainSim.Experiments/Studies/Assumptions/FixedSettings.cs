@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
 namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 /// <summary>The settings that a review of assumptions does not vary, grouped by the reason.</summary>
@@ -24,6 +26,7 @@ internal static class FixedSettings
         [
             "scheme", "incentive", "delays", "time-unit", "compare.accuracy-schemes", "compare.partition",
             "compare.paper-episodes", "compare.delay-schemes", "compare.warm-up", "compare.city-sites",
+            CompareSettings.SharesKey,
             "compare.city-devices", "compare.malicious-validators", "compare.designs", "compare.studies",
             "compare.trade-off",
             "compare.incentives", "compare.target-accuracy", "compare.delay-replications", "compare.delay-episodes",

@@ -16,6 +16,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <exception cref="InputException">The text has another form.</exception>
     public static Axis Parse(string text, ValueOrigin origin, string list = "")
     {
+        var parts = FixedSeparator().Split(text);
+        text = parts[0];
         var equalsSign = text.IndexOf('=', StringComparison.Ordinal);
         if (equalsSign < 1 || equalsSign == text.Length - 1)
         {
@@ -25,6 +27,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         var axis = new Axis(text[..equalsSign].Trim(), [.. ValueSeparator().Split(text[(equalsSign + 1)..])])
         {
             Source = list.Length == 0 ? $"{origin}" : $"{origin}: {list}",
+            Fixed = [.. parts[1..]],
         };
         var keyCount = axis.Keys.Length;
         if (axis.Values.FirstOrDefault(value => axis.SplitValue(value).Length != keyCount) is { } invalid)
@@ -42,7 +45,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     private Axis WithCurrentNames(ValueOrigin origin)
     {
         var remarks = new DiagnosticList();
-        ImmutableArray<string> keys = [.. Keys.Select(key => Rename(word: key, key, isKnown: ScenarioKeys.IsKey))];
+        ImmutableArray<string> keys =
+            [.. Keys.Select(FlagAxes.Rename).Select(key => Rename(word: key, key, isKnown: ScenarioKeys.IsKey))];
         return this with
         {
             Key = string.Join('+', keys),
@@ -53,6 +57,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         string RenameChoice(string value, string key)
         {
             var index = ScenarioKeys.IndexOf(key);
+            value = key == DesignNames.Key ? DesignNames.FindId(value) ?? value : value;
             return index < 0 ? value : Rename(value, key, ScenarioKeys.All[index].IsChoice);
         }
 
@@ -99,6 +104,15 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>Matches a comma outside square brackets.</summary>
     [GeneratedRegex(@",\s*(?![^\[]*\])")]
     private static partial Regex ValueSeparator();
+
+    [GeneratedRegex(" with (?=(?:devices|attackers|compromised)=)")]
+    private static partial Regex FixedSeparator();
+
+    /// <summary>The flags that hold at every value, as in <c>sites=4,8 with devices=40</c>.</summary>
+    public ImmutableArray<string> Fixed { get; init; } = [];
+
+    /// <summary>The text that follows the values.</summary>
+    public string Suffix => string.Concat(Fixed.Select(flag => $" with {flag}"));
 
     /// <summary>The place where the user wrote the values, for messages.</summary>
     public string Source { get; init; } = "--axis";

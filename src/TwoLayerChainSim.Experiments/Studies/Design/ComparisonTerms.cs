@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The changes that the command <c>compare</c> makes to a scenario before it plans its studies.</summary>
 internal static class ComparisonTerms
 {
-    public const string SizesKey = "compare.delay-devices";
+    public const string SizesKey = CompareSettings.SizesKey;
     public const string DelayNodesKey = "compare.delay-mec-nodes";
     public const string DevicesKey = "network.devices-per-mec";
     public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
@@ -18,7 +18,8 @@ internal static class ComparisonTerms
     private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
 
     /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
-    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
+    /// <param name="revision">The revision that began the study.</param>
+    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario, int revision = ModelRevision.Current)
     {
         scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
         var settings = scenario.Settings;
@@ -31,15 +32,18 @@ internal static class ComparisonTerms
             derived["compare.delay-episodes"] = $"{Math.Min(settings.Episodes, CompareSettings.MaxDelayEpisodes)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
         }
-        else if (scenario[DevicesKey].Origin != ValueOrigin.Default)
+        else if (scenario.IsWritten(DevicesKey))
         {
             derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
         }
 
-        // The default malfunction belongs to the paper's accuracy figure. Incentives have always been timed with it.
-        if (!scenario.Trains && settings.Compare.Incentives.Length < 2)
+        // Release 0.5.0 timed a file without its default malfunction, and stored that only as a comment.
+        if (!scenario.Trains && settings.Compare.Incentives.Length < 2 && !scenario.IsWritten(MalfunctioningNodes))
         {
-            derived[MalfunctioningNodes] = "0";
+            var source = revision < ModelRevision.FirstWithCommonQuestion ? ValueOrigin.Derived.Source
+                : scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion ? scenario.Stored.File
+                : null;
+            scenario = scenario.Changed(source is null ? [] : [new(MalfunctioningNodes, "0", source)]);
         }
 
         return scenario.Changed(

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The translation of the keys of the section <c>compare</c> into named studies.</summary>
 /// <param name="scenario">A result of <see cref="DeriveKeys"/>.</param>
-/// <param name="mayAddRuns">False to plan the runs of release 0.4.0, which did not time the own deployment.</param>
-internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAddRuns = true)
+/// <param name="revision">The revision that began the study, whose runs are to be planned.</param>
+internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revision = ModelRevision.Current)
 {
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
@@ -18,16 +18,17 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
     private const double MaxEventsPerNodePair = 100;
 
+    private readonly bool _timesDeployment = revision >= ModelRevision.FirstWithOwnDeployment;
     private readonly CompareSettings _compare = scenario.Settings.Compare;
     private readonly Axis _trained = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
 
     /// <summary>True if the scenario has a city, and no size of its own.</summary>
     /// <remarks>The test uses values instead of origins, because a config.yaml writes every key.</remarks>
     public bool IsAboutCity => CityStudy.IsPlanned(scenario)
-        && (!mayAddRuns || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
+        && (!_timesDeployment || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
 
     /// <summary>True if only training runs can time the deployment. A program reveals its data only later.</summary>
-    private bool TimesByTraining => scenario.Trains && mayAddRuns && !IsAboutCity
+    private bool TimesByTraining => scenario.Trains && _timesDeployment && !IsAboutCity
         && _compare.Variants.Select(variant => Adapted.WithVariant(variant)).DefaultIfEmpty(Adapted)
             .Any(design => design.Settings is { HasUnequalData: true } or { HasOwnCode: true });
 
@@ -97,7 +98,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
 
         NamedStudy?[] studies =
         [
-            scenario.Trains ? new(StudyKind.Accuracy, Metrics.Accuracy, CreateAccuracyStudy(Defended, _trained)) : null,
+            .. scenario.Trains ? CreateAccuracies() : [],
             isTimed && _compare.StatedDelays ? CreateStatedDelay() : null,
             isTimed ? CreateTimed(StudyKind.Delay, SelectDelays(Defended, "all")) : null,
             CityStudy.IsPlanned(scenario) ? CreateTimed(StudyKind.City, CityStudy.Create(Defended)) : null,
@@ -111,7 +112,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
         {
             VerdictKind = IsAboutCity ? StudyKind.City : StudyKind.Deployment,
             TrainsWhatIfs = TimesByTraining,
-            UsesTrainedDelays = scenario.Trains && (!isTimed || (mayAddRuns && !IsAboutCity)),
+            UsesTrainedDelays = scenario.Trains && (!isTimed || (_timesDeployment && !IsAboutCity)),
         };
     }
 
@@ -156,13 +157,26 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
         schemes.Values.Where(id =>
             !SchemeCatalog.Find(schemes.FindVariant(id) is { } variant
                 ? scenario.WithVariant(variant).Settings.Scheme
-                : id).IgnoresAttacks);
+                : DesignNames.GetScheme(id)).IgnoresAttacks);
 
     /// <summary>Creates the delay study for one value of the setting <c>delays</c>, if it varies that.</summary>
     private static Study SelectDelays(ResolvedScenario scenario, string delays)
     {
         var study = CreateDelayStudy(scenario);
         return study with { Axes = [.. study.Axes.Select(axis => axis.Key == "delays" ? axis.Only([delays]) : axis)] };
+    }
+
+    /// <summary>Creates one study for each share of malicious devices, that of the deployment first.</summary>
+    private IEnumerable<NamedStudy> CreateAccuracies()
+    {
+        var own = scenario.Settings.World.Attacks.MaliciousFraction;
+        var axis = Axis.FromList(Flag.Attackers.Key, scenario, CompareSettings.SharesKey);
+        foreach (var share in _compare.MaliciousFractions.Prepend(own).Distinct())
+        {
+            var grid = CreateAccuracyStudy(
+                Defended, axis.Values.IsEmpty ? [_trained] : [_trained, axis.Only([NumberText.FormatShortest(share)])]);
+            yield return new(share == own ? StudyKind.Accuracy : StudyKind.OtherShare, Metrics.Accuracy, grid);
+        }
     }
 
     private NamedStudy CreateStatedDelay() => CreateTimed(
@@ -173,7 +187,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
     {
         var grid = TimeDeployment(Defended, isBrief: false);
         var designs = grid.Axes[0];
-        if (scenario.Trains && mayAddRuns && (_compare.WhatIf.IsEmpty || TimesByTraining))
+        if (scenario.Trains && _timesDeployment && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
             var hasOwnList = !scenario.HasDefault("compare.delay-schemes");
             designs = designs.Only(hasOwnList ? designs.Values.Except(_trained.Values) : []);
@@ -189,7 +203,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, bool mayAd
         var (designs, sizes) = (delays.Axes[0], delays.Axes[1]);
         var size = $"{own.Settings.World.DevicesPerMec}";
         Study SelectSize(string value) => delays with { Axes = delays.Axes.SetItem(1, sizes.Only([value])) };
-        if (!mayAddRuns)
+        if (!_timesDeployment)
         {
             return SelectSize(own[SizesKey].Origin == ValueOrigin.Derived ? size : sizes.Values[^1]);
         }

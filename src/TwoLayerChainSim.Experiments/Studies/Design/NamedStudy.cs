@@ -8,6 +8,9 @@ internal enum StudyKind
     /// <summary>The scenario's own deployment, with training.</summary>
     Accuracy,
 
+    /// <summary>The same with another share of malicious devices.</summary>
+    OtherShare,
+
     /// <summary>The scenario's own deployment, without training.</summary>
     Deployment,
 

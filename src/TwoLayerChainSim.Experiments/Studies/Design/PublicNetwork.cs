@@ -30,7 +30,7 @@ internal static class PublicNetwork
     {
         const string Key = ComparisonTerms.EnvironmentKey;
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
-        var applies = question[WhatIfKey].Origin == ValueOrigin.Default && designs.All(design =>
+        var applies = !question.IsWritten(WhatIfKey) && designs.All(design =>
             design[Key].Origin.Line > 0 && !design.Settings.HasOwnCode && CanReplaceRadio(design)
             && design.With(new ScenarioOverride(Key, Name)).Scenario is not null);
         var whatIf = $"{{{Name}: {{{Key}: {Name}, replications: {question.Settings.Replications}}}}}";

@@ -36,6 +36,6 @@ internal static class ScenarioChanges
     public static IEnumerable<ResolvedValue> ListVariantChanges(this ResolvedScenario scenario) =>
         scenario.Values.SelectMany(value => value.Value.Variants).SelectMany(variant => variant.Changes);
 
-    private static ResolvedScenario RequireValid(ScenarioReadResult read) =>
+    public static ResolvedScenario RequireValid(ScenarioReadResult read) =>
         read.Scenario ?? throw new InputException(read.Diagnostics);
 }

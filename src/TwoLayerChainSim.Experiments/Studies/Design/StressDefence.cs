@@ -20,7 +20,7 @@ internal static class StressDefence
     /// </remarks>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
-        ResolvedScenario SetIfDefault(string key, string check) => scenario[key].Origin == ValueOrigin.Default
+        ResolvedScenario SetIfDefault(string key, string check) => !scenario.IsWritten(key)
             ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey))
             : scenario;
 

@@ -150,11 +150,13 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         {
             var keyValues = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(keyValues, (key, value) => new ScenarioOverride(key, value, axis.Source)));
+            values.AddRange(axis.Fixed.Select(pair => ScenarioOverride.Parse(pair) with { Option = axis.Source }));
         }
 
         var variant = FindVariant(coordinates);
         var changes = variant?.Changes ?? [];
-        if (changes.FirstOrDefault(change => values.Any(value => value.Key == change.Key.Path)) is { } clash)
+        var varied = values.Select(value => FlagAxes.Find(value.Key)?.Key ?? value.Key);
+        if (changes.FirstOrDefault(change => varied.Contains(change.Key.Path)) is { } clash)
         {
             var message = "this study varies the key itself; "
                 + $"remove it from the variant '{variant!.Name}', or sweep another key";
@@ -162,7 +164,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
                 Scenario: null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key.Path, message)]);
         }
 
-        return Base.WithChanges(changes, values);
+        return FlagAxes.Resolve(Base, changes, values);
     }
 
     private IEnumerable<PlannedRun> PlanReplications(
@@ -172,7 +174,10 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
 
-        var scheme = trials?.Committee ?? FindVariant(coordinates)?.Id ?? point.Settings.Scheme;
+        var design = Axes.Zip(coordinates).Where(pair => pair.First.Key == Scheme)
+            .Select(pair => pair.First.Values[pair.Second]).FirstOrDefault();
+        var variant = FindVariant(coordinates) ?? (design is null ? null : DesignNames.FindVariant(design));
+        var scheme = trials?.Committee ?? variant?.Id ?? point.Settings.Scheme;
 
         // A what-if may shorten its runs, but each keeps an episode to measure.
         var warmUp = Math.Min(WarmUpEpisodes, point.Settings.Episodes - 1);
@@ -195,8 +200,12 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             }
             else
             {
-                var keys = axis.Keys.Where(key => key != Scheme);
-                swept.AddRange(keys.Select(key => new SweptValue(key, labels.GetLabel(point[key]))));
+                swept.AddRange(
+                    from part in axis.Keys.Zip(axis.SplitValue(axis.Values[index]))
+                    where part.First != Scheme
+                    select new SweptValue(part.First, FlagAxes.Find(part.First) is { } flag
+                        ? FlagAxes.GetLabel(flag, part.Second)
+                        : labels.GetLabel(point[part.First])));
             }
         }
 

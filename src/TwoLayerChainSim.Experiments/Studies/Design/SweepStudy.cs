@@ -70,7 +70,7 @@ internal sealed class SweepStudy
 
     private static ResolvedScenario StoreOptions(ResolvedScenario scenario, ImmutableArray<Axis> axes, string[] names)
     {
-        var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}");
+        var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}");
         scenario = axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
         return names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names, "--metric"));
     }
@@ -108,7 +108,7 @@ internal sealed class SweepStudy
 
     /// <summary>Returns false if an option has replaced the file's value of a key.</summary>
     private static bool IsFromFile(ResolvedScenario scenario, string key) =>
-        scenario[key].Origin.Line > 0 || scenario[key].Origin == ValueOrigin.Default;
+        scenario[key].Origin.Line > 0 || !scenario.IsWritten(key);
 
     private static string Describe(Axis axis) => $"{axis.Key}: {string.Join(", ", ListPortableValues(axis))}";
 

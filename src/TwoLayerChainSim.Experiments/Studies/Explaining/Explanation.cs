@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
@@ -9,7 +10,11 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Savings">The changes that would alter the duration, the largest saving first.</param>
 /// <param name="Names">The formatter that turns the causes on the path into text.</param>
 internal sealed record Explanation(
-    string Scheme, EpisodeReport Episode, CriticalPath? Path, ImmutableArray<Saving> Savings, CauseNames Names);
+    string Scheme, EpisodeReport Episode, CriticalPath? Path, ImmutableArray<Saving> Savings, CauseNames Names)
+{
+    /// <summary>The mean delay of all episodes over some replications; null if one episode was asked for.</summary>
+    public Estimate? Mean { get; init; }
+}
 
 /// <summary>The difference that one change makes to an episode, found by running it again.</summary>
 /// <param name="Condition">The description of the change, e.g. <c>if no MEC node malfunctioned</c>.</param>
@@ -27,6 +32,9 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 internal sealed class Explainer(
     ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
 {
+    /// <summary>The most replications behind the mean delay.</summary>
+    private const int MaxReplications = 12;
+
     /// <summary>The warnings and notes about the scenario's input files.</summary>
     public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
 
@@ -48,6 +56,15 @@ internal sealed class Explainer(
 
         var prepared = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
+    }
+
+    /// <summary>Measures the mean delay as the command <c>run</c> does.</summary>
+    public Estimate? MeasureMean(int threads, CancellationToken cancellation)
+    {
+        var study = new Study(scenario, Axes: [], Math.Min(scenario.Settings.Replications, MaxReplications));
+        var results = new StudyRunner(threads, cancellation).Simulate(scenario, study.PlanRuns());
+        var delays = results.Select(result => Measurement.GetFinal(result.Measurements, Metrics.Delay));
+        return Estimate.OfMean([.. delays.OfType<double>()]);
     }
 
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>

@@ -135,7 +135,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     {
         const string Key = "scheme";
         var design = new PlanDesign(scenario);
-        if (OperatorSetup.IsVaried(scenario, Key) || design.FindOtherChain() is not { } other)
+        if (PlanStudy.IsVaried(scenario, Key) || design.FindOtherChain() is not { } other)
         {
             return new PlanLever(OtherChainName, Steps: []);
         }
@@ -150,7 +150,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         const string Name = "edge-averaging";
         var step = new PlanVariation(
             Name, "FLchain with one mean per site", [.. new PlanDesign(scenario).ListChangesToEdgeAveraging()]);
-        var applies = !step.Changes.IsEmpty && !OperatorSetup.IsVaried(scenario, "scheme")
+        var applies = !step.Changes.IsEmpty && !PlanStudy.IsVaried(scenario, "scheme")
             && scenario.Stored is not { PredatesEdgeRemedy: true };
         return new PlanLever(Name, applies ? [step] : []) { AffectsLearning = false };
     }

@@ -14,6 +14,9 @@ internal sealed class OperatorAnalysis(
     /// <summary>The ratio to the lowest delay up to which a cheaper candidate counts as equally fast.</summary>
     private const double SimilarDelayRatio = 1.05;
 
+    /// <summary>The estimated seconds for runs in which all vote: of several together, and of a single one.</summary>
+    private const double VotingSeconds = 5, MaxVotingSeconds = 60;
+
     /// <summary>The first target of an operator's question is its deadline.</summary>
     private PlanTarget Deadline => study.Targets[0];
 
@@ -43,6 +46,27 @@ internal sealed class OperatorAnalysis(
         var assumptions = sensitivity.Assumptions(ran);
         var advice = Advise(chosen, outage);
         return state with { Varied = chosen, Outage = outage, Assumptions = assumptions, Advice = advice };
+    }
+
+    /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
+    public PlanState AddAllVoting(PlanState state)
+    {
+        if (!OperatorQuestion.IsAsked(study.Scenario) || state.Best is not { } best
+            || study.Scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion
+            || PlanVariation.FindFewerVoters(study.ScenarioOf(best)) is null
+            || study.ScenarioOf(best).With(PlanVariation.AllVoting.Changes).Scenario is not { } changed)
+        {
+            return state;
+        }
+
+        // The messages of a vote grow with the square of the voters.
+        var work = WorkEstimate.EstimateRun(changed).Seconds;
+        var count = work > MaxVotingSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, ShardSurvey.FirstRuns);
+        var pairs = best.Samples.Take(count).Zip(count == 0 ? [] : runs(best, PlanVariation.AllVoting, 0))
+            .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
+        var own = study.IsEstimate ? best.Samples.Average(run => run.MeanSeconds) : Deadline.Measure(best.Samples);
+        var ratio = pairs.Sum(pair => pair.Second.MeanSeconds) / pairs.Sum(pair => pair.First.MeanSeconds);
+        return pairs is [] ? state : state with { SecondsWithAllVoting = own * ratio };
     }
 
     /// <summary>Adds the advice in a public network to a finished survey, from one run per safe candidate.</summary>

@@ -21,7 +21,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     {
         get
         {
-            var label = _entry.Style.Label;
+            var label = DesignNames.FindVariant(DesignNames.Identify(scenario))?.Name ?? _entry.Style.Label;
             var hasAcronym = label.Split(' ')[0].Skip(1).Any(char.IsUpper);
             return hasAcronym || label.Length == 0 ? label : char.ToLowerInvariant(label[0]) + label[1..];
         }

@@ -14,6 +14,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The label of training among the <see cref="Stages"/>.</summary>
     public const string TrainingStage = "Training";
 
+    /// <summary>The mean of all episodes, including any warm-up, as the other commands give it.</summary>
+    public double MeanSeconds => Stages.Select(stage => stage.Seconds).Where(double.IsFinite).Sum();
+
     public int Replication { get; init; }
 
     /// <summary>The mean number of updates in a global model.</summary>

@@ -134,7 +134,8 @@ internal sealed class PlanSession
             if (_study.IsEstimate)
             {
                 return Conclude(analysis.AddToSurvey(
-                    Recommend(surveyed), (rows, variation) => RunEachOnce(rows, variation, ReportProgress)));
+                    analysis.AddAllVoting(Recommend(surveyed)),
+                    (rows, variation) => RunEachOnce(rows, variation, ReportProgress)));
             }
 
             onSurvey?.Invoke(surveyed);
@@ -160,7 +161,7 @@ internal sealed class PlanSession
             EnsureRuns(candidates: _searched, minimum: PlanForecast.RunsToShow);
         }
 
-        return Conclude(analysis.AddTo(Snapshot(runs, search)));
+        return Conclude(analysis.AddTo(analysis.AddAllVoting(Snapshot(runs, search))));
 
         void EnsureRuns(int candidates, int minimum)
         {

@@ -32,4 +32,7 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
 
     /// <summary>The ways to meet a missed deadline, or the room to grow within a deadline that is met.</summary>
     public PlanAdvice Advice { get; init; } = new();
+
+    /// <summary>The delay of the verdict if all devices vote; null if that was not timed.</summary>
+    public double? SecondsWithAllVoting { get; init; }
 }

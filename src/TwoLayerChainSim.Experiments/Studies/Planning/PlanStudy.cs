@@ -60,6 +60,10 @@ internal sealed class PlanStudy
 
     public ResolvedScenario Scenario { get; }
 
+    /// <summary>The title of the report on an operator's question.</summary>
+    public string Title => FormattableString.Invariant(
+        $"A plan for {Scenario.Settings.World.DeviceCount:N0} devices on {Scenario.Settings.World.MecNodes:N0} sites");
+
     /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
 
@@ -108,11 +112,6 @@ internal sealed class PlanStudy
                     + "chain carries; "
                     + "backbone.port=shared gives it one.";
             }
-
-            if (OperatorQuestion.IsAsked(Scenario))
-            {
-                yield return OperatorSetup.Describe(Scenario);
-            }
         }
     }
 
@@ -154,6 +153,10 @@ internal sealed class PlanStudy
         }
     }
 
+    /// <summary>Returns whether the plan chooses the value of a key, which is then no assumption.</summary>
+    public static bool IsVaried(ResolvedScenario scenario, string key) =>
+        ParseAxes(scenario).SelectMany(axis => axis.Keys).Any(one => (Flag.Find(one)?.Key ?? one) == key);
+
     public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
@@ -165,7 +168,8 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
-            Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => (key, point.Scenario[key].Value.Yaml))],
+            Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
+                .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -48,7 +50,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// <summary>Returns the variation in a public network, unless the user has chosen the radio.</summary>
     public static IEnumerable<PlanVariation> OfPublicNetwork(ResolvedScenario scenario)
     {
-        if (!OperatorQuestion.HasChosenEnvironment(scenario)
+        if (!PlanAssumptions.HasChosenEnvironment(scenario)
             && PlanStudy.ListCandidates(scenario).All(PublicNetwork.CanReplaceRadio))
         {
             // Listed sites may share a roof, and then use different carriers.
@@ -59,6 +61,14 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         }
     }
 
+    public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
+
+    /// <summary>Returns the voters per site of two-layer; null if all devices vote.</summary>
+    public static int? FindFewerVoters(ResolvedScenario scenario) =>
+        scenario.Settings is { World: var world, Scheme: var scheme } && scheme == TwoLayerScheme.Entry.Name
+        && int.TryParse(scenario[Flag.Voters.Key].Value.Text, out var voters)
+        && (voters < world.DevicesPerMec || world.DeviceFile is not null) ? voters : null;
+
     /// <summary>Returns a variation that makes the changes of this one and of another.</summary>
     public PlanVariation Add(PlanVariation other) =>
         new($"{Name}_{other.Name}", $"{Words} and {other.Words}", Changes.AddRange(other.Changes));
@@ -66,7 +76,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// <summary>Returns whether the question itself determines a setting, so that it is no assumption.</summary>
     private static bool IsGiven(string key, ResolvedScenario scenario) => key switch
     {
-        _ when OperatorSetup.IsVaried(scenario, key) => true,
+        _ when PlanStudy.IsVaried(scenario, key) => true,
         "learning.parameters" => scenario.Settings.Plan.ModelSizeBits > 0,
         "backbone.delay-mean" => scenario.Settings.World.HasNetwork,
         _ => false,
@@ -86,8 +96,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         var (name, words) = alternative.Key switch
         {
             "learning.parameters" => ("model-size",
-                $"a model of {OperatorQuestion.FormatModelSize(current * factor)} "
-                    + $"instead of {OperatorQuestion.FormatModelSize(current)}"),
+                $"a model of {ScenarioWork.FormatModelSize(current * factor)} "
+                    + $"instead of {ScenarioWork.FormatModelSize(current)}"),
             "backbone.delay-mean" => ("link-delay", $"links of {Compare(1e-3, "ms")}"),
             "backbone.rate" => ("link-rate", $"{links} of {Compare(1e6, "Mbit/s")}"),
             "radio.uplink-bandwidth" => ("uplink", $"an uplink of {Compare(1e6, "MHz")}"),

@@ -95,7 +95,7 @@ internal sealed class ShardSurvey
     private IEnumerable<PlanSample> ListRuns(PlanCandidate row) =>
         row.Samples.Where(run => run.Replication < _maxRuns && !run.Delays.IsEmpty);
 
-    private IEnumerable<double> ListDelays(PlanCandidate row) => ListRuns(row).Select(run => run.Delays.Average());
+    private IEnumerable<double> ListDelays(PlanCandidate row) => ListRuns(row).Select(run => run.MeanSeconds);
 
     private bool IsNearLimit(PlanCandidate row, PlanCandidate faster)
     {

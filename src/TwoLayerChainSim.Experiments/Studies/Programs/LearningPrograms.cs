@@ -157,7 +157,7 @@ internal sealed class LearningPrograms : IDisposable
     {
         var fitted = TargetedClasses.FitDefault(scenario, data.Train.ClassCount);
 
-        return !data.Owners.IsEmpty && fitted[PartitionKey].Origin == ValueOrigin.Default
+        return !data.Owners.IsEmpty && !fitted.IsWritten(PartitionKey)
             ? fitted.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
             : fitted;
     }
@@ -204,7 +204,7 @@ internal sealed class LearningPrograms : IDisposable
     /// <summary>Creates an error about a key. If the key was not written, the error points to the program.</summary>
     private static InputException CreateError(ResolvedScenario scenario, string key, string problem, string allowed)
     {
-        var origin = scenario[key].Origin == ValueOrigin.Default ? scenario[ProgramKey].Origin : scenario[key].Origin;
+        var origin = scenario.FindOrigin([key, ProgramKey]);
         return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
     }
 

@@ -19,7 +19,7 @@ internal static class TargetedClasses
     public static ResolvedScenario FitDefault(ResolvedScenario scenario, int classCount)
     {
         var attacks = scenario.Settings.World.Attacks;
-        if (!IsTargeted(attacks) || attacks.TargetTo < classCount || scenario[ToKey].Origin != ValueOrigin.Default)
+        if (!IsTargeted(attacks) || attacks.TargetTo < classCount || scenario.IsWritten(ToKey))
         {
             return scenario;
         }

@@ -51,9 +51,7 @@ internal sealed record Preparation(
             .Select(run => run.Scenario)
             .Where(point => !(isDryRun && DataSource.IsSlowToGenerate(point)))
             .DistinctBy(point => DataSource.GetIdentity(point))
-            .ToDictionary(
-                point => DataSource.GetIdentity(point),
-                point => AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory"));
+            .ToDictionary(DataSource.GetIdentity, LoadData);
 
         var sharing = SelectPointsThatShareTraining(runs);
         var cache = CommonTraining.CreateForStudy();
@@ -80,6 +78,9 @@ internal sealed record Preparation(
 
         return new Preparation(runs, [.. data.Values], factories);
     }
+
+    public static DataSource LoadData(ResolvedScenario point) =>
+        AttributeErrors(point, () => DataSource.Load(point), "learning.data-directory");
 
     /// <summary>Selects the points whose paired runs take their updates from one cache.</summary>
     /// <remarks>Users' code may keep state or change an update, so it shares only among schemes that say so.</remarks>

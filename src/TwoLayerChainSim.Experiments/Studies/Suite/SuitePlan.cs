@@ -94,7 +94,7 @@ internal sealed class SuitePlan
 
     private static ResolvedScenario ApplyDefaults(ResolvedScenario scenario) =>
         scenario.Settings.Stress.Suite == SuiteVersion.V2
-            ? AttackSuite.Version2Defaults.Where(change => scenario[change.Key].Origin == ValueOrigin.Default)
+            ? AttackSuite.Version2Defaults.Where(change => !scenario.IsWritten(change.Key))
                 .Aggregate(scenario, (changed, change) => changed.Changed(change))
             : scenario;
 

@@ -166,7 +166,7 @@ public class CalibrateTests : ResultScratch
             "--fit", "smart-contract.store-request,smart-contract.store-rate");
 
         double Read(string unit) =>
-            Number(Regex.Match(File.ReadAllText($"{Output}/calibrated.yaml"), $@"[\d.]+(?= {unit}  # fitted)").Value);
+            Number(Regex.Match(File.ReadAllText($"{Output}/calibrated.yaml"), $@"[\d.]+(?= {unit} +# fitted)").Value);
         Says("change in steps", result);
         Assert.InRange(Read("ms"), 240, 360);
         Assert.InRange(Read("Mbit/s"), 80, 120);

@@ -68,11 +68,10 @@ public sealed class SiteDistanceTests : IDisposable
         var plan = OperatorQuestion.Expand(ScenarioReader.ReadText("name: plan", "plan", question)).Scenario!;
 
         var setup = SetupText.Describe([new ObservedPoint("x", Study.FromScenario(scenario).PlanRuns()[0], [])]);
-        var assumptions = OperatorSetup.DescribeBriefly(plan);
+        var assumptions = SetupText.Describe([new ObservedPoint("x", Study.FromScenario(plan).PlanRuns()[0], [])]);
 
         Assert.Equal(isStated, setup.Contains(Phrase, StringComparison.Ordinal));
         Assert.Equal(isStated, assumptions.Contains(Phrase, StringComparison.Ordinal));
-        Assert.Equal(!isStated, assumptions.Contains("0.79 ms", StringComparison.Ordinal));
     }
 
     private string[] WriteSites(string rows)

@@ -90,8 +90,8 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// <summary>The word in the label of a horizontal line.</summary>
     internal string TargetName { get; init; } = "target";
 
-    /// <summary>Whether a vertical axis reaches 0, so that small differences look small.</summary>
-    internal bool IncludesZero { get; init; }
+    /// <summary>The values that a vertical axis reaches, so that small differences look small.</summary>
+    internal ImmutableArray<double> Includes { get; init; } = [];
 
     /// <summary>Whether the tick labels carry the unit with a prefix, as in <c>20 Mbit/s</c>.</summary>
     internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit";

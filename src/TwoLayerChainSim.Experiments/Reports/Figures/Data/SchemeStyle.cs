@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
@@ -51,6 +52,12 @@ internal static class SchemeStyle
         if (rank < Known.Length)
         {
             return Known[rank].Style;
+        }
+
+        if (DesignNames.FindVariant(scheme) is { } variant)
+        {
+            var shape = (Marker)(BuiltInVariants.All.IndexOf(variant) % 5);
+            return new PlotStyle(variant.Name, Get(DesignNames.GetScheme(scheme)).Color, "3 3", shape, IsOpen: true);
         }
 
         // Read the hash as a mixed-radix number, whose digits choose among 5 colours, 3 dashes, 5 markers and 2 fills.

@@ -161,7 +161,7 @@ internal static class FigureTicks
         {
             FigureForm.Bars => [0],
             FigureForm.Stacks => [0, .. figure.Positions.Select(x => figure.Curves.Sum(curve => curve.At(x)?.Y ?? 0))],
-            _ => axis.IncludesZero ? [0] : [],
+            _ => [.. axis.Includes],
         };
         double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
 

@@ -51,7 +51,7 @@ internal static class ComparisonFigures
     /// <summary>Returns the labels of a built-in study's curves; null if it has no figure of its own.</summary>
     public static CurveLabels? FindLabels(NamedStudy study) => (study.Kind, study.Grid.Base.Settings.Compare) switch
     {
-        (StudyKind.Accuracy, _) => Accuracy,
+        (StudyKind.Accuracy or StudyKind.OtherShare, _) => Accuracy,
         (StudyKind.PaperAccuracy, _) => Accuracy with
         {
             Id = "fig5a-paper",

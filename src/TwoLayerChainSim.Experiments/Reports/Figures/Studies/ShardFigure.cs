@@ -29,7 +29,7 @@ internal static class ShardFigure
         Figure[] panels = [delay, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
         return delay with
         {
-            Title = $"{OperatorQuestion.Title(study.Scenario)}: delay and safety by number of shards",
+            Title = $"{study.Title}: delay and safety by number of shards",
             Description = "The mean time of an episode with its 95 % interval, and the computed safety of the shards. "
                 + "A risk is for sites that are compromised at random.",
             Curves = [],
@@ -63,5 +63,5 @@ internal static class ShardFigure
             rows.Select(row => ((double)ShardSurvey.CountShards(row), measure(row.Safety!))));
 
     private static Figure CreatePanel(string title, FigureAxis y, Curve curve) =>
-        CurveChart.Create(Id, title, description: string.Empty, Shards, y with { IncludesZero = true }, curve);
+        CurveChart.Create(Id, title, description: string.Empty, Shards, y with { Includes = [0] }, curve);
 }

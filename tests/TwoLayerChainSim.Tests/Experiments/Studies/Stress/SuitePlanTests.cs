@@ -151,7 +151,7 @@ public class SuitePlanTests
     [Fact]
     public void A_variant_of_the_command_line_is_one_more_row()
     {
-        var scenario = VariantReader.Replace(ReadSuite(), ["Mine: aggregation.rule=median"]).Scenario!;
+        var scenario = Replace(ReadSuite(), ["Mine: aggregation.rule=median"]).Scenario!;
 
         Assert.Equal(["flchain", "two-layer-hardened", "mine"], new SuitePlan(scenario).Designs.AsEnumerable());
     }
@@ -161,7 +161,7 @@ public class SuitePlanTests
     {
         var shipped = ScenarioReader.ReadFile("attack-suite").Scenario!;
 
-        var scenario = VariantReader.Replace(shipped, ["undefended: scheme=flchain"]).Scenario!;
+        var scenario = Replace(shipped, ["undefended: scheme=flchain"]).Scenario!;
 
         var variant = Assert.Single(scenario.Settings.Compare.Variants, one => one.Id.StartsWith('u'));
         Assert.Equal(("undefended", "{scheme: flchain}"), (variant.Id, variant.Settings));
@@ -172,7 +172,7 @@ public class SuitePlanTests
     [InlineData("two-layer-hardened-v1", "attack-suite-v1")]
     public void Any_scenario_can_name_the_hardened_variants(string id, string suite)
     {
-        var scenario = VariantReader.Replace(ResolvedScenario.Default, [id]).Scenario!;
+        var scenario = Replace(ResolvedScenario.Default, [id]).Scenario!;
 
         Assert.Equal(
             ScenarioReader.ReadFile(suite).Scenario!.Settings.Compare.Variants[0].Settings,
@@ -211,4 +211,7 @@ public class SuitePlanTests
             Assert.Equal(twoLayerCheck, scenario["two-layer.quality-check"].Value.Text);
         });
     }
+
+    private static ScenarioReadResult Replace(ResolvedScenario scenario, string[] variants) =>
+        scenario.WithChanges([], [], layers => VariantReader.Replace(layers, variants));
 }

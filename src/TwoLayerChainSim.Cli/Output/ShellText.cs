@@ -1,0 +1,10 @@
+namespace TwoLayerChainSim.Cli.Output;
+
+/// <summary>Commands as text for a shell.</summary>
+internal static class ShellText
+{
+    public static string Format(params string[] arguments) => "twolayerchain " + string.Join(' ', arguments.Select(
+        word => word.All(letter => char.IsAsciiLetterOrDigit(letter) || "-_.,/=%".Contains(letter))
+            ? word
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"));
+}

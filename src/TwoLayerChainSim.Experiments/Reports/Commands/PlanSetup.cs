@@ -1,0 +1,60 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
+internal sealed class PlanSetup(PlanStudy study, PlanState state)
+{
+    private readonly ResolvedScenario _scenario = study.ScenarioOf(state.Best ?? state.Varied ?? state.Candidates[0]);
+
+    /// <summary>The clause of the advice on voters; empty if all vote.</summary>
+    public string Voters => PlanVariation.FindFewerVoters(_scenario) is { } voters
+        ? $", and let {Phrases.Count([voters], "device")} per site vote"
+        : string.Empty;
+
+    public string AssumedModel => PlanAssumptions.HasAssumedModel(_scenario)
+        ? $" for an assumed model of {ScenarioWork.FormatModelSize(_scenario.Settings.World.Learning.Parameters)}"
+        : string.Empty;
+
+    /// <summary>The sentence that follows the verdict; empty if all vote.</summary>
+    public string AllVoting
+    {
+        get
+        {
+            var world = _scenario.Settings.World;
+            var condition = $"If all {(world.DeviceFile is null ? world.DevicesPerMec : "devices")} vote, as published";
+            var deadline = _scenario.Settings.Plan.Deadline.TotalSeconds;
+            return Voters is "" ? ""
+                : state.SecondsWithAllVoting is not { } seconds
+                    ? $" {condition}, it can take far longer; --voters all times that."
+                : study.IsEstimate ? $" {condition}, it takes {EstimateText.WithUnit(seconds, "s")}."
+                : $" {condition}, 95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}"
+                    + (seconds > deadline ? ", which misses it." : ".");
+        }
+    }
+
+    /// <summary>Describes an operator's deployment before any run.</summary>
+    public IEnumerable<string> Announce() => !OperatorQuestion.IsAsked(_scenario) ? [] :
+    [
+        SetupText.Describe([.. study.Points.Select(point => new ObservedPoint("", point, Counts: []))], "To simulate"),
+        DescribeAssumptions().TrimEnd(),
+    ];
+
+    public string Describe() => (OperatorQuestion.IsAsked(_scenario) ? DescribeAssumptions() : "")
+        + (study.AcceptedRisk is { } risk ? $"Accepted risk: {PlanWords.FormatLimit(risk)}. " : "")
+        + $"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}"
+        + (state.IsOutOfRuns ? " so far, the limit of plan.runs." : state.IsInterrupted ? " so far." : ".");
+
+    private string DescribeAssumptions()
+    {
+        var design = new PlanDesign(_scenario);
+        var protocol = design.ConsensusKey is { } key && !PlanStudy.IsVaried(_scenario, key)
+            ? $" with {_scenario[key].Value.Text} among the sites"
+            : string.Empty;
+        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario));
+        return (PlanStudy.IsVaried(_scenario, DesignNames.Key) ? "" : $"Design: {design.Name}{protocol}. ")
+            + (differences is "" ? "" : $"Unlike run, plan assumes {differences}. ");
+    }
+}

@@ -1,0 +1,45 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.World;
+using static System.FormattableString;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The links between the sites of a deployment, in words.</summary>
+internal static class LinkText
+{
+    public static string Describe(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var rate = Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s");
+        var file = Path.GetFileName(world.BackboneFile);
+        return BackboneFile.CountUnratedLinks(scenario) is { } unrated
+            ? DescribeNetwork(scenario, file!, unrated)
+            : $"{rate} per {(world.Backbone.Port == PortSharing.Pair ? "link" : "site")}"
+                + (file is null ? "" : $" of {file}");
+    }
+
+    /// <summary>Describes a network file, and tells the rates in the file apart from the assumed one.</summary>
+    private static string DescribeNetwork(ResolvedScenario scenario, string file, int unratedLinks)
+    {
+        var graph = BackboneFile.Load(scenario);
+        var network = Invariant($"the {graph.Places.Count()} connected nodes of {file}");
+        var assumedRate = scenario["backbone.rate"].Value.Yaml;
+
+        // In the graph, an unrated link has the scenario's rate. Removing these leaves the rates of the file.
+        var rates = graph.Links.Select(link => link.RateBitsPerSecond).ToList();
+        for (var removed = 0; removed < unratedLinks; removed++)
+        {
+            rates.Remove(scenario.Settings.World.Backbone.RateBitsPerSecond);
+        }
+
+        if (rates.Count == 0)
+        {
+            return $"{network}; {assumedRate} for all links, as the file gives no rates";
+        }
+
+        var rated = Invariant($"{network}, whose slowest rated link has {rates.Min() / 1e6:#,0.###} Mbit/s");
+        var links = unratedLinks == 1 ? "link" : "links";
+        return unratedLinks == 0 ? rated : $"{rated}; {assumedRate} for its {unratedLinks} unrated {links}";
+    }
+}

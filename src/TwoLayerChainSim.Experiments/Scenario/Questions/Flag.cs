@@ -1,0 +1,71 @@
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>A part of a question: an option, a Python argument, a control or an axis.</summary>
+/// <param name="Key">The main key that it sets, which <c>--set</c> must then leave alone.</param>
+/// <param name="Placeholder">The value in the help; empty for a switch.</param>
+internal sealed record Flag(string Name, string Key, string Placeholder, string Description)
+{
+    public static Flag Sites { get; } = new("sites", "network.mec-nodes", "n", "Number of sites, each with a MEC node");
+
+    public static Flag Devices { get; } = new(
+        "devices", "network.devices-per-mec", "n",
+        "Devices at all sites together. Compare takes a list, and trains with the first");
+
+    public static Flag Environment { get; } =
+        new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list");
+
+    public static Flag ModelSize { get; } =
+        new("model-size", "learning.parameters", "size", "Size of a dense model, such as 5MB, for all times");
+
+    public static Flag Parameters { get; } =
+        new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M");
+
+    public static Flag Shards { get; } = new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain");
+
+    public static Flag Voters { get; } =
+        new("voters", "two-layer.lmuc-committee", "n|all", "Devices that vote at each site of two-layer");
+
+    public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
+
+    public static Flag Attackers { get; } = new(
+        "attackers", "attacks.malicious-fraction", "share|n",
+        "Malicious devices, such as 20% or 3. Compare takes a list, and times the first");
+
+    public static Flag Compromised { get; } = new(
+        "compromised", "attacks.malicious-mec-nodes", "share|n",
+        "Sites that each collude with one poisoning device. Plan only computes their risk");
+
+    public static Flag NonIid { get; } =
+        new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");
+
+    public static Flag Network { get; } =
+        new("network", "backbone.file", "file", "CSV list of sites, or network in GraphML, GML or JSON");
+
+    public static Flag Backhaul { get; } = new(
+        "backhaul", "backbone.rate", "rate", "Rate between sites, such as 100Mbit/s. Plan also finds the 'least'");
+
+    public static Flag Episodes { get; } = new("episodes", "episodes", "n", "Episodes per run");
+
+    public static Flag Designs { get; } = new(
+        "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain,blockfl,central or two-layer-tuned");
+
+    public static Flag AsPublished { get; } =
+        new("as-published", "compare.defence", "", "Each design has only its own defence");
+
+    public static ImmutableArray<Flag> All { get; } =
+    [
+        Sites, Devices, Environment, ModelSize, Parameters, Shards, Voters, Tasks, Attackers, Compromised, NonIid,
+        Network, Backhaul, Episodes, Designs, AsPublished,
+    ];
+
+    /// <summary>The flags whose text is the value of their key.</summary>
+    public static ImmutableArray<Flag> Literal { get; } = [Environment, Voters, Network, Backhaul, Episodes];
+
+    public string Option => $"--{Name}";
+
+    public bool IsSwitch => Placeholder.Length == 0;
+
+    public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
+
+    public ScenarioOverride Set(object value) => new(Key, FormattableString.Invariant($"{value}"), Option);
+}

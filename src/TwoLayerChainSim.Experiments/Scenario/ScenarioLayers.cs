@@ -1,0 +1,62 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>The written values of a scenario, to which a question adds its own before they are validated.</summary>
+/// <remarks>A key that no layer sets has the value of the environment, or else its default.</remarks>
+internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, StoredConfig? stored)
+{
+    private readonly HashSet<string> _invalidKeys = [];
+    private ResolvedScenario? _draft;
+
+    public DiagnosticList Diagnostics => diagnostics;
+
+    /// <summary>The values so far. The rules that relate several keys have not been checked.</summary>
+    public ResolvedScenario Draft => _draft ??= Parse(new DiagnosticList());
+
+    /// <summary>Reports the values that are wrong by themselves, from which nothing can be derived.</summary>
+    public bool CheckValues()
+    {
+        _ = Draft;
+        if (_invalidKeys.Count > 0)
+        {
+            _ = Parse(diagnostics);
+        }
+
+        return !diagnostics.HasErrors;
+    }
+
+    /// <summary>Sets values above all others.</summary>
+    public void Set(params IEnumerable<ScenarioOverride> values)
+    {
+        binder.BindOverrides([.. values]);
+        _draft = null;
+    }
+
+    public void Set(IEnumerable<ResolvedValue> values)
+    {
+        binder.BindResolved(values);
+        _draft = null;
+    }
+
+    /// <summary>Sets values below those of the file and the options.</summary>
+    public void Assume(string origin, params IEnumerable<(string Key, string Value)> values) => Set(
+        values.Where(one => !Draft.IsWritten(one.Key)).Select(one => new ScenarioOverride(one.Key, one.Value, origin)));
+
+    public ScenarioReadResult Validate()
+    {
+        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, stored);
+        return read.Scenario is { } scenario && stored is not null
+            ? read with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
+            : read;
+    }
+
+    private ResolvedScenario Parse(DiagnosticList errors)
+    {
+        _invalidKeys.Clear();
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, stored);
+        return new(
+            ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, _invalidKeys, defaults),
+            stored: stored);
+    }
+}

@@ -1,0 +1,59 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The ways in which a command treats a question differently from the other commands.</summary>
+internal sealed record CommandTerms
+{
+    /// <summary>The terms of a command that simulates nothing but its file, or has its own use for designs.</summary>
+    public static CommandTerms Common { get; } = new();
+
+    public static CommandTerms Compare { get; } = new() { TakesLists = true };
+
+    public static CommandTerms Run { get; } = new()
+    {
+        DesignsKey = DesignNames.Key,
+        TextWithoutFlags = """
+            name: built-in
+            description: A small run of the two-layer scheme
+            episodes: 8
+            replications: 1
+            network: {mec-nodes: 4, devices-per-mec: 5}
+            learning: {samples-per-device: 200, validation-samples: 200, train-samples: 4800, test-samples: 1000}
+            """,
+    };
+
+    public static CommandTerms Why { get; } = new() { Forced = [new("learning.mode", "timing-only", "why")] };
+
+    public static CommandTerms Stress { get; } = new()
+    {
+        DesignsKey = StressSettings.SchemesKey,
+        ReplicationsKey = "stress.replications",
+    };
+
+    public static CommandTerms Map { get; } = new() { DesignsKey = "map.between" };
+
+    public static CommandTerms Plan { get; } =
+        new() { Text = "name: plan", DesignsKey = DesignNames.Key, Plans = true };
+
+    /// <summary>The scenario of a question without a file.</summary>
+    public string Text { get; init; } = ScenarioTemplate.Write("question");
+
+    /// <summary>The scenario of a question with neither file nor flags; null for <see cref="Text"/>.</summary>
+    public string? TextWithoutFlags { get; init; }
+
+    /// <summary>The values that replace even those of the user.</summary>
+    public ImmutableArray<ScenarioOverride> Forced { get; init; } = [];
+
+    public string DesignsKey { get; init; } = CompareSettings.DesignsKey;
+
+    /// <summary>A further key that <c>--replications</c> sets; null for none.</summary>
+    public string? ReplicationsKey { get; init; }
+
+    /// <summary>True if <c>--devices</c> and <c>--attackers</c> may have several values.</summary>
+    public bool TakesLists { get; init; }
+
+    /// <summary>True if the sizes are an <see cref="OperatorQuestion"/>, which has assumptions of its own.</summary>
+    public bool Plans { get; init; }
+}

@@ -1,0 +1,185 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The one way from a question to its scenario.</summary>
+/// <remarks>
+/// The layers are the defaults, the environment, the command's assumptions, the file and the flags; a later one wins.
+/// Sizes are derived from their values, and the result is validated last.
+/// </remarks>
+internal sealed class QuestionResolver
+{
+    private const string ModeKey = "learning.mode";
+
+    /// <summary>The largest city that <c>--quick</c> keeps.</summary>
+    private const int QuickSites = 50;
+
+    private static readonly (string Key, int Maximum)[] QuickLimits =
+        [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
+
+    private readonly Question _question;
+    private readonly CommandTerms _terms;
+    private readonly ScenarioLayers _layers;
+    private readonly FlagTranslator _flags;
+
+    private QuestionResolver(Question question, CommandTerms terms, ScenarioLayers layers) =>
+        (_question, _terms, _layers, _flags) = (question, terms, layers, new(question, layers, question.Sets));
+
+    private ResolvedScenario Draft => _layers.Draft;
+
+    /// <exception cref="InputException">A flag is invalid, or does not suit the scenario.</exception>
+    public static ScenarioReadResult Resolve(Question question, CommandTerms terms)
+    {
+        CheckFlags(question, terms);
+        var (hasFlags, setsRate) = (!question.Flags.IsEmpty, question.Has(Flag.Backhaul));
+        question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
+        question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
+        var keys = question.LiteralKeys;
+        var diagnostics = new DiagnosticList();
+        var layers = question.File is { } file
+            ? ScenarioReader.OpenFile(file, keys, diagnostics)
+            : ScenarioReader.OpenText(
+                (hasFlags ? null : terms.TextWithoutFlags) ?? terms.Text, "built-in", ".", keys, diagnostics);
+        if (layers is null || ((hasFlags || terms.Plans) && !layers.CheckValues()))
+        {
+            return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
+        }
+
+        new QuestionResolver(question, terms, layers).Derive();
+        var read = layers.Validate();
+        return setsRate && read.Scenario is { } scenario && BackboneFile.CountUnratedLinks(scenario) == 0
+            ? throw new InputException(
+                $"--backhaul has no effect, because {Path.GetFileName(scenario.Settings.World.BackboneFile)} gives "
+                + "every link its own rate; remove the rates from the file, or leave the option out")
+            : read;
+    }
+
+    private static void CheckFlags(Question question, CommandTerms terms)
+    {
+        // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
+        var flags = terms.Plans ? Flag.Literal : Flag.All;
+        if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
+        {
+            throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
+        }
+
+        var list = question.Devices.Length > 1 ? Flag.Devices : question.Attackers.Length > 1 ? Flag.Attackers : null;
+        if (list is not null && !terms.TakesLists)
+        {
+            throw Question.Reject(
+                list, question.Flags[list], $"one value; compare takes a list, and sweep --axis {list.Name}=a,b");
+        }
+
+        if (!terms.TakesLists && question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(',')))
+        {
+            throw new InputException("--incentive: give one name; compare takes a list");
+        }
+
+        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.Variants.Length > 1)
+        {
+            throw new InputException("this command takes one design; compare takes several");
+        }
+    }
+
+    private void Derive()
+    {
+        ApplyDesigns();
+        if (_terms.Plans)
+        {
+            new OperatorQuestion(_question, _layers).Apply();
+        }
+        else if (!_question.Flags.IsEmpty)
+        {
+            _flags.ApplyFlags();
+            AdaptComparison();
+        }
+
+        if (_terms.ReplicationsKey is { } key && _question.Revision >= ModelRevision.FirstWithCommonQuestion
+            && Draft["replications"] is { Origin.Source: "--replications" } replications)
+        {
+            _flags.Imply(replications.Origin.Source, (key, $"{Draft.Settings.Replications}"));
+        }
+
+        if (_question.IsQuick)
+        {
+            ApplyQuickLimits();
+        }
+    }
+
+    private void ApplyDesigns()
+    {
+        if (!_question.Variants.IsEmpty)
+        {
+            VariantReader.Replace(_layers, _question.Variants);
+            if (_terms.DesignsKey == DesignNames.Key && Draft.Settings.Compare.Variants is [.., var variant])
+            {
+                _layers.Set(variant.Changes);
+                _layers.Set(new ScenarioOverride(Variant.Key, "{}", ValueOrigin.Default.Source));
+            }
+        }
+
+        if (_question.Designs is [_, ..] designs)
+        {
+            string[] lists = ["compare.accuracy-schemes", "compare.delay-schemes"];
+            string[] keys = _terms.DesignsKey != Flag.Designs.Key ? [_terms.DesignsKey]
+                : Draft.Settings.Compare.IsPlain ? [Flag.Designs.Key, .. lists.Where(Draft.IsWritten)]
+                : lists;
+            var names = string.Join(',', designs);
+            var value = keys[0] == DesignNames.Key ? names
+                : ScenarioKeys.Get(keys[0]).IsList ? $"[{names}]" : $"scheme={names}";
+            _layers.Set(keys.Select(key => _question.Sets(key)
+                ? throw new InputException($"{Flag.Designs.Option} and {key} both say what to compare; keep one")
+                : new ScenarioOverride(key, value, Flag.Designs.Option)));
+            _flags.RequireValidValues();
+            _flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
+        }
+    }
+
+    /// <summary>Keeps a file's section <c>compare</c> from replacing what the flags say.</summary>
+    private void AdaptComparison()
+    {
+        var (world, compare) = (Draft.Settings.World, Draft.Settings.Compare);
+        if (_question.Has(Flag.Environment) && Draft.Settings.Environment == ComparisonTerms.PaperEnvironment)
+        {
+            _flags.Imply(Flag.Environment.Option, ("compare.edge", ComparisonTerms.PaperEnvironment));
+        }
+
+        if (_question.Has(Flag.Episodes) && !compare.IsPlain && !Draft.Trains)
+        {
+            _flags.Imply(Flag.Episodes.Option, ("compare.delay-episodes", $"{Draft.Settings.Episodes}"));
+        }
+
+        if (_question.Attackers.Length == 1)
+        {
+            _flags.Imply(ValueOrigin.Default.Source, (CompareSettings.SharesKey, "[]"));
+        }
+
+        if (_question.MayHaveSeparators)
+        {
+            _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");
+        }
+
+        if (compare.IsPlain && Draft.Trains && !_question.Sets(ModeKey) && world.Learning.Data == ImageOrigin.Generated
+            && ScenarioWork.SamplesNeeded(world) > ScenarioWork.MaxGeneratedSamples)
+        {
+            _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "
+                + "simulated; to train, lower learning.samples-per-device");
+            _flags.Imply(Flag.Devices.Option, (ModeKey, "timing-only"));
+        }
+    }
+
+    /// <summary>Lowers the values above their limits, unless the command line has set them.</summary>
+    private void ApplyQuickLimits()
+    {
+        var sites = Draft.Settings.Compare.CitySites;
+        var kept = sites.RemoveAll(count => count > QuickSites);
+        var city = new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick");
+        var limits = QuickLimits.Where(limit => Draft[limit.Key].Value.Number > limit.Maximum)
+            .Select(limit => new ScenarioOverride(limit.Key, $"{limit.Maximum}", "--quick"))
+            .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city]);
+        _layers.Set(limits.Where(limit => !Draft[limit.Key].Origin.IsCommandLine));
+    }
+}

@@ -1,0 +1,101 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The values that <c>plan --devices</c> gives to the keys that the user has not set.</summary>
+internal static class PlanAssumptions
+{
+    public const string Origin = "assumed by plan";
+
+    /// <summary>The line of config.yaml that lets a rerun time the public network too.</summary>
+    public const string EnvironmentComment = "# The environment was assumed.";
+
+    /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
+    private const int Parameters = 25_000;
+
+    /// <summary>The keys with which a user chooses a model. An environment brings its own.</summary>
+    private static readonly string[] ModelKeys =
+        ["environment", "learning.model", "learning.hidden-units", "learning.program"];
+
+    /// <summary>Each with its words in an answer. The first row of a key whose condition holds counts.</summary>
+    private static readonly (string Key, string Value, string Words, Predicate<ResolvedScenario>? When)[] All =
+    [
+        (Flag.Parameters.Key, $"{Parameters}", "a small model", draft => !ModelKeys.Any(draft.IsWritten)),
+        (Flag.Voters.Key, "4", "4 voters", null),
+        (Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name, null),
+        (Flag.Attackers.Key, "0", "no attackers", null),
+        (ComparisonTerms.MalfunctioningNodes, "0", "no malfunctions", null),
+        ("network.placement", "uniform", "evenly spread devices", null),
+        ("d2d.enabled", "false", "no D2D", null),
+        ("radio.fading", "ergodic", "mean radio rates", HasShannonRadio),
+
+        // A router sends on all its links at once, but a server's links share its one network card.
+        ("backbone.port", "pair", "a port per link", HasRouters),
+        ("backbone.port", "shared", "one port per site", null),
+
+        // A committee that gave up would end its episode early, without a model.
+        ("consensus.patience", "0", "chains that never give up", null),
+
+        // Concurrent tasks delay each other, so they need a warm-up.
+        (Flag.Episodes.Key, "5", "5 episodes", draft => draft.Settings.World.Load.Tasks > 1),
+        (Flag.Episodes.Key, "8", "8 episodes", HasUntypicalStart),
+        (Flag.Episodes.Key, "1", "1 episode", null),
+    ];
+
+    public static void Apply(Question question, ScenarioLayers layers)
+    {
+        layers.Assume(Origin, question.Has(Flag.AsPublished) ? [(Flag.Voters.Key, "all")] : []);
+        var isOlder = question.Revision < ModelRevision.FirstWithCommonQuestion;
+        foreach (var (key, value, _, when) in All.Where(one => !(isOlder && one.When == HasUntypicalStart)))
+        {
+            layers.Assume(Origin, when is null || when(layers.Draft) ? [(key, value)] : []);
+        }
+    }
+
+    /// <summary>Lists the words of the assumptions with which <c>run</c> would not answer the same question.</summary>
+    public static IEnumerable<string> ListDifferences(ResolvedScenario scenario)
+    {
+        // A config.yaml does not say who chose a value, so the values decide there.
+        var assumed = All.Where(one => scenario.Settings.Plan.Devices > 0 && scenario[one.Key] is var value
+            && value.Value.Yaml == one.Value && (value.Origin.Source == Origin || !scenario.IsChosen(value))
+            && (one.Key != Flag.Environment.Key || !HasChosenEnvironment(scenario))).ToArray();
+        var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
+        var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
+        ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
+        var draft = DependentDefaults.Apply(ofRun.Draft);
+        return
+            from one in assumed
+            where draft[one.Key].Value.Yaml != one.Value && new PlanDesign(scenario).Reads(one.Key)
+                && ScenarioKeys.Get(one.Key).When.HoldsIn(scenario) && !PlanStudy.IsVaried(scenario, one.Key)
+                && (one.Key != Flag.Voters.Key || PlanVariation.FindFewerVoters(scenario) is not null)
+            select one.Words;
+    }
+
+    public static bool HasAssumedModel(ResolvedScenario scenario) =>
+        scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
+
+    public static bool HasChosenEnvironment(ResolvedScenario scenario) => scenario["environment"].Origin.Source switch
+    {
+        Origin => false,
+        var file when file == scenario.Stored?.File => !scenario.Stored.Comments.Contains(EnvironmentComment),
+        _ => true,
+    };
+
+    private static bool HasRouters(ResolvedScenario draft) =>
+        draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;
+
+    private static bool HasShannonRadio(ResolvedScenario draft) =>
+        draft.Settings.World.Radio.RateModel == RateModel.Shannon
+        && !PlanStudy.ParseAxes(draft).SelectMany(axis => axis.Values)
+            .Any(value => value == "practical" || value.StartsWith("public-", StringComparison.Ordinal));
+
+    /// <summary>Returns whether reputations, prices, positions or faults make later episodes differ.</summary>
+    private static bool HasUntypicalStart(ResolvedScenario draft) => draft.Settings is not
+    {
+        Incentive: "none", Faults.IsEmpty: true, World.Movement.Moves: false,
+        World.Attacks: { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 },
+    };
+}

@@ -1,0 +1,163 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The translation of a question's flags into keys. Sizes are derived here and nowhere else.</summary>
+/// <param name="isKept">Tells the keys that a flag must not change as a side effect.</param>
+internal sealed class FlagTranslator(Question question, ScenarioLayers layers, Predicate<string> isKept)
+{
+    public const string TaskCellsKey = "load.task-cells";
+
+    /// <summary>Each shard is the chain of one area, and its sites divide the sending to other shards.</summary>
+    public static readonly (string Key, string Value)[] AreaShards =
+        [("gmuc.chains", "area"), ("gmuc.shared-sending", "true")];
+
+    /// <summary>A compromised site lets one of its devices send -500 times its update.</summary>
+    private static readonly (string Key, string Value)[] Collusion =
+    [
+        ("attacks.placement", "with-sites"), ("attacks.label-attack", "none"),
+        ("attacks.update-attack", "sign-reversal"), ("attacks.update-strength", "500"),
+    ];
+
+    private WorldOptions World => layers.Draft.Settings.World;
+
+    /// <summary>Applies the flags that are not <see cref="Flag.Literal"/>. Each size needs those before.</summary>
+    public void ApplyFlags()
+    {
+        var hadTasks = World.Load.Tasks > 0;
+        Set(Flag.Sites, question.Sites);
+        Set(question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters, question.Parameters);
+        Set(Flag.Tasks, question.Tasks);
+        Set(Flag.Shards, question.Shards);
+        if (question.Has(Flag.Network))
+        {
+            AssumeNetwork(Flag.Network.Option);
+            var takesAllSites = question is { File: null, Sites: null } && !isKept(Flag.Sites.Key);
+            Set(Flag.Sites, takesAllSites ? BackboneFile.CountSites(layers.Draft) : null);
+        }
+
+        if (question.Has(Flag.Tasks))
+        {
+            Imply(Flag.Tasks.Option, hadTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
+        }
+
+        if (question.Has(Flag.Shards))
+        {
+            ShardByArea(Flag.Shards.Option);
+        }
+
+        RequireValidValues();
+        SetAll(Flag.Devices, CompareSettings.SizesKey, question.Devices.Select(one => (double)DivideDevices(one)));
+        RequireValidValues();
+        ApplyLearning(World.DeviceCount);
+        Compromise();
+    }
+
+    /// <summary>Applies the flags on data, attackers and defences.</summary>
+    /// <param name="devices">The total to which a number of attackers refers.</param>
+    public void ApplyLearning(int devices)
+    {
+        SetAll(Flag.Attackers, CompareSettings.SharesKey, question.Attackers.Select(one => one.ToShare(devices)));
+        Set(Flag.NonIid, question.Has(Flag.NonIid) ? "dirichlet" : null);
+        if (question.Has(Flag.AsPublished))
+        {
+            Set(Flag.AsPublished, "own");
+            Imply(ValueOrigin.Default.Source, ("aggregation.check", "none"));
+        }
+    }
+
+    /// <summary>Lets all shards train the same tasks, in place of a file's other layout.</summary>
+    public void ShardByArea(string origin)
+    {
+        Imply(ValueOrigin.Default.Source, ("gmuc.strategy", "isolation"), ("gmuc.shard-mec-nodes", "all"));
+        Imply(origin, World.Load.Tasks > 0 ? AreaShards : [.. AreaShards, (Flag.Tasks.Key, "1"), (TaskCellsKey, "0")]);
+    }
+
+    /// <summary>Spreads the sites over a network file, which may be disconnected or lack coordinates.</summary>
+    public void AssumeNetwork(string origin)
+    {
+        const string Position = "backbone.missing-position";
+        layers.Assume(origin, World.BackboneFile is null ? [] : [("backbone.sites", "spread")]);
+        if (World.BackboneFile is null || BackboneFile.FindSiteList(layers.Draft) is not null)
+        {
+            return;
+        }
+
+        var isPositionOpen = !layers.Draft.IsWritten(Position);
+        layers.Assume(origin, ("backbone.largest-component", "true"), (Position, "median-of-neighbours"));
+        try
+        {
+            _ = BackboneFile.DescribeOverriddenKeys(layers.Draft);
+        }
+        catch (InputException) when (isPositionOpen)
+        {
+            // A node cannot be placed. Any other error is raised again when the file is loaded.
+            layers.Set(new ScenarioOverride(Position, "delay-mean", origin));
+        }
+    }
+
+    /// <summary>Returns the devices of a task at each of its sites, rounded up.</summary>
+    public int DivideDevices(int devices)
+    {
+        var cells = Math.Max(1, World.Tasks * World.CellsPerTask);
+        if (World.DeviceFile is not null || (devices < cells && question.Has(Flag.Devices)))
+        {
+            throw new InputException($"{Flag.Devices.Option}: found {devices}, but " + World switch
+            {
+                { DeviceFile: not null } => "network.device-file lists the devices; leave the option out",
+                { Load.Tasks: > 1 } => $"each task needs a device at each of its {World.CellsPerTask} sites; give at "
+                    + $"least {cells} devices, fewer tasks, or fewer sites per task with --set {TaskCellsKey}=N",
+                _ => $"it is the total, and each site needs a device; give at least {cells}",
+            });
+        }
+
+        var perCell = ((devices - 1) / cells) + 1;
+        if (perCell * cells != devices && question.Has(Flag.Devices))
+        {
+            Warn(Flag.Devices, $"{devices} is rounded up to {perCell * cells}, so that all sites are equal");
+        }
+
+        return perCell;
+    }
+
+    /// <summary>Sets the keys that a flag brings with it.</summary>
+    public void Imply(string origin, params (string Key, string Value)[] values) => layers.Set(
+        values.Where(one => !isKept(one.Key)).Select(one => new ScenarioOverride(one.Key, one.Value, origin)));
+
+    public void Warn(Flag flag, string problem) =>
+        layers.Diagnostics.Add(new(Severity.Warning, new(flag.Option), Key: "", problem));
+
+    public void Set(Flag flag, object? value) => layers.Set(value is null ? [] : [flag.Set(value)]);
+
+    /// <summary>Stops at a wrong value, because a size derived from its default would bring false errors.</summary>
+    public void RequireValidValues()
+    {
+        if (!layers.CheckValues())
+        {
+            throw new InputException(layers.Diagnostics.Sorted());
+        }
+    }
+
+    /// <summary>Gives the deployment the first value of a flag, and a comparison the whole list.</summary>
+    private void SetAll(Flag flag, string listKey, IEnumerable<double> values)
+    {
+        double[] all = [.. values];
+        Set(flag, all.Select(NumberText.FormatShortest).FirstOrDefault());
+        var list = string.Join(", ", all.Distinct().Order().Select(NumberText.FormatShortest));
+        Imply(flag.Option, all.Length > 1 ? [(listKey, $"[{list}]")] : []);
+    }
+
+    private void Compromise()
+    {
+        var sites = question.Compromised?.ToCount(World.MecNodes);
+        Set(Flag.Compromised, sites);
+        if (sites > 0)
+        {
+            var share = Math.Min(1, (double)sites / Math.Max(1, World.DeviceCount));
+            var hasEnough = layers.Draft.IsWritten(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
+            layers.Set(hasEnough ? [] : [Flag.Compromised.Set(share) with { Key = Flag.Attackers.Key }]);
+            Imply(Flag.Compromised.Option, Collusion);
+        }
+    }
+}

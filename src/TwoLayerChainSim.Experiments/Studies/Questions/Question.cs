@@ -1,0 +1,145 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>What a user says about a deployment, whichever command is asked.</summary>
+/// <remarks>A property throws an <see cref="InputException"/> if its flag is invalid.</remarks>
+internal sealed partial record Question
+{
+    private const int MaxDevices = 10_000_000;
+
+    public string? File { get; init; }
+
+    /// <summary>The flags as they were typed. A switch has the text <c>true</c>.</summary>
+    public ImmutableDictionary<Flag, string> Flags { get; init; } = [];
+
+    /// <summary>The values of <c>--set</c> and of the options that only name a key, such as <c>--seed</c>.</summary>
+    public ImmutableArray<ScenarioOverride> Keys { get; init; } = [];
+
+    /// <summary>The texts of <c>--variant</c>.</summary>
+    public ImmutableArray<string> Variants { get; init; } = [];
+
+    public bool IsQuick { get; init; }
+
+    /// <summary>The <see cref="ModelRevision"/> that began the study. A resumed one may be older.</summary>
+    public int Revision { get; init; } = ModelRevision.Current;
+
+    /// <summary>All values that need no translation.</summary>
+    public ScenarioOverride[] LiteralKeys => [.. Keys, .. Flag.Literal.Where(Has).Select(one => one.Set(Flags[one]))];
+
+    public int? Sites => ParseCount(Flag.Sites, like: "plan.sites");
+
+    public int? Shards => ParseCount(Flag.Shards, like: Flag.Shards.Key);
+
+    /// <remarks>The key also accepts 0, which gives each shard a task and so multiplies the devices.</remarks>
+    public int? Tasks => ParseCount(Flag.Tasks, like: Flag.Sites.Key);
+
+    public int[] Devices => MayHaveSeparators && Split(Flag.Devices) is var groups
+        && (groups[0].Length == 1 || groups.Any(group => group[0] == '0'))
+        ? throw Reject(Flag.Devices, Flags[Flag.Devices], $"{string.Concat(groups)}, or a list in brackets")
+        : [.. Split(Flag.Devices).Select(text => (int)Parse(Flag.Devices, text, like: "plan.devices"))];
+
+    /// <summary>True if the commas of <c>--devices</c> could also separate thousands.</summary>
+    public bool MayHaveSeparators => Thousands().IsMatch(Flags.GetValueOrDefault(Flag.Devices, ""))
+        && int.TryParse(string.Concat(Split(Flag.Devices)), out var number) && number <= MaxDevices;
+
+    public Amount[] Attackers
+    {
+        get
+        {
+            // The comma of 0,2 or 12,5% may be a decimal one, and 20,40% may mean two shares.
+            Amount[] amounts = [.. Split(Flag.Attackers).Select(text => Amount.Parse(Flag.Attackers, text))];
+            var isMixed = amounts.Where(one => one.Value > 0).DistinctBy(one => one.IsShare).Count() > 1;
+            return isMixed || (amounts is [_, { IsShare: false }] && Flags[Flag.Attackers] is ['0', ',', ..])
+                ? throw Reject(Flag.Attackers, Flags[Flag.Attackers], "shares as in 0,12.5%, or numbers as in [0,2]")
+                : amounts;
+        }
+    }
+
+    public Amount? Compromised =>
+        Flags.TryGetValue(Flag.Compromised, out var text) ? Amount.Parse(Flag.Compromised, text.Trim()) : null;
+
+    /// <summary>The ids of the designs. An unknown name stays, so that its key reports it.</summary>
+    public string[] Designs => Has(Flag.Designs) && !Variants.IsEmpty
+        ? throw new InputException("--designs and --variant both say what to compare; keep one")
+        : [.. Split(Flag.Designs).SelectMany(text => DesignNames.FindId(text) is null ? text.Split(' ') : [text])
+            .Select(name => DesignNames.FindId(name) ?? name).Distinct()];
+
+    public int? Parameters => (Flags.GetValueOrDefault(Flag.Parameters), Flags.GetValueOrDefault(Flag.ModelSize)) switch
+    {
+        (null, null) => null,
+        (var count, null) => ParseParameters(count),
+        (null, var size) => CountParameters(Parse(Flag.ModelSize, size, like: "plan.model-size")),
+        _ => throw new InputException("--parameters and --model-size both give the model's size; keep one"),
+    };
+
+    public static int CountParameters(double bits) => Rounding.Up(bits / ChainOptions.ModelBits(parameterCount: 1));
+
+    public static InputException Reject(Flag flag, string text, string allowed) =>
+        new([new(Severity.Error, new(flag.Option), Key: "", $"found '{TextNode.Printable(text)}'", allowed)]);
+
+    public bool Has(Flag flag) =>
+        Flags.TryGetValue(flag, out var text) && (!flag.IsSwitch || Parse(flag, text, like: "d2d.enabled") != 0);
+
+    public bool Sets(string key) => Keys.Any(one => ScenarioKeys.GetCurrentName(one.Key) == key);
+
+    /// <summary>Returns the question with a flag in place of all else that sets its key.</summary>
+    public Question With(Flag flag, string text) =>
+        Without(flag.Key) with { Flags = Without(flag.Key).Flags.Add(flag, text) };
+
+    /// <summary>Returns the question with a value in place of all else that sets its key.</summary>
+    public Question With(ScenarioOverride value) =>
+        Without(value.Key) with { Keys = Without(value.Key).Keys.Add(value) };
+
+    public Question Without(string key) => this with
+    {
+        Flags = Flags.RemoveRange(Flag.All.Where(flag => flag.Key == key)),
+        Keys = Keys.RemoveAll(one => ScenarioKeys.GetCurrentName(one.Key) == key),
+    };
+
+    /// <summary>Lists the words of a command line that asks this question.</summary>
+    public string[] ToArguments() =>
+    [
+        .. File is null ? [] : new[] { File },
+        .. Flag.All.Where(Has).SelectMany(flag => flag.IsSwitch ? [flag.Option] : new[] { flag.Option, Flags[flag] }),
+        .. Variants.SelectMany(text => new[] { VariantReader.Option, text }),
+        .. Keys.SelectMany(one => new[] { "--set", $"{one.Key}={one.Value}" }),
+    ];
+
+    /// <summary>Parses a number with the units and the range of a key.</summary>
+    private static double Parse(Flag flag, string text, string like)
+    {
+        var (key, node) = (ScenarioKeys.Get(like), new TextNode(text.Trim(), IsPlain: true, new(flag.Option)));
+        return new ValueParser(new DiagnosticList()).Parse(key, node, folder: null)?.Number
+            ?? throw Reject(flag, text, key.Allowed);
+    }
+
+    private static int ParseParameters(string text)
+    {
+        // The suffix m cannot mean "milli" here. B is not accepted for a billion, because it could mean bytes.
+        var (digits, factor) = text.Trim() switch
+        {
+            [.. var number, 'k' or 'K'] => (number.TrimEnd(), 1e3),
+            [.. var number, 'm' or 'M'] => (number.TrimEnd(), 1e6),
+            [.. var number, 'G'] => (number.TrimEnd(), 1e9),
+            var number => (number, 1),
+        };
+        var isNumber = NumberText.FindProblem(digits) is null;
+        var count = isNumber ? Math.Round(double.Parse(digits, CultureInfo.InvariantCulture) * factor, digits: 3) : 0;
+        return count is >= 1 and <= 1e9 && double.IsInteger(count)
+            ? (int)count
+            : throw Reject(Flag.Parameters, text, "a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
+    }
+
+    private int? ParseCount(Flag flag, string like) => Has(flag) ? (int)Parse(flag, Flags[flag], like) : null;
+
+    /// <summary>Splits a list. One from Python has brackets.</summary>
+    private string[] Split(Flag flag) =>
+        Flags.GetValueOrDefault(flag)?.Trim('[', ']', ' ', ',').Split(',', StringSplitOptions.TrimEntries) ?? [];
+
+    [GeneratedRegex("^[0-9]{1,3}(,[0-9]{3})+$")]
+    private static partial Regex Thousands();
+}
