@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>compare</c>: accuracy and delay of several designs or incentives.</summary>
 internal sealed class CompareExperiment(Comparison comparison) : Experiment(comparison.Scenario)
 {
+    public override string Topic => "A comparison of designs";
+
     public override IReadOnlyList<PlannedRun> Runs => comparison.Runs;
 
     public override bool ExpectsVerdicts => true;
@@ -56,13 +58,14 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     private ReportContent BuildContent(StudyResults results, MetricTable table, IReadOnlyList<SummaryRow> summary)
     {
         var studies = comparison.Studies.Select(study => new StudyResult(study, results.Runs, table, summary, Legend));
-        var result = new ComparisonResult(comparison, [.. studies], results.Ledgers.Rows, Legend);
+        var result = new ComparisonResult(comparison, [.. studies], results.Ledgers.Rows, Legend)
+        {
+            Observe = results.Observe,
+        };
         var tolerance = new ToleranceAnswer(table, Runs, result.Settings.MaliciousValidators).Describe();
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
-        var reason = ReportContent.TryBuild("why the slowest scheme is slow", () => ReportContent.FromDetails(
-            "delay-reason",
-            results.CanReplay ? delays.Explain(result.RankTasks(StudyKind.StatedDelay, StudyKind.Delay)) : []));
-        var content = ReportContent.Join(ComparisonReport.Build(result, tolerance), reason)
+        var content = new ComparisonReport(result, rankings => results.CanReplay ? delays.Explain(rankings) : [])
+            .Build(tolerance)
             .With(PaymentCaveats.CheckCurrencies(Runs, shown: [Metrics.Payment]));
         return DrawsOnlyDeployment
             ? content with { Figures = new ComparisonCharts(result, new OptionalSections()).DrawDeployment() }

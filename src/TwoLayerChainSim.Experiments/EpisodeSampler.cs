@@ -26,7 +26,7 @@ internal static class EpisodeSampler
             if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
             {
                 var explainer = new Explainer(timingOnly, run.Key.Replication);
-                var label = legend.Label(run.Key.Scheme);
+                var label = SchemeStyle.Display(legend.Label(run.Key.Scheme));
 
                 recordings.Add(explainer.Record(label, number: 1, task: null, MaxEvents, CancellationToken.None));
             }
@@ -46,27 +46,25 @@ internal static class EpisodeSampler
         var scenarioDevices = EpisodePlayer.CountDevices(scenario);
 
         // The criteria, in order:
-        // 1. the most runs that train a model, as opposed to timing-only runs;
+        // 1. the user's own conditions, and the most runs that train a model;
         // 2. the most schemes;
         // 3. the device count closest to the scenario's;
         // 4. complete delays. With the swept value "stated", a run counts only the delays that Feng et al. state.
         return runs
             .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())
-            .OrderByDescending(point => point.Count(run => run.Trains))
+            .OrderBy(point => point[0].Purpose.IsAside)
+            .ThenByDescending(point => point.Count(run => run.Trains))
             .ThenByDescending(point => point.Length)
             .ThenBy(point => Math.Abs(EpisodePlayer.CountDevices(point[0].Scenario) - scenarioDevices))
             .ThenBy(point => point[0].Key.GetSweptValue("delays") == "stated")
             .FirstOrDefault([]);
     }
 
-    /// <summary>Returns a caption such as "environment metro-5g, network.mec-nodes = 4".</summary>
     private static string DescribePoint(PlannedRun[] point)
     {
-        var environments = point.Select(run => run.Scenario["environment"].Value.Text).Distinct();
-
-        var sweptValues = point[0].Key.Swept.Where(swept => swept.Key != RunPurpose.Column);
-        var values = string.Concat(sweptValues.Select(value => $", {value}"));
-        return $"environment {string.Join(" or ", environments)}{values}";
+        var environments = string.Join(" or ", point.Select(run => run.Scenario.Settings.Environment).Distinct());
+        return $"{environments} with {SetupText.DescribeSize([.. point.Select(run => run.Scenario)])}"
+            + (point[0].Scenario.HasDefault("delays") ? "" : ", only the paper's delays");
     }
 }

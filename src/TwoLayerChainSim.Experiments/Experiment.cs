@@ -17,6 +17,12 @@ internal abstract class Experiment(ResolvedScenario scenario)
 
     public Legend Legend { get; } = new(scenario.Settings.Compare.Variants);
 
+    /// <summary>The start of the title of a question without a file.</summary>
+    public virtual string Topic => "A study";
+
+    /// <summary>True if failed designs are the subject of the study, so that its own verdict names them.</summary>
+    public virtual bool ReportsFailures => false;
+
     /// <summary>True if the results so far decide which runs follow.</summary>
     public virtual bool IsSearch => false;
 
@@ -113,7 +119,15 @@ internal abstract class Experiment(ResolvedScenario scenario)
 /// <param name="Runs">The prepared form of <see cref="Experiment.Runs"/>.</param>
 /// <param name="CanReplay">True if a repeated run gives the stored result, and the user can wait for it.</param>
 internal sealed record StudyResults(
-    ResultFolder Folder, IReadOnlyList<PlannedRun> Runs, LedgerVerdicts Ledgers, bool CanReplay, int Threads);
+    ResultFolder Folder, IReadOnlyList<PlannedRun> Runs, LedgerVerdicts Ledgers, bool CanReplay, int Threads)
+{
+    public IReadOnlyList<ReplicationResult> Results => field ??= Folder.Results();
+
+    public PointStatuses Statuses => field ??= new(Runs, Results);
+
+    public ImmutableArray<ObservedPoint> Observe(IEnumerable<PlannedRun> runs, Legend legend) =>
+        ObservedPoint.Collect(runs, Results, legend, Statuses);
+}
 
 /// <summary>Builds the content of a report from the rows of metrics.csv and summary.csv.</summary>
 internal delegate ReportContent ContentBuilder(MetricTable table, IReadOnlyList<SummaryRow> summary);

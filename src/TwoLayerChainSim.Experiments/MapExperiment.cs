@@ -14,6 +14,8 @@ internal sealed class MapExperiment : Experiment
     public MapExperiment(ResolvedScenario scenario)
         : base(DependentDefaults.RestoreInOldConfig(scenario)) => _study = new MapStudy(Scenario);
 
+    public override string Topic => "A map of winners";
+
     public override IReadOnlyList<PlannedRun> Runs => _study.Runs;
 
     public override StudyAnalysis Analyse(StudyResults results) =>

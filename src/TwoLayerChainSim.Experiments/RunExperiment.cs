@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>run</c>: the replications of one scheme, episode by episode.</summary>
 internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scenario)
 {
+    public override string Topic => "One design";
+
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
     public override bool ExpectsVerdicts => true;

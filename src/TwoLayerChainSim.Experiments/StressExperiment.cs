@@ -10,6 +10,10 @@ internal sealed class StressExperiment : Experiment
     private StressExperiment(ResolvedScenario scenario)
         : base(scenario) => Runs = new StressPlan(scenario).Runs;
 
+    public override string Topic => "A stress test";
+
+    public override bool ReportsFailures => true;
+
     public override IReadOnlyList<PlannedRun> Runs { get; }
 
     /// <summary>Creates this study, or the attack suite if the scenario names one.</summary>

@@ -3,6 +3,8 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments;
@@ -13,21 +15,18 @@ internal static class StudyFacts
     /// <summary>A BFT committee needs 3f + 1 members to tolerate f Byzantine members.</summary>
     private const int SmallestTolerantCommittee = 4;
 
-    private const string RadioLimitation = "Cells do not interfere with each other.";
-    private const string WiredLimitation = "Links carry their full rate, without the overhead and slow start of TCP.";
-
-    /// <summary>The limitations of the model. Every report lists them, and docs/model.md explains them.</summary>
-    private static readonly string[] Limitations =
+    /// <summary>The limitations of the model, each with the runs that it concerns. docs/model.md has all.</summary>
+    private static readonly (Predicate<ScenarioSettings> Concerns, string Text)[] Limitations =
     [
-        "Signatures and hashes cost no computing time beyond the processing time of consensus messages.",
-
-        "A malfunctioning MEC node spoils the updates and models that pass through it and withholds its votes; "
-            + "messages pass.",
-        "Faults of links hit consensus messages only; all other transfers between nodes are reliable.",
-        "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022.",
-
-        "Runs behind the figure of delay do not train: how often a check finds bad updates is drawn there "
-            + "(attacks.detected).",
+        (run => run.World.IsWired, "Links carry their full rate, without the overhead and slow start of TCP."),
+        (_ => true, "Signatures and hashes cost no computing time beyond the processing time of consensus messages."),
+        (run => run.World.Attacks.MalfunctioningMecNodes > 0,
+            "A malfunctioning site spoils the updates and models that pass through it and withholds its votes."),
+        (run => !run.Faults.IsEmpty, "Faults of links hit consensus messages only; all other transfers are reliable."),
+        (run => run.Scheme.StartsWith(FlChainScheme.Entry.Name, StringComparison.Ordinal),
+            "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022."),
+        (run => run.World is { Learning.Mode: not LearningMode.Real, Attacks.MaliciousFraction: > 0 },
+            "Runs without training draw how often an update check finds an attacker (attacks.detected)."),
     ];
 
     /// <summary>Returns the scenario with the names and hashes of its input files and its data set.</summary>
@@ -62,8 +61,19 @@ internal static class StudyFacts
                     .. LearningPrograms.ListNotes(runs), .. ListNotes(scenario.Settings),
                     .. ReportLimitations.DescribeUnequalChecks(runs, new(scenario.Settings.Compare.Variants)),
                 ],
-            Limitations = [scenario.Settings.World.IsWired ? WiredLimitation : RadioLimitation, .. Limitations],
+            Limitations = [.. ListLimitations([.. runs.Select(run => run.Scenario).Distinct()])],
         };
+
+    private static IEnumerable<string> ListLimitations(ResolvedScenario[] points)
+    {
+        var isIsolated = points.Where(point => !point.Settings.World.IsWired)
+            .ToLookup(point => point.HasDefault("radio.neighbour-load"));
+        string[] radio = !isIsolated.Contains(true) ? []
+            : isIsolated.Contains(false) ? ["Cells interfere only in the runs with radio.neighbour-load."]
+            : ["Cells do not interfere with each other."];
+        return radio.Concat(
+            Limitations.Where(one => points.Any(point => one.Concerns(point.Settings))).Select(one => one.Text));
+    }
 
     private static IEnumerable<string> ListNotes(ScenarioSettings settings)
     {

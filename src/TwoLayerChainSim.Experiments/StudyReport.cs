@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -48,15 +49,16 @@ internal sealed class StudyReport(
     /// <summary>Builds the answer and the figures from the runs so far, without files or further simulations.</summary>
     public ReportContent Preview()
     {
-        var analysis = experiment.Analyse(new StudyResults(folder, _runs, Ledgers, CanReplay: false, Threads: 1));
-        var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
+        var results = new StudyResults(folder, _runs, Ledgers, CanReplay: false, Threads: 1);
+        var analysis = experiment.Analyse(results);
+        var points = Observe(results, analysis);
         var rows = folder.Rows((run, numbers) => analysis.Means?.Add(run, numbers)).ToList();
         var table = MetricCsv.KeepLast(take =>
         {
             rows.ForEach(take);
             return folder.Plan.SweptKeys;
         });
-        var content = BuildContent(analysis, points, table, [.. Summary.Compute(rows)], new OptionalSections());
+        var content = BuildContent(results, analysis, points, table, [.. Summary.Compute(rows)], new());
         return content with
         {
             Figures = [.. content.Figures.Select(Vocabulary.Reword)],
@@ -69,11 +71,15 @@ internal sealed class StudyReport(
     {
         var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel
             && _runs.DistinctBy(run => run.Scenario).All(run => !run.Scenario.Settings.HasOwnRules);
-        var analysis = experiment.Analyse(new StudyResults(folder, _runs, Ledgers, canReplay, threads));
-        var points = ObservedPoint.Collect(_runs.Where(analysis.IsDescribed), _ended, experiment.Legend);
+        var results = new StudyResults(folder, _runs, Ledgers, canReplay, threads);
+        var analysis = experiment.Analyse(results);
+        var points = Observe(results, analysis);
         StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
         var facts = analysis.AdjustFacts(_facts with
         {
+            Title = _facts.Title is "question" or "recommended" && !points.IsEmpty
+                ? $"{experiment.Topic} with {SetupText.DescribeSize([.. points.Select(point => point.Run.Scenario)])}"
+                : _facts.Title,
             Verdicts = Ledgers.Verdicts,
             Ledgers = Ledgers.Rows,
             IsInterrupted = isInterrupted,
@@ -89,7 +95,7 @@ internal sealed class StudyReport(
             ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
             : null;
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
-        var content = BuildContent(analysis, points, publication.Table, publication.SummaryRows, optional);
+        var content = BuildContent(results, analysis, points, publication.Table, publication.SummaryRows, optional);
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
@@ -109,13 +115,19 @@ internal sealed class StudyReport(
         };
     }
 
+    private ImmutableArray<ObservedPoint> Observe(StudyResults results, StudyAnalysis analysis) =>
+        ObservedPoint.Collect(
+            _runs.Where(run => !run.Purpose.IsAside && analysis.IsDescribed(run)), _ended, experiment.Legend,
+            experiment.ReportsFailures ? null : results.Statuses);
+
     private ReportContent BuildContent(
-        StudyAnalysis analysis, ImmutableArray<ObservedPoint> points, MetricTable table,
+        StudyResults results, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points, MetricTable table,
         IReadOnlyList<SummaryRow> summary, OptionalSections optional)
     {
         var content = ReportContent.TryBuild("the figures and the answer", () =>
         {
-            var own = analysis.BuildContent(table, summary).WithLegend(experiment.Legend);
+            var own = analysis.BuildContent(results.Statuses.Mark(table), results.Statuses.Mark(summary))
+                .WithLegend(experiment.Legend);
             return analysis.CoversBackdoors ? own : new BackdoorReport(summary, experiment.Legend).AddTo(own);
         });
         ReportContent AddDevices() => new DeviceReport(points, _ended, experiment.Legend).AddTo(content);
@@ -128,7 +140,8 @@ internal sealed class StudyReport(
     {
         var hasCounts = points.All(point => !point.Counts.IsEmpty);
         var unequalChecks = ReportLimitations.DescribeUnequalChecks(
-            _runs.Where(run => !analysis.Controls.Contains(run.Key.Scheme)), experiment.Legend);
+            _runs.Where(run => content.Answer.Points.IsEmpty && !analysis.Controls.Contains(run.Key.Scheme)),
+            experiment.Legend);
         var answer = content.Answer.With(
         [
             .. DescribeProgress(),
@@ -136,15 +149,22 @@ internal sealed class StudyReport(
             .. aboutRuns,
             .. StudyFinding.From("left-out", Importance.Caveat, content.LeftOut),
             .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
-            .. Ledgers.Verdicts.Select(DescribeLedgers),
+            .. Ledgers.Verdicts.SelectMany(DescribeLedgers),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);
     }
 
-    private static StudyFinding DescribeLedgers(Verdict verdict) => verdict.IsAsExpected == false
-        ? new StudyFinding("ledgers", Importance.Caveat, $"Not as expected: {verdict.Evidence}.")
-        : new StudyFinding("ledgers", Importance.Detail, $"{verdict.Evidence}.");
+    private IEnumerable<StudyFinding> DescribeLedgers(Verdict verdict)
+    {
+        // A stop in a few runs does not change the status of a design, but distorts its means.
+        var isHidden = verdict.IsAsExpected is null && experiment is { ReportsFailures: false, IsSearch: false }
+            && Ledgers.Rows.Any(row => row.Verdict.Kind >= VerdictKind.NoProgress);
+        var caveat = verdict.IsAsExpected == false ? $"Not as expected: {Ledgers.Summary ?? verdict.Evidence}."
+            : isHidden ? $"{Ledgers.Summary}." : "";
+        return StudyFinding.From("ledgers", Importance.Caveat, caveat)
+            .Append(new("ledgers", Importance.Detail, $"{verdict.Evidence}."));
+    }
 
     /// <summary>Lists the ways in which the runs differ from what the scenario asks for.</summary>
     private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)

@@ -16,6 +16,8 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
         "captured",
     ];
 
+    public override bool ReportsFailures => true;
+
     public override IReadOnlyList<PlannedRun> Runs { get; } = SuitePlan.ListRuns(suite.Series);
 
     public override bool IsSearch => true;

@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>sweep</c>: the scenario at every combination of the axes' values.</summary>
 internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scenario)
 {
+    public override string Topic => "A sweep";
+
     public override IReadOnlyList<PlannedRun> Runs => study.Runs;
 
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>

@@ -81,10 +81,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 explanations.Count > 0 ? explanations[0].Episode.Episode : (int?)parsed.GetValue(Episode);
             var explanation =
                 explainer.Explain(episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token);
-            var mean = episodeNumber is null
-                ? explainer.MeasureMean(SharedOptions.GetThreadCount(parsed), interruption.Token)
-                : null;
-            explanations.Add(explanation with { Scheme = subject.Name, Mean = mean });
+            var (mean, status) = explainer.Measure(
+                isOneRun: episodeNumber is not null, SharedOptions.GetThreadCount(parsed), interruption.Token);
+            explanation = explanation with { Scheme = subject.Name, Status = status };
+            explanations.Add(episodeNumber is null ? explanation with { Mean = mean } : explanation);
         }
 
         var vocabulary = Vocabulary.Choose([.. subjects.Select(subject => subject.Scenario.Settings)]);

@@ -15,9 +15,9 @@ internal static class AnswerText
     private const int MaxLines = 28;
 
     // A longer text is cut, so that the table always keeps some rows.
-    private const int MaxVerdictLines = 5;
+    private const int MaxVerdictLines = 8;
     private const int MaxCaveatLines = 3;
-    private const int MaxSetupLines = 4;
+    private const int MaxSetupLines = 5;
 
     /// <summary>The height of a table for which the later caveats give way.</summary>
     private const int PreferredTableLines = 8;
@@ -44,9 +44,14 @@ internal static class AnswerText
         WriteSentences([answer.Verdict, .. answer.Explanation]);
         WriteBlock<ResultTable>(answer.Table is null ? [] : [answer.Table], WriteTables);
         WriteBlock([.. answer.Caveats.Select(caveat => Bullet + caveat.Text), .. answer.Setup], WriteSentences);
-        WriteBlock<string>(
-            answer.FurtherStudies.Count > 0 ? [FurtherHeading, .. answer.FurtherStudies] : [], WriteSentences);
         WriteBlock([.. answer.Details], WriteSentences);
+        foreach (var section in answer.Sections.Where(section => section.Sentences.Any()))
+        {
+            WriteBlock<string>(
+                section.IsLeading ? [.. section.Sentences] : [section.Question, .. section.Sentences], WriteSentences);
+            WriteBlock<ResultTable>(section.Table is null ? [] : [section.Table], WriteTables);
+        }
+
         WriteBlock(
             [.. tables.Where(table => (table.Name, table.Title) != (answer.Table?.Name, answer.Table?.Title))],
             WriteTables);

@@ -3,6 +3,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The variants of the built-in scenarios, which any scenario can name.</summary>
 internal static class BuiltInVariants
 {
+    public const string TunedText = "Tuned: 8-bit updates, a median over the sites and, in two-layer, 3 voters.";
+
     private const string HardenedId = "two-layer-hardened";
     private const string FormerId = $"{HardenedId}-v1";
 

@@ -69,9 +69,9 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
     {
         Assert.Matches(
-            @"Added: the update check 'reference' to [^;]*Vanilla \(plain\)[^;]*\(off with compare.defence=own\)",
+            @"Added: two-layer's update check to [^;]*Central server[^;]*\(off with --as-published\)",
             Ask(command, Trained));
-        Assert.DoesNotContain("filter '", Ask(command, Trained, "compare.defence=own"), StringComparison.Ordinal);
+        Assert.DoesNotContain("Added:", Ask($"{command} --as-published", Trained), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -276,7 +276,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         string[] words = [.. command.Split(' ').Select(word => word.Replace('~', ' '))];
         string[] output = words[0] == Why || words.Contains("--output") ? [] : ["--output", scratch.NewFolder()];
         var result = InProcessCli.RunAsTyped(
-            [.. words, file, .. output, .. settings.SelectMany(setting => (string[])["--set", setting])]);
+            [.. words, file, .. output,
+                .. settings.SelectMany(one => one[0] == '-' ? [one] : new[] { "--set", one })]);
         Assert.True(result.Out.Length > 0, result.Error);
         return result.Out;
     }

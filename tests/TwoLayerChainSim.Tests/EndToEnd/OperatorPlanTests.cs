@@ -29,7 +29,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal([0, 0, 0], steps.Select(step => step.Result.ExitCode));
         var (estimate, answer, onMap) = (steps[0].Result.Out, steps[1].Result.Out, steps[2].Result.Out);
         Assert.False(Directory.Exists(steps[0].Folder));
-        Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\n(\d+) runs\."), 0.8, 1.25);
+        Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\. (\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
             @"^Use two-layer with 1 shard of 4 validators: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
             answer);

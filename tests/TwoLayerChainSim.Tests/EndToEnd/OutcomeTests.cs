@@ -169,7 +169,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
             result.Error);
         Assert.DoesNotContain("   at ", result.Error, StringComparison.Ordinal);
         Assert.Matches(
-            @"<ul class=""caveats"".*\n<li>Vanilla \(ideal\): \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
+            @"<ul class=""caveats"".*\n<li>Ideal server: \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
             File.ReadAllText(Path.Combine(folder, "report.html")));
         Assert.Contains("Delay by number of devices", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));

@@ -51,8 +51,8 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void A_comparison_of_delays_has_no_malfunction_that_nobody_asked_for() =>
-        Assert.Equal(0, Execute("compare", [Timed, "gmuc.shards=2", .. OneDesign]).Result.ExitCode);
+    public void A_comparison_of_delays_keeps_the_default_malfunction() =>
+        Assert.Contains("1 malfunctioning site", Execute("compare", [Timed, .. OneDesign]).Text);
 
     [Fact]
     public void The_cause_of_the_exit_code_is_the_first_caveat_and_caveats_name_the_variants()
@@ -71,7 +71,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         const string Axis = "'backbone.rate=1 Mbit/s,9 Mbit/s'";
         var sweep = Execute(
-            "sweep", Timed, NoMalfunction, "compression.bits=8", $"sweep.axes=[{Axis}, 'scheme=flchain,blade-fl']",
+            "sweep", Timed, "compression.bits=8", $"sweep.axes=[{Axis}, 'scheme=flchain,blade-fl']",
             "sweep.metrics=[energy]").Folder;
         var study = $"{{designs: [flchain, blade-fl], axis: {Axis}, metric: energy, compression.bits: 8}}";
 

@@ -28,7 +28,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(
             @"^Two-layer misses your 8 s deadline .* FLchain with 1 shard is too slow as well .* "
                 + @"6\.4 MB that trains in 1[01].* "
-                + @"Confirmed ways to meet it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Assumed: ",
+                + @"Confirmed ways to meet it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Simulated: ",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -62,7 +62,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData(@"an assumed model of 100 kB that trains in 0\.1\d+ s.*--parameters")]
+    [InlineData(@"an assumed model of 100 kB that trains in 0\.1\d+ s.*--model-size")]
     [InlineData(@"a model of 6\.65 MB that trains in [78]\d", "--set", "environment=metro-5g")]
     [InlineData("a model of 200 kB", "--parameters", "50k", "--set", "environment=metro-5g")]
     [InlineData("a model of 200 kB", "--parameters", "50000")]

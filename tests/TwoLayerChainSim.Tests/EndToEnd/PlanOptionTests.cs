@@ -58,8 +58,8 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("--tasks: found '0'", "--tasks", "0")]
-    [InlineData("at most 6 tasks, at least 28 devices", "--tasks", "7")]
-    [InlineData("at most 6 tasks, at least 4000 devices", "--tasks", "1000")]
+    [InlineData("at least 28 devices", "--tasks", "7")]
+    [InlineData("at least 4000 devices", "--tasks", "1000")]
     [InlineData("allowed: least, or a rate", "--backhaul", "lowest")]
     [InlineData("keep one", "--backhaul", "least", "--set", "backbone.rate=1Gbit/s")]
     public void An_invalid_option_names_the_way_out(string message, params string[] options)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
@@ -19,6 +20,14 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         ("--attackers 120%", "--attackers"), ("--devices 1,500", "--devices"), ("--compromised 99", "--compromised"),
         ("--designs flchian", "flchain"), ("--episodes 0", "episodes"), ("--backhaul 5", "--backhaul"),
         ("--tasks 0", "--tasks"), ("--devices 2", "devices"), ("--network missing.csv", "missing.csv"),
+    ];
+
+    /// <summary>A tilde stands for a space.</summary>
+    private static readonly string[] Faults =
+    [
+        "--set faults=[{kind:~crash,on:~mec-nodes,fraction:~0.5}]", "--set faults=[{kind:~mec-down,count:~1}]",
+        "--set attacks.malfunctioning-mec-nodes=1", "--set attacks.malfunctioning-mec-nodes=3",
+        "--set two-layer.selection-threshold=0.99",
     ];
 
     /// <summary>TLC_QUESTIONS=1000 asks more than the soak tests do.</summary>
@@ -48,8 +57,10 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         [
             $"--environment {Pick(random, environments)}", $"--shards {(sites == 8 ? 2 : 1)}",
             $"--voters {Pick(random, "1", "3", "all")}", $"--attackers {Pick(random, "0", "1", "20%", "0.4")}",
-            $"--compromised {Pick(random, "0", "1", "10%")}", "--non-iid", "--as-published", "--backhaul 200Mbit/s",
+            $"--compromised {Pick(random, "0", "1", "10%", "50%")}",
+            "--non-iid", "--as-published", "--backhaul 200Mbit/s",
             Pick(random, "--incentive stackelberg", "--set movement.churn=0", "--set compression.bits=8"),
+            Pick(random, Faults),
         ];
         return
         [
@@ -81,16 +92,23 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         }
 
         var size = Regex.Match(run.Config, "devices-per-mec: ([0-9]+)").Groups[1].Value;
-        var compare = Ask($"compare {flags} --set compare.delay-devices=[{size}]");
-        AssertSame(run, compare, compare.Delay, unless: "Added:");
+        var rivals = flags.Replace(options[0], $"{options[0]},{Pick(random, "two-layer", "flchain")}");
+        var compare = Ask($"compare {rivals.Replace("replications 1", "replications 2")} "
+            + $"--set compare.delay-devices=[{size}] --set compare.what-if={{}}");
+        var own = ResultFolderCheck.Rows(compare.PathOf("metrics.csv")).Where(row => row["replication"] == "0"
+            && (row["scheme"], row["metric"], row["episode"]) == (DesignNames.FindId(options[0][10..]), "delay", ""));
+        AssertSame(run, compare, own.Average(row => double.Parse(row["value"])), unless: "Added:");
+        CheckVerdict(compare);
         var axis = Pick(random, options[1], options[2], options[5]);
         var sweep = Ask($"sweep {flags.Replace(axis, $"--axis {axis[2..].Replace(' ', '=')}")}");
         AssertSame(run, sweep, sweep.Delay);
         var why = Ask($"why {flags} --format json");
         AssertSame(run, why, (double)JsonNode.Parse(why.Accepted.Out)!["mean_delay_s"]!);
 
-        CheckPlan(run, Ask($"plan --quick --shards {(flags.Contains("--shards 2") ? 2 : 1)}", file), unless: null);
+        // A single shard draws its leaders from another stream than a chain without shards.
         var shards = flags.Contains("--shards") ? "" : " --shards 1";
+        run = shards is "" ? run : Ask($"run {flags}{shards}");
+        CheckPlan(run, Ask($"plan --quick --shards {(flags.Contains("--shards 2") ? 2 : 1)}", file), unless: null);
         CheckPlan(run, Ask($"plan {planFlags}{shards} --quick"), unless: "Unlike run");
 
         var (mistake, cause) = Pick(random, Mistakes);
@@ -100,6 +118,29 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         var command = Pick(random, "run", "compare", "why", "plan --deadline 1h", "sweep --axis radio.bs-power=40dBm");
         var refused = Ask($"{command} {string.Join(' ', others)} {mistake}");
         Assert.True(refused.Cause.Contains(cause), $"{refused}");
+    }
+
+    private static string[] Split(string command) => [.. command.Split(' ').Select(word => word.Replace('~', ' '))];
+
+    /// <summary>Checks that a design without updates does not win, and that the times were measured.</summary>
+    private static void CheckVerdict(Reply compare)
+    {
+        var verdict = compare.Text[..compare.Text.IndexOf("Per episode with", StringComparison.Ordinal)];
+        var rows = ResultFolderCheck.Rows(compare.PathOf("summary.csv")).ToLookup(row => row["metric"]);
+        foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
+            .Where(design => design.All(row => row["mean"] == "0")))
+        {
+            var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
+            Assert.True(Regex.IsMatch(verdict, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
+            Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");
+        }
+
+        var means = rows["delay"].Where(row => row["episode"] == "")
+            .GroupBy(row => row["scheme"], (_, tasks) => tasks.Average(row => double.Parse(row["mean"]))).ToArray();
+        Assert.All(
+            Regex.Matches(verdict, @"(?<!adds) ([0-9.]+) s\b").Select(time => double.Parse(time.Groups[1].Value)),
+            seconds => Assert.True(means.Any(mean => Math.Abs((seconds / mean) - 1) < 0.006), $"{compare}"));
+        Assert.DoesNotMatch(@"<td>[1-9][0-9]*\.[0-9]{9}", File.ReadAllText(compare.PathOf("report.html")));
     }
 
     private void CheckPlan(Reply run, Reply plan, string? unless)
@@ -116,7 +157,7 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         }
         else
         {
-            Assert.True(plan.Result.Out.StartsWith("No ", StringComparison.Ordinal), $"{plan}");
+            Assert.True(plan.Text.Contains("No number of shards"), $"{plan}");
         }
     }
 
@@ -128,16 +169,19 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
     private string WriteFile(string flags, int seed)
     {
         var (name, path) = ($"question-{seed}", Path.Combine(scratch.NewFolder(), "mine.yaml"));
-        Assert.Equal(0, InProcessCli.RunAsTyped(["new", name, .. flags.Split(' ')]).ExitCode);
+        Assert.Equal(0, InProcessCli.RunAsTyped(["new", name, .. Split(flags)]).ExitCode);
         File.Move($"{name}.yaml", path);
         return path;
     }
 
     private Reply Ask(string command, params string[] file)
     {
-        var (words, folder) = (command.Split(' '), scratch.NewFolder());
+        var (words, folder) = (Split(command), scratch.NewFolder());
         string[] output = words[0] == "why" ? [] : ["--output", folder, "--progress", "off"];
-        return new(command, InProcessCli.RunAsTyped([.. words, .. file, .. output, "--threads", "1"]), folder);
+        var result = InProcessCli.RunAsTyped([.. words, .. file, .. output, "--threads", "1"]);
+        var text = words[0] == "why" ? Regex.Match(result.Out, "\"verdict\".*").Value : result.Out;
+        Assert.False(Regex.IsMatch(text, @"([1-9]\.|\.0*[1-9])[0-9]{5}"), $"unrounded: {command}\n{text}");
+        return new(command, result, folder);
     }
 
     [GeneratedRegex(@"Try it: twolayerchain run '?(.*\.yaml)")]

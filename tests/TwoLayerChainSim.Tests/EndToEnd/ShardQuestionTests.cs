@@ -22,7 +22,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard\\.")]
+    [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard for an assumed model of 100 kB")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
     [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]

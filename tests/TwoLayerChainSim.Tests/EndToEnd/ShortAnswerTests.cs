@@ -80,7 +80,7 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(verdict, lines[0]);
         Assert.InRange(lines.Length, 5, 28);
         Assert.All(
-            lines.Where(line => !line.StartsWith("Report: ", StringComparison.Ordinal)),
+            lines.Where(line => line.Split(':')[0] is not ("Report" or "Try it")),
             line => Assert.InRange(line.Length, 0, 80));
         Assert.Contains(lines, line => line.StartsWith("Simulated: ", StringComparison.Ordinal));
     }

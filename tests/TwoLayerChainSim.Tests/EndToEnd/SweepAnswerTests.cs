@@ -33,7 +33,7 @@ public class SweepAnswerTests : ResultScratch
         // A server gets 24 updates of 1 MB, 16 of them over the backbone, and the model goes to 2 nodes and 3 cells.
         Assert.Matches(@"^With 24 devices, FLchain has .* MB more traffic \(.* against 45\.0 MB per episode\)", text);
         Assert.Contains("Only FLchain has ledger growth (24.0 MB per episode)", text, StringComparison.Ordinal);
-        Assert.Matches(@"24 Vanilla \(plain\) \S+ 45\.0 0 – 12 FLchain \S+ \S+ 12\.0 \S+ 12 Vanilla", text);
+        Assert.Matches(@"24 Central server \S+ 45\.0 0 – 12 FLchain \S+ \S+ 12\.0 \S+ 12 Vanilla", text);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public class SweepAnswerTests : ResultScratch
     [InlineData("network.devices-per-mec=4,8", Designs)]
     public void A_range_stays_within_one_design(string first, string second) => Assert.Matches(
         @"^In FLchain, traffic per episode ranges from \S+ MB with 12 devices to \S+ MB with 24 devices\. "
-            + @"In Vanilla \(plain\), traffic per episode ranges from 25\.0 MB with 12 devices to 45\.0 MB with 24 ",
+            + @"In Central server, traffic per episode ranges from 25\.0 MB with 12 devices to 45\.0 MB with 24 ",
         Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
 
     [Fact]

@@ -10,11 +10,12 @@ internal static class MetricRanking
     public static DesignResult[] Collect(
         IEnumerable<MetricRow> rows, Metric metric, Func<RunKey, string>? getId = null) =>
     [
-        .. from run in rows.GroupBy(row => row.Run, row => row.Measurement)
+        .. from run in rows.GroupBy(row => (row.Run, row.Status), row => row.Measurement)
            let value = Measurement.GetFinal(run, metric)
+           let key = run.Key.Run
            where value is not null
-           group (run.Key.Replication, value!.Value) by getId?.Invoke(run.Key) ?? run.Key.Scheme into design
-           select new DesignResult(design.Key, design.ToDictionary()),
+           group (key.Replication, value!.Value) by (Id: getId?.Invoke(key) ?? key.Scheme, run.Key.Status) into design
+           select new DesignResult(design.Key.Id, design.ToDictionary()) { Status = design.Key.Status },
     ];
 
     /// <summary>Returns the scale of a metric. More is better only for accuracy.</summary>

@@ -22,6 +22,9 @@ internal sealed record MetricRow
     public RunKey Run { get; }
 
     public Measurement Measurement { get; }
+
+    /// <summary>The status of the row's point. Reports add it; the file does not have it.</summary>
+    public DesignStatus Status { get; init; }
 }
 
 /// <summary>

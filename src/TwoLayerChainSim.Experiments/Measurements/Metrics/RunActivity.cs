@@ -25,6 +25,12 @@ internal sealed record RunActivity(
     IReadOnlyList<string> Checks,
     int Aggregations)
 {
+    /// <summary>The local committees that sat; null if an earlier release made the run.</summary>
+    public IReadOnlyList<LocalVotes>? Votes { get; init; }
+
+    /// <summary>The means of single sites that a colluding MEC node computed.</summary>
+    public int ForgedMeans { get; init; }
+
     /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
     public static RunActivity Count(SchemeRun run)
     {
@@ -48,6 +54,10 @@ internal sealed record RunActivity(
             // Each counter holds its largest number in one episode, so the counters are not added up.
             MalfunctioningNodes: counters.Max(counter => counter.MalfunctioningNodes),
             Checks: [.. checks.Select(check => KeyChoice.Word(check.ToString()))],
-            Aggregations: counters.Sum(counter => counter.Aggregations));
+            Aggregations: counters.Sum(counter => counter.Aggregations))
+        {
+            Votes = [.. counters.SelectMany(counter => counter.Votes)],
+            ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
+        };
     }
 }

@@ -20,6 +20,9 @@ internal sealed record SummaryRow(
     /// <summary>Median over the replications; see <see cref="TargetTimes.Median"/> for times to an accuracy.</summary>
     public double? Median { get; init; }
 
+    /// <summary>The status of the row's point. Reports add it; the file does not have it.</summary>
+    public DesignStatus Status { get; init; }
+
     /// <summary>Returns the value of a swept key, or an empty text if this row does not sweep it.</summary>
     public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 }

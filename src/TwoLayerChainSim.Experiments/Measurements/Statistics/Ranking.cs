@@ -6,8 +6,11 @@ internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> 
 {
     public double Mean { get; } = Values.Values.Average();
 
+    public DesignStatus Status { get; init; }
+
     /// <summary>Returns the result without the replications for which the condition is false.</summary>
-    public DesignResult Only(Func<int, bool> isKept) => new(Id, Values.Where(run => isKept(run.Key)).ToDictionary());
+    public DesignResult Only(Func<int, bool> isKept) =>
+        new(Id, Values.Where(run => isKept(run.Key)).ToDictionary()) { Status = Status };
 }
 
 /// <summary>The way in which the values of a metric are compared.</summary>
@@ -54,22 +57,27 @@ internal sealed class Ranking
         IEnumerable<DesignResult> designs, RankingScale scale, int? comparisons = null, double margin = DefaultMargin)
     {
         (_scale, _margin) = (scale, margin);
-        Designs = [.. designs.OrderBy(design => scale.IsLessBetter ? design.Mean : -design.Mean)];
+        Designs = [.. designs.OrderBy(GetClass).ThenBy(design => scale.IsLessBetter ? design.Mean : -design.Mean)];
         Comparisons = Math.Max(1, comparisons ?? Designs.Length - 1);
     }
 
-    /// <summary>The designs, the best mean first. Equal means keep the given order.</summary>
+    /// <summary>The designs that worked, then the others, each by their mean. Ties keep their order.</summary>
     public ImmutableArray<DesignResult> Designs { get; }
+
+    /// <summary>The designs that compete with the first on equal terms; none if all have failed.</summary>
+    public DesignResult[] Contenders =>
+        [.. Designs.Where(design => !design.Status.HasFailed() && GetClass(design) == GetClass(Designs[0]))];
 
     public int Comparisons { get; }
 
     public int Replications => Designs[0].Values.Count;
 
     /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
-    public string? Winner => Tiers is [[var only], ..] ? only.Id : null;
+    public string? Winner => Tiers is [[var only], ..] && !only.Status.HasFailed() ? only.Id : null;
 
     /// <summary>The id of the design whose mean leads by more than the margin, confirmed or not; else null.</summary>
-    public string? Leader => Designs.Length == 1 || ComputeLead(Designs[0].Id) > _margin ? Designs[0].Id : null;
+    public string? Leader => Winner
+        ?? (!Designs[0].Status.HasFailed() && ComputeLead(Designs[0].Id) > _margin ? Designs[0].Id : null);
 
     /// <summary>The designs in groups, the best first. A group's first design beats all later groups.</summary>
     public ImmutableArray<DesignResult[]> Tiers
@@ -102,6 +110,12 @@ internal sealed class Ranking
 
     public Standing Compare(string id, string otherId)
     {
+        var (own, other) = (GetClass(Find(id)), GetClass(Find(otherId)));
+        if (own != other || Find(id).Status.HasFailed())
+        {
+            return own < other ? Standing.Better : own > other ? Standing.Worse : Standing.Unconfirmed;
+        }
+
         var lead = ComputeLead(id, otherId);
         var estimate = EstimateLead(id, otherId);
 
@@ -134,6 +148,10 @@ internal sealed class Ranking
     /// <summary>Estimates one design's value minus another's, in the unit of the metric.</summary>
     public PairedComparison CompareValues(string id, string otherId) =>
         PairedComparison.Compute(Find(id).Values, Find(otherId).Values, Comparisons);
+
+    /// <summary>Returns the group within which means are compared. A lower one wins whatever the means are.</summary>
+    private int GetClass(DesignResult design) =>
+        design.Status.HasFailed() ? 2 : design.Status == DesignStatus.Untrained && _scale.IsLessBetter ? 1 : 0;
 
     private double ConvertToLead(double own, double other)
     {

@@ -36,16 +36,21 @@ internal sealed class DeviceReport(
         var isMain = rated.Any(design => design.Point.Settings.HasOwnRules);
         var exclusion = DescribeExclusion(designs);
         var hasOwnRules = _points.Any(point => point.Settings.HasOwnRules);
-        return content with
+        var answer = content.Answer with
         {
-            Figures = [.. content.Figures, .. reputation, .. earnings],
-            Answer = content.Answer.With(StudyFinding.From("exclusion", Importance.Detail, exclusion)) with
-            {
-                Explanation =
-                    [.. content.Answer.Explanation, .. hasOwnRules ? exclusion : [], .. DescribeAttacking(paid)],
-                FigureId = isMain ? Reputation : content.Answer.FigureId,
-            },
+            Explanation = [.. content.Answer.Explanation, .. hasOwnRules ? exclusion : [], .. DescribeAttacking(paid)],
+            FigureId = isMain ? Reputation : content.Answer.FigureId,
         };
+        ReportContent AsSection(string question, Figure[] figures, string[] sentences) =>
+            (ReportContent.FromDetails("exclusion", sentences) with { Figures = figures }).AsSection(question);
+
+        // If the verdict is about another deployment, these figures are only further ones.
+        return !answer.Points.IsEmpty
+            ? content with { Figures = [.. content.Figures, .. reputation, .. earnings] }
+            : ReportContent.Join(
+                content with { Answer = answer },
+                AsSection("Are attackers recognised?", reputation, hasOwnRules ? [] : exclusion),
+                AsSection("What does a device earn?", earnings, []));
     }
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>

@@ -31,7 +31,7 @@ internal static class RunAnswer
         ];
         string FormatShare(double seconds) => FormattableString.Invariant($"{100 * seconds / total:0} %");
 
-        var verdict = $"An episode of {label} takes {EstimateText.Significant(total, digits: 3)} s on average";
+        var verdict = $"An episode of {label} takes {EstimateText.WithUnit(total, "s")} on average";
         if (stages.Length > 0)
         {
             var longest = stages.MaxBy(stage => stage.Seconds);
@@ -48,7 +48,7 @@ internal static class RunAnswer
             delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
             [
                 new("Stage", stage => stage.Name),
-                new("Time", stage => $"{EstimateText.Significant(stage.Seconds, digits: 3)} s"),
+                new("Time", stage => EstimateText.WithUnit(stage.Seconds, "s")),
                 new("Share", stage => FormatShare(stage.Seconds)),
             ],
             stages);

@@ -39,7 +39,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     public void AddSection(Html html)
     {
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
-            .Add($"<h2>Episode {recordings[0].Episode.Episode}, step by step</h2>")
+            .Add($"<h2 id=\"player\">Episode {recordings[0].Episode.Episode}, step by step</h2>")
             .Add($"<noscript>The animation needs JavaScript.</noscript><div class=\"episodes\">");
         foreach (var recording in recordings)
         {

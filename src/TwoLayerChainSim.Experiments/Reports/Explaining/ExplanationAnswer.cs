@@ -37,7 +37,10 @@ internal static class ExplanationAnswer
             "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         var points = explanations.Zip(scenarios, (explanation, scenario) =>
-            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), Counts: []));
+            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), Counts: [])
+            {
+                Status = explanation.Status,
+            });
         return new StudyAnswer(verdict, table).With(caveat).Complete([.. points], tables: []);
     }
 
@@ -81,5 +84,5 @@ internal static class ExplanationAnswer
 
     private static double GetDelay(Explanation explanation) => explanation.Episode.Delay.Total.TotalSeconds;
 
-    private static string FormatSeconds(double seconds) => $"{EstimateText.Significant(seconds, digits: 3)} s";
+    private static string FormatSeconds(double seconds) => EstimateText.WithUnit(seconds, "s");
 }

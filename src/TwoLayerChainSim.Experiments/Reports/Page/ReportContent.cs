@@ -34,6 +34,7 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
             FilesOnly = [.. first.FilesOnly, .. next.FilesOnly],
             Answer = first.Answer.With(next.Answer.Findings) with
             {
+                Sections = [.. first.Answer.Sections, .. next.Answer.Sections],
                 Statistics = [.. first.Answer.Statistics, .. next.Answer.Statistics],
             },
             Tables = new(
@@ -52,6 +53,24 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
     /// <summary>Puts a verdict before the findings so far. If it is null or fails, the rest is kept.</summary>
     public ReportContent Conclude(Func<StudyAnswer?> buildVerdict) =>
         Join(TryBuild("the verdict", () => new(Figures: [], buildVerdict() ?? StudyAnswer.None)), this);
+
+    /// <summary>Names the deployment of this part, and its figure if another part draws that.</summary>
+    public ReportContent About(ImmutableArray<ObservedPoint> points, string? figureId = null) =>
+        this with { Answer = Answer with { Points = points, FigureId = figureId } };
+
+    /// <summary>Turns this part into a section with its first figure. Without a verdict, its details open it.</summary>
+    public ReportContent AsSection(string question)
+    {
+        var section = Answer.Verdict is not "" ? Answer : StudyAnswer.FromSentences(Answer.Details)
+            .With(Answer.Findings.Where(finding => finding.Importance != Importance.Detail)) with
+        {
+            Statistics = Answer.Statistics,
+            Points = Answer.Points,
+        };
+        section = section with { Question = question, FigureId = Answer.FigureId ?? Figures.ElementAtOrDefault(0)?.Id };
+        var isEmpty = !section.Sentences.Any() && Figures.Count == 0;
+        return this with { Answer = StudyAnswer.None with { Sections = isEmpty ? [] : [section] } };
+    }
 
     public ReportContent With(IEnumerable<StudyFinding> findings) => this with { Answer = Answer.With(findings) };
 

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The writer of report.html, a self-contained page whose content security policy forbids network access.
 /// </summary>
-/// <remarks>The page begins with the short answer and one figure. The details follow under headings.</remarks>
+/// <remarks>The page begins with the short answer and one figure. Sections follow, and the rest is folded.</remarks>
 internal static class ReportPage
 {
     public const string FileName = "report.html";
@@ -62,30 +62,41 @@ internal static class ReportPage
             facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
-        var mainFigure = AddShortAnswer(html, content);
-        AddWarnings(html, [.. content.Answer.Caveats.Where(caveat => caveat.Importance == Importance.Warning)]);
-
-        // If a verdict is unexpected, the verdicts come before the findings. A study that answers a user's question is
-        // an exception, because its short answer already gives the outcome.
-        var hasSurprise = !facts.AnswersQuestion && facts.Verdicts.Any(verdict => verdict.IsAsExpected == false);
-        if (hasSurprise)
+        var answer = content.Answer;
+        var figures = content.Figures.ToList();
+        Figure? Take(string? id) => figures.Find(figure => figure.Id == id) is { } found && figures.Remove(found)
+            ? found
+            : null;
+        if (answer.Verdict.Length > 0)
         {
-            AddVerdicts(html, facts);
+            AnswerSection.Add(html, answer, Take(answer.FigureId) ?? Take(figures.FirstOrDefault()?.Id));
         }
 
-        AddFindings(html, content.Answer);
-        AddFigures(html, content with { Figures = [.. content.Figures.Where(figure => figure != mainFigure)] });
+        AnswerSection.AddAll(
+            html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], content.Player is not null);
+
+        // Without sections, the figures are the rest of the answer.
+        var areOpen = answer.Sections.Count == 0;
+        AddFolded(html, "Figures", areOpen && figures.Count > 0, () => AddFigures(html, figures), isOpen: true);
         content.Player?.AddSection(html);
-        if (!hasSurprise)
-        {
-            AddVerdicts(html, facts);
-        }
-
-        ReportTables.AddSection(html, content, summary);
-        AddConfiguration(html, plan, facts, table);
-        AddList(
-            html, "Limitations",
-            [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.List(summary)]);
+        html.Add($"<section><h2 id=\"more\">More</h2>");
+        var caveats = answer.Caveats.Skip(StudyAnswer.MaxCaveats).ToArray();
+        AddFolded(
+            html, "Further caveats", caveats.Length > 0, () => AddList(html, caveats.Select(caveat => caveat.Text)),
+            isOpen: caveats.Any(caveat => caveat.Importance == Importance.Warning));
+        string[] details = [.. answer.Details, .. answer.Statistics];
+        AddFolded(html, "Details and definitions", details.Length > 0, () => AddList(html, details));
+        AddFolded(html, "Further figures", !areOpen && figures.Count > 0, () => AddFigures(html, figures));
+        AddFolded(html, "Map", content.Map is not null, () => AddMap(html, content.Map!));
+        AddFolded(
+            html, "Verdicts", facts.Verdicts.Count > 0, () => AddVerdicts(html, facts),
+            isOpen: !facts.AnswersQuestion && facts.Verdicts.Any(verdict => verdict.IsAsExpected == false));
+        AddFolded(html, "Tables", summary.Count > 0, () => ReportTables.AddAll(html, content, summary));
+        string[] limits =
+            [.. content.LeftOut, .. facts.Notes, .. facts.Limitations, .. ReportLimitations.List(summary)];
+        AddFolded(html, "Limitations", limits.Length > 0, () => AddList(html, limits));
+        AddFolded(html, "Configuration", hasContent: true, () => AddConfiguration(html, plan, facts, table));
+        html.Add($"</section>");
         return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>")
             .ToString();
     }
@@ -108,46 +119,19 @@ internal static class ReportPage
         html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.").Add($"{state}</p></header>");
     }
 
-    /// <summary>Appends the first screen, and returns the figure that it shows; null if it shows none.</summary>
-    private static Figure? AddShortAnswer(Html html, ReportContent content)
+    public static void AddFolded(Html html, string title, bool hasContent, Action addContent, bool isOpen = false)
     {
-        if (content.Answer is not { Verdict.Length: > 0 } answer)
+        if (hasContent)
         {
-            return null;
+            html.Add($"<details{new Markup(isOpen ? " open=\"open\"" : "")}><summary>{title}</summary>");
+            addContent();
+            html.Add($"</details>");
         }
-
-        var figure = content.Figures.FirstOrDefault(candidate => candidate.Id == answer.FigureId)
-            ?? content.Figures.ElementAtOrDefault(0);
-        AnswerSection.Add(html, answer, figure);
-        return figure;
-    }
-
-    private static void AddWarnings(Html html, IReadOnlyList<StudyFinding> warnings)
-    {
-        if (warnings.Count == 0)
-        {
-            return;
-        }
-
-        html.Add($"<section><h2>Warnings</h2><ul class=\"verdicts\">");
-        foreach (var warning in warnings)
-        {
-            html.Add($"<li class=\"unexpected\">{warning.Text}</li>");
-        }
-
-        html.Add($"</ul></section>");
     }
 
     /// <summary>Appends the claims that the study checked, such as ledger integrity, with their outcomes.</summary>
     private static void AddVerdicts(Html html, ExperimentFacts facts)
     {
-        html.Add($"<section><h2>Verdicts</h2>");
-        if (facts.Verdicts.Count == 0)
-        {
-            html.Add($"<p>No claim was judged.</p></section>");
-            return;
-        }
-
         html.Add($"<ul class=\"verdicts\">");
         foreach (var verdict in facts.Verdicts)
         {
@@ -161,76 +145,30 @@ internal static class ReportPage
             html.Add($"<span class=\"soft\">{verdict.Evidence}</span></li>");
         }
 
-        html.Add($"</ul></section>");
+        html.Add($"</ul>");
     }
 
-    private static void AddFindings(Html html, StudyAnswer answer)
+    public static void AddList(Html html, IEnumerable<string> sentences, string cssClass = "plain")
     {
-        AddList(html, "Further studies", answer.FurtherStudies);
-        var otherCaveats =
-            answer.Caveats.Skip(StudyAnswer.MaxCaveats).Where(caveat => caveat.Importance != Importance.Warning);
-        string[] sentences = [.. otherCaveats.Select(caveat => caveat.Text), .. answer.Details];
-        if (sentences.Length == 0)
-        {
-            return;
-        }
-
-        html.Add($"<section><h2>Findings</h2>");
+        html.Add($"<ul class=\"{cssClass}\">");
         foreach (var sentence in sentences)
         {
-            html.Add($"<p class=\"answer\">{sentence}</p>");
+            html.Add($"<li>{sentence}</li>");
         }
 
-        if (answer.Statistics.Count > 0)
-        {
-            html.Add($"<details><summary>With intervals and comparisons</summary><ul>");
-            foreach (var sentence in answer.Statistics)
-            {
-                html.Add($"<li>{sentence}</li>");
-            }
-
-            html.Add($"</ul></details>");
-        }
-
-        html.Add($"</section>");
+        html.Add($"</ul>");
     }
 
-    private static void AddList(Html html, string title, IReadOnlyList<string> sentences)
+    private static void AddFigures(Html html, List<Figure> figures)
     {
-        if (sentences.Count > 0)
-        {
-            html.Add($"<section><h2>{title}</h2><ul>");
-            foreach (var sentence in sentences)
-            {
-                html.Add($"<li>{sentence}</li>");
-            }
-
-            html.Add($"</ul></section>");
-        }
+        html.Add($"<div class=\"figures\">");
+        figures.ForEach(figure => AddFigure(html, figure));
+        html.Add($"</div>");
     }
 
-    private static void AddFigures(Html html, ReportContent content)
-    {
-        if (content.Figures.Count == 0 && content.Map is null)
-        {
-            return;
-        }
-
-        html.Add($"<section><h2>Figures</h2><div class=\"figures\">");
-        foreach (var figure in content.Figures)
-        {
-            AddFigure(html, figure);
-        }
-
-        if (content.Map is { } map)
-        {
-            AddDrawing(
-                html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(),
-                ("csv", "text/csv", map.ToCsv()));
-        }
-
-        html.Add($"</div></section>");
-    }
+    private static void AddMap(Html html, IReportMap map) => AddDrawing(
+        html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(),
+        ("csv", "text/csv", map.ToCsv()));
 
     /// <summary>Appends an SVG drawing, its caption, and links that download it and its other formats.</summary>
     private static void AddDrawing(
@@ -252,7 +190,7 @@ internal static class ReportPage
     private static void AddConfiguration(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
     {
         var seeds = string.Join(", ", table.Rows.Select(row => row.Run.Seed).Distinct().Order());
-        html.Add($"<section><h2>Configuration</h2><ul>");
+        html.Add($"<ul>");
         html.Add($"<li>TwoLayerChainSim {facts.ToolVersion}, seed {seeds}</li>");
         html.Add($"<li>Configuration SHA-256 <code>{plan.ConfigSha256}</code></li>");
         if (facts.DataSet.Length > 0)
@@ -260,7 +198,7 @@ internal static class ReportPage
             html.Add($"<li>Data set: {facts.DataSet}, SHA-256 <code>{facts.DataSetSha256}</code></li>");
         }
 
-        html.Add($"</ul><details><summary>config.yaml</summary><pre>{plan.ConfigYaml}</pre></details></section>");
+        html.Add($"</ul><pre>{plan.ConfigYaml}</pre>");
     }
 
     public static string ToDataUrl(string mediaType, string content) =>

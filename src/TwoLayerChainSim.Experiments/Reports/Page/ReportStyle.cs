@@ -52,14 +52,9 @@ internal static class ReportStyle
         .brief > figure.wide { grid-column: auto; }
         .brief figure svg { max-height: 32rem; }
         @media screen and (min-width: 70rem) { .brief:has(> figure.wide) { grid-template-columns: 5fr 6fr; } }
-        .brief.stacked { display: block; }
-        .stacked > * { max-width: none; }
-        @media screen and (min-width: 70rem) {
-          .stacked > div { display: grid; grid-template-columns: 1fr 1fr; gap: 0 2rem; }
-          .stacked > div > :is(p, ul) { margin: .1rem 0; }
-          .stacked :is(.verdict, .soft) { grid-column: 1 / -1; }
-          .stacked .scroll { grid-area: 2 / 2 / span 2; }
-        }
+        nav.sections { display: flex; flex-wrap: wrap; gap: .25rem 1.5rem; margin: 1rem 0; }
+        details { margin: .4rem 0; }
+        summary { cursor: pointer; }
         .caveats { list-style: none; padding: 0; margin: .75rem 0; font-size: .9rem; line-height: 1.35; }
         .caveats li { border-left: .25rem solid #D55E00; padding-left: .6rem; margin: .4rem 0; }
         .answer { margin: .5rem 0; max-width: 60rem; }

@@ -10,22 +10,11 @@ internal static class ReportTables
     /// <summary>The maximum number of rows of a table on the page. The result folder's CSV files have all.</summary>
     private const int MaximumRows = 1000;
 
-    /// <summary>
-    /// Appends the command's tables, one table per figure, and a table of all per-run metrics. The last one is
-    /// collapsed unless the report has no figure.
-    /// </summary>
-    public static void AddSection(Html html, ReportContent content, IReadOnlyList<SummaryRow> summary)
+    /// <summary>Appends the command's tables, one table per figure, and a table of all per-run metrics.</summary>
+    public static void AddAll(Html html, ReportContent content, IReadOnlyList<SummaryRow> summary)
     {
         IReadOnlyList<Figure> figures = [.. content.Figures.Where(figure => figure.HasSummaryTable)];
-
         SummaryRow[] runRows = [.. summary.Where(row => row.Episode is null && row.Metric != Metrics.Completed)];
-        if (figures.Count == 0 && runRows.Length == 0)
-        {
-            return;
-        }
-
-        html.Add($"<section><h2>Tables</h2>");
-
         foreach (var table in content.Tables.Rounded)
         {
             AddTable(html, table.Title, table);
@@ -36,10 +25,8 @@ internal static class ReportTables
             AddFigureTable(html, figure);
         }
 
-        html.Add($"<details{new Markup(figures.Count == 0 ? " open=\"open\"" : string.Empty)}>");
-        html.Add($"<summary>All numbers of whole runs</summary>");
-        AddTable(html, "Numbers of whole runs", BuildRunTable(runRows));
-        html.Add($"</details></section>");
+        const string Title = "All numbers of whole runs";
+        ReportPage.AddFolded(html, Title, runRows.Length > 0, () => AddTable(html, Title, BuildRunTable(runRows)));
     }
 
     /// <summary>Builds the table of a figure's values.</summary>
@@ -57,7 +44,7 @@ internal static class ReportTables
             hasCounts: true),
     };
 
-    private static void AddFigureTable(Html html, Figure figure)
+    public static void AddFigureTable(Html html, Figure figure)
     {
         AddTable(html, figure.Title, BuildFigureTable(figure));
 
@@ -86,7 +73,8 @@ internal static class ReportTables
             html.Add($"<tr><th scope=\"row\">{row[0]}</th>");
             foreach (var cell in row.Skip(1))
             {
-                html.Add($"<td>{cell}</td>");
+                var isLong = cell.Number is { } number && !double.IsInteger(number) && $"{cell}".Length > 6;
+                html.Add($"<td>{(isLong ? EstimateText.Significant(cell.Number!.Value, digits: 4) : cell)}</td>");
             }
 
             html.Add($"</tr>");
@@ -105,7 +93,7 @@ internal static class ReportTables
         "runs",
         "summary.csv without its rows of single episodes",
         [
-            new("Scheme", row => row.Scheme),
+            new("Design", row => row.Scheme),
             new("Swept keys, task", row => string.Join(", ", row.Swept
                 .Select(value => $"{value.Key} = {value.Value}").Append(row.Task).Where(part => part.Length > 0))),
             new("Metric", row => row.Metric.Name),

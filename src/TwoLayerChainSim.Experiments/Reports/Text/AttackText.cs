@@ -126,7 +126,7 @@ internal static class AttackText
         var (affected, exceptions) = SplitBySchemes(points, point => point.MalfunctioningNodes > 0);
         if (affected.Length == 0)
         {
-            return "no MEC node malfunctions";
+            return "no site malfunctions";
         }
 
         var count = FormatRange(affected.Select(point => (double)point.MalfunctioningNodes));
@@ -134,7 +134,7 @@ internal static class AttackText
         var verb = count == "1" ? "malfunctions" : "malfunction";
         var names = JoinNames(
             affected.Where(point => point.MalfunctioningNodes > 0).Select(point => point.Attacks.Malfunction));
-        return $"{count} of {total} MEC nodes {verb} in each episode ({names}){exceptions}";
+        return $"{count} of {total} sites {verb} in each episode ({names}){exceptions}";
     }
 
     private static string DescribeChecks(ImmutableArray<ObservedPoint> points)

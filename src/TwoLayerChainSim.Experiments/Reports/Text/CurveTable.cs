@@ -27,6 +27,9 @@ internal static class CurveTable
         return ResultTable.Of<Curve>(figure.Id, title, [.. columns], figure.Curves);
     }
 
+    public static string Format(CurvePoint point) =>
+        point.Status.HasFailed() ? point.Status.ToWords() : EstimateText.FormatForTable(point.Estimate);
+
     private static string FormatAt(Curve curve, double x)
     {
         if (curve.At(x) is not { } point)
@@ -34,7 +37,7 @@ internal static class CurveTable
             return Missing;
         }
 
-        return EstimateText.FormatForTable(point.Estimate) + (point.Censored > 0 ? "†" : string.Empty);
+        return Format(point) + (point.Censored > 0 ? "†" : string.Empty);
     }
 
     /// <summary>Returns the number of replications of a curve, or their range if its points differ.</summary>

@@ -87,7 +87,9 @@ internal static class EstimateText
     }
 
     public static string WithUnit(double value, string unit, int digits = 3) =>
-        Significant(value, digits) + (unit == "1" ? string.Empty : $" {unit}");
+        unit == "s" && value >= 2 * 3600
+            ? $"{Significant(value / 3600, digits: 2)} h"
+            : Significant(value, digits) + (unit == "1" ? string.Empty : $" {unit}");
 
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));

@@ -15,6 +15,7 @@ internal static class LinkText
         var file = Path.GetFileName(world.BackboneFile);
         return BackboneFile.CountUnratedLinks(scenario) is { } unrated
             ? DescribeNetwork(scenario, file!, unrated)
+                + (RunFactory.LoadWorld(scenario).HasCellsAtSites ? "; cells at their sites" : "; cells on a grid")
             : $"{rate} per {(world.Backbone.Port == PortSharing.Pair ? "link" : "site")}"
                 + (file is null ? "" : $" of {file}");
     }

@@ -22,6 +22,8 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     /// <summary>True if a ledger failed in every run, which may have kept updates from being processed.</summary>
     public bool HasStalled { get; init; }
 
+    public DesignStatus Status { get; init; }
+
     /// <summary>For each run, the share of malicious devices, whether or not they were selected to train.</summary>
     /// <remarks>A run counts each sybil identity as a device, but the share refers to physical devices.</remarks>
     public IEnumerable<double> MaliciousPercentages => Counts.IsEmpty
@@ -33,7 +35,12 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     /// <summary>True if a device attacked. Without counts, the settings decide.</summary>
     public bool HasAttackingDevices => Counts.IsEmpty
         ? HasLabelAttack || HasUpdateAttack || HasTimedAttack
-        : Counts.Any(run => Run.Trains ? run.LabelTamperers + run.UpdateFalsifiers > 0 : run.Attackers > 0);
+        : Counts.Any(run => Run.Trains ? run.LabelTamperers + run.UpdateFalsifiers > 0 : run.Attackers > 0)
+            || (Counts.Any(run => run.MaliciousDevices > 0) && (Attacks.SkipTraining || LeavesAttackToProgram));
+
+    /// <summary>True if the user's program learns who is malicious, and no built-in attack acts.</summary>
+    private bool LeavesAttackToProgram =>
+        Run.Trains && !Attacks.SpoilsUpdates && Settings.World.Learning.ProgramFacts is { HasOnlyRules: false };
 
     /// <summary>The MEC nodes that corrupt data in an episode. Without counts, the settings decide.</summary>
     public int MalfunctioningNodes => Counts.IsEmpty
@@ -96,14 +103,14 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
     /// <remarks>
-    /// These are the points that train a model, or else all. What-ifs and consensus trials are left out.
+    /// These are the points that train a model, or else all. Consensus trials are left out.
     /// </remarks>
     /// <param name="planned">At least one run of each point.</param>
     public static ImmutableArray<ObservedPoint> Collect(
-        IEnumerable<PlannedRun> planned, IEnumerable<ReplicationResult> results, Legend legend)
+        IEnumerable<PlannedRun> planned, IEnumerable<ReplicationResult> results, Legend legend,
+        PointStatuses? statuses = null)
     {
-        PlannedRun[] points =
-            [.. planned.Where(run => run.Trials is null && !run.Purpose.IsAside).DistinctBy(run => run.Key.Point)];
+        PlannedRun[] points = [.. planned.Where(run => run.Trials is null).DistinctBy(run => run.Key.Point)];
         var anyTrains = points.Any(point => point.Trains);
         var finished = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
         return
@@ -114,6 +121,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
                let counts = runs.Select(result => result.Activity).OfType<RunActivity>()
                select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts])
                {
+                   Status = statuses?[point.Key] ?? DesignStatus.Worked,
                    HasStalled = runs.All(result => result.Ledgers.Any(ledger => ledger.Problem is not null)),
                },
         ];

@@ -134,7 +134,7 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
                 new(figure.X.TitleWithUnit, x => figure.X.HasUnitPrefixes ? figure.X.TextOf(x) : figure.X.Cell(x)),
                 .. figure.Curves.Select(curve => new Column<double>(
                     curve.Style.Label,
-                    x => curve.At(x) is { } point ? EstimateText.FormatForTable(point.Estimate) : "")),
+                    x => curve.At(x) is { } point ? CurveTable.Format(point) : "")),
             ],
             figure.PositionsOfTable),
     };

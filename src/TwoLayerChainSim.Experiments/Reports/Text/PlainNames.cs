@@ -9,7 +9,11 @@ internal static class PlainNames
     private static readonly Dictionary<string, string> Exceptions = new()
     {
         ["scheme"] = "design",
-        ["network.devices-per-mec"] = "devices per MEC node",
+        ["scheme"] = "design",
+        ["network.mec-nodes"] = "sites",
+        ["attacks.malicious-mec-nodes"] = "compromised sites",
+        ["two-layer.lmuc-committee"] = "voters",
+        ["network.devices-per-mec"] = "devices per site",
         ["learning.parameters"] = "model parameters",
         ["compression.keep"] = "share of parameters kept",
         ["consensus.processing"] = "time per consensus message",

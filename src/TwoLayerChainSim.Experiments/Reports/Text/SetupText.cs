@@ -40,6 +40,11 @@ internal static class SetupText
         return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";
     }
 
+    /// <summary>Names only the size and the attackers, for a study beside the main one.</summary>
+    public static string DescribeBriefly(ImmutableArray<ObservedPoint> points, string opening) => points.IsEmpty ? ""
+        : $"{opening}: {DescribeSize([.. points.Select(point => point.Run.Scenario)])}, "
+            + $"{string.Join(", ", DescribeAttackers(points).DefaultIfEmpty("no attackers"))}.";
+
     /// <summary>Returns null for a property that the study varies.</summary>
     private static string? FindCommon(IEnumerable<string> texts) =>
         texts.Distinct().Take(2).ToArray() is [var only] ? only : null;
@@ -107,7 +112,9 @@ internal static class SetupText
         ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
         if (filtered.Length > 0)
         {
-            var designs = JoinFirst(filtered.Select(point => point.Label));
+            var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 3
+                && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
+            var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
             clauses.Add($"two-layer's update check to {designs} (off with --as-published)");
         }
 
@@ -165,8 +172,11 @@ internal static class SetupText
     /// <summary>Says what the built-in variants that ran stand for.</summary>
     public static IEnumerable<string> DescribeVariants(ImmutableArray<ObservedPoint> points) => points
         .DistinctBy(point => point.Label)
-        .SelectMany(point => point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label))
-        .Select(BuiltInVariants.Describe);
+        .Select(point => DesignNames.Identify(point.Run.Scenario).EndsWith("-tuned", StringComparison.Ordinal)
+            ? BuiltInVariants.TunedText
+            : string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
+                .Select(BuiltInVariants.Describe)))
+        .Distinct();
 
     /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
     private static string DescribeModel(ScenarioSettings settings)

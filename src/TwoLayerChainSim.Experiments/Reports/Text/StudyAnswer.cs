@@ -40,6 +40,18 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public static StudyAnswer None { get; } = new(string.Empty);
 
+    /// <summary>The heading of a section; empty for the answer that opens a report.</summary>
+    public string Question { get; init; } = string.Empty;
+
+    /// <summary>The answers of the further studies, each about its own deployment.</summary>
+    public IReadOnlyList<StudyAnswer> Sections { get; init; } = [];
+
+    /// <summary>True for a section whose verdict the terminal prints without <c>--verbose</c>.</summary>
+    public bool IsLeading { get; init; }
+
+    /// <summary>The points on which the verdict rests, if they are not the study's own deployment.</summary>
+    public ImmutableArray<ObservedPoint> Points { get; init; } = [];
+
     /// <summary>Sentences that follow the verdict, with less emphasis.</summary>
     public IReadOnlyList<string> Explanation { get; init; } = [];
 
@@ -79,15 +91,18 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
 
-    public IReadOnlyList<string> FurtherStudies => [.. ListTexts(Importance.FurtherStudy)];
+    public IReadOnlyList<string> FurtherStudies =>
+        [.. Sections.Where(one => one.IsLeading).Select(one => one.HeadedVerdict)];
+
+    private string HeadedVerdict => IsLeading ? $"{Question}{(Question.EndsWith('?') ? "" : ":")} {Verdict}" : Verdict;
 
     public IReadOnlyList<string> Details =>
         [.. ListTexts(Importance.Detail).Where(text => text != Verdict && !Explanation.Contains(text))];
 
     /// <summary>All statements in the order of the long form.</summary>
     public IEnumerable<string> Sentences =>
-        ((string[])[Verdict, .. Explanation, .. Caveats.Select(caveat => caveat.Text), .. Setup, .. FurtherStudies])
-            .Concat(Details)
+        ((string[])[HeadedVerdict, .. Explanation, .. Caveats.Select(caveat => caveat.Text), .. Setup, .. Details])
+            .Concat(Sections.SelectMany(section => section.Sentences))
             .Where(text => text.Length > 0);
 
     /// <summary>Creates an answer from plain sentences. Those that do not fit its opening are details.</summary>
@@ -105,30 +120,31 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     public StudyAnswer With(params IEnumerable<StudyFinding> findings) =>
         this with { Findings = [.. Findings, .. findings] };
 
+    /// <summary>Moves the details of some kinds into a section, if there are any.</summary>
+    public StudyAnswer MoveToSection(string question, string? figureId, params string[] ids)
+    {
+        var isMoved = Findings.ToLookup(one => one.Importance == Importance.Detail && ids.Contains(one.Id));
+        var section = FromSentences([.. isMoved[true].Select(finding => finding.Text)]);
+        return !isMoved.Contains(true) ? this : this with
+        {
+            Findings = [.. isMoved[false]],
+            Sections = [.. Sections, section with { Question = question, FigureId = figureId }],
+        };
+    }
+
     /// <summary>Applies the rules that hold for every command (docs/results.md), and fills the missing parts.</summary>
-    /// <param name="points">The points on which the verdict rests.</param>
+    /// <param name="points">The points of the study's own deployment.</param>
     /// <param name="tables">The study's rounded tables, the most important first.</param>
     public StudyAnswer Complete(ImmutableArray<ObservedPoint> points, IEnumerable<ResultTable> tables)
     {
-        var hasOwnSetup = Findings.Any(finding => finding.Id == SetupId);
-        var answer = this with
+        var answer = AddFacts(Points.IsEmpty ? points : Points) with
         {
             Table = Table ?? tables.FirstOrDefault(HasValues),
-            Findings =
-            [
-                .. StudyFinding.From(SetupId, Importance.Setup, hasOwnSetup ? "" : SetupText.Describe(points)),
-                .. Findings,
-                .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
-                .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
-                .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
-                .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
-                .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
-                .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
-            ],
+            Sections = [.. Sections.Select(section => section.AddFacts(section.Points))],
         };
 
         // A study without a verdict answers with the reason why it has none.
-        answer = Verdict.Length > 0 ? answer : answer with
+        answer = answer.Verdict.Length > 0 ? answer : answer with
         {
             Verdict = answer.Caveats is [var reason, ..] ? reason.Text : "No run measured what was asked.",
             IsNotice = points.IsEmpty && answer.Table is null,
@@ -136,11 +152,32 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         return answer.With(StudyFinding.From(GlossaryId, Importance.Detail, Glossary.Define(answer.Sentences)));
     }
 
+    /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
+    private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points) => points.IsEmpty ? this : this with
+    {
+        Verdict = $"{StatusText.Describe(points)} {Verdict}".Trim(),
+        Findings =
+        [
+            .. StudyFinding.From(
+                SetupId, Importance.Setup, Findings.Any(one => one.Id == SetupId) ? "" : SetupText.Describe(points)),
+            .. Findings,
+            .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
+            .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
+            .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
+            .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
+            .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
+            .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
+            .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
+        ],
+    };
+
     /// <summary>Returns a complete answer in a vocabulary. Its glossary defines only the words that remain.</summary>
     public StudyAnswer Reword(Vocabulary vocabulary)
     {
         var answer = this with
         {
+            Question = vocabulary.Reword(Question),
+            Sections = [.. Sections.Select(section => section.Reword(vocabulary))],
             Verdict = vocabulary.Reword(Verdict),
             Explanation = [.. Explanation.Select(vocabulary.Reword)],
             Table = Table is null ? null : vocabulary.Reword(Table),
@@ -150,7 +187,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
                     .Select(finding => finding with { Text = vocabulary.Reword(finding.Text) }),
             ],
         };
-        var glossary = vocabulary.Reword(Glossary.Define(answer.Sentences));
+        var glossary = Question is "" ? vocabulary.Reword(Glossary.Define(answer.Sentences)) : "";
         return answer.With(StudyFinding.From(GlossaryId, Importance.Detail, glossary));
     }
 

@@ -12,9 +12,6 @@ internal enum Importance
     /// <summary>A description of the simulated system.</summary>
     Setup,
 
-    /// <summary>The verdict of a study besides that of the user's own deployment.</summary>
-    FurtherStudy,
-
     /// <summary>Supporting evidence, which a short answer can omit.</summary>
     Detail,
 }

@@ -29,6 +29,10 @@ internal static class Swept
     public static double? GetValue(IEnumerable<MetricRow> run, Metric metric) =>
         Measurement.GetFinal(run.Select(row => row.Measurement), metric);
 
+    /// <summary>Returns the status that voids a row's value. Only costs mislead when a design has failed.</summary>
+    public static DesignStatus Judge(MetricRow row, Metric metric) =>
+        metric.Unit is "s" or "B" or "J" ? row.Status : DesignStatus.Worked;
+
     /// <summary>Returns the display text of an axis value, such as <c>shards 4</c> or a scheme's label.</summary>
     public static string DescribeValue(string axis, string value, Legend? legend = null) =>
         axis == Scheme ? (legend ?? Legend.OfSchemes).Label(value) : $"{GetShortName(axis)} {value}";

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The caveats on committees with more faulty members than their protocol tolerates.</summary>
-/// <remarks>They follow from the settings, because a run may survive such faults by luck.</remarks>
+/// <remarks>A run may survive such faults by luck, so its outcome does not count.</remarks>
 internal static class ToleranceText
 {
     /// <summary>The probability of too many colluding devices below which it is not mentioned.</summary>
@@ -28,10 +28,11 @@ internal static class ToleranceText
     public static string DescribeBadSite(IEnumerable<ObservedPoint> points) => Phrases.JoinFirst(
         from point in points
         where point is { Attacks.MaliciousMecNodes: > 0, Attacks.MecAttack: not MecAttack.Corrupt }
+        where !point.Status.HasFailed() && !point.HasUpdateAttack
         where point.Settings is { SurvivesBadSite: false, Trust.IncludesSingleNode: false }
         select point.Label) is [_, ..] designs
-        ? $"With a device that scales up its update, one malicious MEC node can ruin the model of {designs}, even if "
-            + "the ledger is safe. 'compare bad-sites' tries this attack and a defence."
+        ? $"With a device that scales up its update, one compromised site can ruin the model of {designs}, even if "
+            + "the ledger is safe. --compromised 1 tries this attack in training."
         : string.Empty;
 
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
@@ -63,13 +64,13 @@ internal static class ToleranceText
         var byzantineBound = entry.CountToleratedByzantine(members);
         var areByzantine = maliciousNodes > 0 || faults.Any(fault => fault.Kind.Lies);
         var bound = areByzantine ? byzantineBound : protocol.Faults(members);
-        var noun = ofNodes ? "MEC node" : "validator";
+        var noun = ofNodes ? "site" : "voter";
         var subject = $"{entry.Name} among {Phrases.Count([members], noun)} tolerates";
         if (faulty > bound)
         {
             var isCertain = ofNodes && members == world.MecNodes && faults.Length == 0;
             var verb = !isCertain ? "can be" : faulty == 1 ? "is" : "are";
-            yield return new Excess(noun, faulty - bound, $"{subject} f = {bound}, but {faulty} {verb} faulty");
+            yield return new Excess(noun, faulty - bound, $"{subject} {bound}, but {faulty} {verb} faulty");
         }
 
         if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)
@@ -77,11 +78,34 @@ internal static class ToleranceText
             var hasMecVote =
                 committee.Members.Contains(FaultTarget.MecNodes) && point.Settings.Schemes.TwoLayer.HasMecVotes;
             var sample = (Math.Min(protocol.Voters(members) - (hasMecVote ? 1 : 0), counts.Devices), byzantineBound);
-            if (FindCollusion(counts, sample, hasAllDevices: members == counts.Devices) is var (risk, excess))
+            if (point.Counts.SelectMany(run => run.Votes ?? []).ToArray() is [_, ..] votes)
             {
-                yield return new Excess("colluders", risk, $"{subject} f = {byzantineBound}, but {excess}");
+                if (CountOutvoted(votes, entry, siteVotes: hasMecVote ? 1 : 0) is { } outvoted)
+                {
+                    yield return outvoted;
+                }
+            }
+            else if (FindCollusion(counts, sample, hasAllDevices: members == counts.Devices) is var (risk, excess))
+            {
+                yield return new Excess("colluders", risk, $"{subject} {byzantineBound}, but {excess}");
             }
         }
+    }
+
+    /// <summary>Describes the local committees that sat with too many attackers; null for hardly any.</summary>
+    private static Excess? CountOutvoted(LocalVotes[] votes, ConsensusEntry entry, int siteVotes)
+    {
+        // A protocol may let only some members vote.
+        double ComputeRisk(LocalVotes one) => HypergeometricLaw.SomeHasMore(one.Voters, one.Attackers,
+        [
+            (Math.Clamp(entry.Committee!.Voters(one.Voters + siteVotes) - siteVotes, 0, one.Voters),
+                entry.CountToleratedByzantine(one.Voters + siteVotes)),
+        ]);
+        var share = votes.Sum(one => one.Count * ComputeRisk(one)) / votes.Sum(one => one.Count);
+        var captured = votes.Sum(one => one.Captured);
+        var text = $"attackers could stall {100 * share:0} % of the local votes"
+            + (captured > 0 ? $", and captured {captured} of {votes.Sum(one => one.Count):N0}" : "");
+        return share >= NegligibleRisk || captured > 0 ? new Excess("colluders", share, text) : null;
     }
 
     private static IEnumerable<Excess> FindLostMajorities(ObservedPoint point)
@@ -97,7 +121,7 @@ internal static class ToleranceText
         var bound = (servers - 1) / 2;
         if (faulty > bound)
         {
-            var text = $"a majority vote of {Phrases.Count([servers], "server")} tolerates f = {bound}, "
+            var text = $"a majority vote of {Phrases.Count([servers], "server")} tolerates {bound}, "
                 + $"but {faulty} can be faulty";
             yield return new Excess("servers", faulty - bound, text);
         }
@@ -109,7 +133,7 @@ internal static class ToleranceText
             if (FindCollusion(counts, sample, hasAllDevices: sample.Size == counts.Devices) is var (risk, excess))
             {
                 var subject = $"the median of {Phrases.Count([scorers], "scorer")}";
-                yield return new Excess("scorers", risk, $"{subject} tolerates f = {sample.Bound}, but {excess}");
+                yield return new Excess("scorers", risk, $"{subject} tolerates {sample.Bound}, but {excess}");
             }
         }
     }

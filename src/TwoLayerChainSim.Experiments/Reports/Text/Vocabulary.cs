@@ -54,12 +54,14 @@ internal sealed partial record Vocabulary(string Device, string Node)
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>
     public string Reword(string text)
     {
+        text = SchemeStyle.Display(text);
+
         // A lone word in lower case is an identifier, such as the value of a swept key.
         var isIdentifier = text.All(char.IsAsciiLetterLower);
         return Terms is null || isIdentifier ? text : Terms.Replace(text, Replace);
     }
 
-    public ResultTable Reword(ResultTable table) => Terms is null ? table : table with
+    public ResultTable Reword(ResultTable table) => table with
     {
         Title = Reword(table.Title),
         Columns = [.. table.Columns.Select(column => column with { Name = Reword(column.Name) })],
@@ -67,7 +69,7 @@ internal sealed partial record Vocabulary(string Device, string Node)
     };
 
     /// <summary>Rewords the labels of a figure. The columns and values of its CSV file stay.</summary>
-    public Figure Reword(Figure figure) => Terms is null ? figure : figure with
+    public Figure Reword(Figure figure) => figure with
     {
         Title = Reword(figure.Title),
         Description = Reword(figure.Description),
@@ -80,9 +82,8 @@ internal sealed partial record Vocabulary(string Device, string Node)
     };
 
     /// <summary>Rewords what a page shows, except its copy of config.yaml.</summary>
-    public string RewordHtml(string page) => Terms is null
-        ? page
-        : HtmlText().Replace(page, match => match.Groups["text"].Success ? Reword(match.Value) : match.Value);
+    public string RewordHtml(string page) =>
+        HtmlText().Replace(page, match => match.Groups["text"].Success ? Reword(match.Value) : match.Value);
 
     private ResultCell Reword(ResultCell cell) => cell.Text is { } text ? Reword(text) : cell;
 

@@ -193,7 +193,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     private bool IsStudyWide(ScenarioKey changed) => changed.Path switch
     {
         "seed" or "name" or "description" or InputFiles.Key => true,
-        "episodes" or "replications" or "learning.mode" or "compare.defence" => NamesDesigns,
+        "replications" => key.Path == Variant.Key,
+        "episodes" or "learning.mode" or "compare.defence" => NamesDesigns,
         "scheme" => !NamesDesigns,
         CompareSettings.DesignsKey or "sweep.axes" or "sweep.metrics" => key.Path != CompareSettings.StudiesKey,
         "compare.capped-committee" => false, // A parameter of one scheme, although its section is compare.

@@ -62,7 +62,7 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
         [
             .. probes.Select(probe => problems.TryGetValue(probe, out var problem)
                 ? new ProbeResult(Ranking: null, problem, IsInvalid: true)
-                : Rank(Run(runs[probe]))),
+                : Rank(runs[probe])),
         ];
 
         void Attempt(Probe probe, Action step)
@@ -88,8 +88,9 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
     private ImmutableArray<ReplicationResult> Run(IReadOnlyList<PlannedRun> runs) =>
         runner.Run(question.Baseline, runs, StoredMetrics.Contains);
 
-    private ProbeResult Rank(ImmutableArray<ReplicationResult> results)
+    private ProbeResult Rank(IReadOnlyList<PlannedRun> runs)
     {
+        var results = Run(runs);
         if (results.FirstOrDefault(run => Measurement.GetFinal(run.Measurements, question.Metric) is null) is { } bad)
         {
             var reason = bad.Outcome.Reason ?? $"{bad.Run.Scheme} reports no {question.Metric.Name}";
@@ -97,17 +98,18 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
         }
 
         // An alternative that may change the winner is confirmed by more runs, so its intervals are not widened.
-        var designs = MetricRanking.Collect(results.SelectMany(run => run.Rows()), question.Metric);
+        var rows = new PointStatuses(runs, results).Mark(results.SelectMany(run => run.Rows()));
+        var designs = MetricRanking.Collect(rows, question.Metric);
         var ranking = new Ranking(designs, MetricRanking.GetScale(question.Metric), comparisons: 1);
         var updates = results.GroupBy(run => run.Run.Scheme).ToDictionary(design => design.Key, design => design
             .SelectMany(run => run.Measurements)
             .Where(one => one.Metric == Metrics.Aggregated)
             .Average(one => one.Value));
 
-        // A design must not count as the fastest merely because it learns nothing.
-        var best = ranking.Designs[0].Id;
-        return question.IsDelay && updates[best] == 0
-            ? new ProbeResult(Ranking: null, $"{best} aggregates no updates", IsInvalid: true)
+        // A lead over a design that has failed means nothing.
+        return question.IsDelay && ranking.Contenders.Length < 2 && ranking.Designs[^1] is var last
+            && last.Status.HasFailed()
+            ? new ProbeResult(Ranking: null, $"{last.Id}: {last.Status.ToWords()}", IsInvalid: true)
             : new ProbeResult(ranking) { Updates = updates };
     }
 }

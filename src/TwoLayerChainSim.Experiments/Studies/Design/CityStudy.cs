@@ -32,11 +32,12 @@ internal static class CityStudy
     {
         var origin = scenario[SitesKey].Origin;
         var isFromFile = origin.Line > 0 || origin.Source == "--quick";
-        var hasOwnDeployment = scenario.Values
-            .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
-            .Any(value => value.Origin.IsCommandLine && OwnDeploymentKeys.Contains(value.Key.Path));
-        return isFromFile && hasOwnDeployment ? scenario.Changed(new ScenarioOverride(SitesKey, "[]")) : scenario;
+        return scenario.Changed(isFromFile && HasOwnDeployment(scenario) ? [new(SitesKey, "[]")] : []);
     }
+
+    public static bool HasOwnDeployment(ResolvedScenario scenario) => scenario.Values
+        .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
+        .Any(value => value.Origin.IsCommandLine && OwnDeploymentKeys.Contains(value.Key.Path));
 
     /// <summary>Creates the study. Its axes are the designs and the sites.</summary>
     /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>

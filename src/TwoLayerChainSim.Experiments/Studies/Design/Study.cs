@@ -181,7 +181,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
 
         // A what-if may shorten its runs, but each keeps an episode to measure.
         var warmUp = Math.Min(WarmUpEpisodes, point.Settings.Episodes - 1);
-        return Enumerable.Range(0, Replications)
+        var limit = variant?.Sets("replications") == true ? point.Settings.Replications : Replications;
+        return Enumerable.Range(0, Math.Min(Replications, limit))
             .Select(replication => new RunKey(Base.Name, scheme, swept, replication, Base.Seed))
             .Select(key => new PlannedRun(key, point, size) { Trials = trials, WarmUpEpisodes = warmUp });
     }

@@ -23,7 +23,9 @@ internal static class TradeOffStudies
     {
         var hasLostCity = scenario[CityStudy.SitesKey].Origin.IsCommandLine && !CityStudy.IsPlanned(scenario);
         var yields = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0 && (hasLostCity
-            || scenario.Settings.Compare is { DelayReplications: 0 } or { Incentives.Length: > 1 }
+            || scenario.Settings.Compare.Incentives.Length > 1
+            || (scenario.Settings.Compare.DelayReplications == 0 && (CityStudy.HasOwnDeployment(scenario)
+                || scenario["compare.delay-replications"].Origin.IsCommandLine || !scenario.Trains))
             || scenario.Values.Where(value => value.Origin.IsCommandLine && value.Origin != ValueOrigin.Derived)
                 .Any(value => value.Key.Section == "radio" || OwnQuestionKeys.Contains(value.Key.Path)));
         string[] keys = yields ? [Key, CompareSettings.StudiesKey] : [];
@@ -54,6 +56,11 @@ internal static class TradeOffStudies
             yield break;
         }
 
+        if (scenario[Flag.AsPublished.Key].Origin.IsCommandLine)
+        {
+            entry = entry with { Changes = entry.Changes.RemoveAll(change => change.Key.Path == Flag.AsPublished.Key) };
+        }
+
         var point = translator.FindVerdictPoint(trains);
         var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));
         var grid = point with
@@ -61,6 +68,7 @@ internal static class TradeOffStudies
             Base = changed,
             Axes = [Axis.FromVariants(scenario, Key)!],
             Replications = changed.Settings.Replications,
+            WarmUpEpisodes = point.Replications == 0 ? scenario.Settings.Compare.WarmUp : point.WarmUpEpisodes,
             Purpose = RunPurpose.OfListed(entry.Id),
         };
         yield return new(StudyKind.TradeOff, trains ? Metrics.Accuracy : Metrics.Delay, grid) { Name = entry.Name };

@@ -14,6 +14,8 @@ internal sealed record Explanation(
 {
     /// <summary>The mean delay of all episodes over some replications; null if one episode was asked for.</summary>
     public Estimate? Mean { get; init; }
+
+    public DesignStatus Status { get; init; }
 }
 
 /// <summary>The difference that one change makes to an episode, found by running it again.</summary>
@@ -58,13 +60,14 @@ internal sealed class Explainer(
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }
 
-    /// <summary>Measures the mean delay as the command <c>run</c> does.</summary>
-    public Estimate? MeasureMean(int threads, CancellationToken cancellation)
+    /// <summary>Measures the mean delay and the status as the command <c>run</c> does.</summary>
+    public (Estimate Mean, DesignStatus Status) Measure(bool isOneRun, int threads, CancellationToken cancellation)
     {
-        var study = new Study(scenario, Axes: [], Math.Min(scenario.Settings.Replications, MaxReplications));
+        var study = new Study(scenario, [], isOneRun ? 1 : Math.Min(scenario.Settings.Replications, MaxReplications));
         var results = new StudyRunner(threads, cancellation).Simulate(scenario, study.PlanRuns());
         var delays = results.Select(result => Measurement.GetFinal(result.Measurements, Metrics.Delay));
-        return Estimate.OfMean([.. delays.OfType<double>()]);
+        var status = PointStatuses.Combine(results.Select(result => PointStatuses.Judge(result)));
+        return (Estimate.OfMean([.. delays.OfType<double>()]), status);
     }
 
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>

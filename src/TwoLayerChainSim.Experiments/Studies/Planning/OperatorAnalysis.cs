@@ -82,7 +82,7 @@ internal sealed class OperatorAnalysis(
         var survey = new ShardSurvey(study, state.Candidates);
         var before = new ShardSurvey(study, survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] }));
         var after = new ShardSurvey(study, runEachOnce(survey.Safe, network));
-        if (!after.IsComplete || !before.IsComplete)
+        if (after is not { IsComplete: true, Recommended: not null } || before.Recommended is null)
         {
             return state;
         }

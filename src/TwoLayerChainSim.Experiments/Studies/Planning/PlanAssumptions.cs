@@ -10,9 +10,6 @@ internal static class PlanAssumptions
 {
     public const string Origin = "assumed by plan";
 
-    /// <summary>The line of config.yaml that lets a rerun time the public network too.</summary>
-    public const string EnvironmentComment = "# The environment was assumed.";
-
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
     private const int Parameters = 25_000;
 
@@ -58,10 +55,8 @@ internal static class PlanAssumptions
     /// <summary>Lists the words of the assumptions with which <c>run</c> would not answer the same question.</summary>
     public static IEnumerable<string> ListDifferences(ResolvedScenario scenario)
     {
-        // A config.yaml does not say who chose a value, so the values decide there.
-        var assumed = All.Where(one => scenario.Settings.Plan.Devices > 0 && scenario[one.Key] is var value
-            && value.Value.Yaml == one.Value && (value.Origin.Source == Origin || !scenario.IsChosen(value))
-            && (one.Key != Flag.Environment.Key || !HasChosenEnvironment(scenario))).ToArray();
+        var assumed = All.Where(one => IsAssumed(scenario, one.Key) && scenario[one.Key].Value.Yaml == one.Value)
+            .ToArray();
         var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
         var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
         ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
@@ -77,12 +72,16 @@ internal static class PlanAssumptions
     public static bool HasAssumedModel(ResolvedScenario scenario) =>
         scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
 
-    public static bool HasChosenEnvironment(ResolvedScenario scenario) => scenario["environment"].Origin.Source switch
-    {
-        Origin => false,
-        var file when file == scenario.Stored?.File => !scenario.Stored.Comments.Contains(EnvironmentComment),
-        _ => true,
-    };
+    public static bool HasChosenEnvironment(ResolvedScenario scenario) => !IsAssumed(scenario, Flag.Environment.Key);
+
+    /// <summary>Returns the lines of config.yaml by which a rerun tells assumptions from the user's values.</summary>
+    public static string WriteComments(ResolvedScenario scenario) => string.Concat(
+        All.Select(one => one.Key).Distinct().Where(key => IsAssumed(scenario, key)).Select(key => $"{Mark(key)}\n"));
+
+    private static string Mark(string key) => $"# The {key} was assumed.";
+
+    private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].Origin.Source is var source
+        && (source == Origin || (source == scenario.Stored?.File && scenario.Stored.Comments.Contains(Mark(key))));
 
     private static bool HasRouters(ResolvedScenario draft) =>
         draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;

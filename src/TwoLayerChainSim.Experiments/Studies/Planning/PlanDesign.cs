@@ -6,6 +6,7 @@ using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
@@ -22,6 +23,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
         get
         {
             var label = DesignNames.FindVariant(DesignNames.Identify(scenario))?.Name ?? _entry.Style.Label;
+            label = _entry == VanillaFl.Plain ? "a central server" : label;
             var hasAcronym = label.Split(' ')[0].Skip(1).Any(char.IsUpper);
             return hasAcronym || label.Length == 0 ? label : char.ToLowerInvariant(label[0]) + label[1..];
         }

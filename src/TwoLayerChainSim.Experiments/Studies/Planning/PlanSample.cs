@@ -19,6 +19,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     public int Replication { get; init; }
 
+    public DesignStatus Status { get; init; }
+
     /// <summary>The mean number of updates in a global model.</summary>
     public double Updates { get; init; }
 
@@ -95,6 +97,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Delays = [.. delays],
             Ledgers = [.. ledgers],
             Activity = RunActivity.Count(run),
+            Captured = reports.Sum(report => report.Counts.Captured),
         };
     }
 
@@ -107,6 +110,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         var sample = new PlanSample(run.Delays, ValueOf(LoadMetrics.Throughput), ValueOf(Metrics.Accuracy))
         {
             Replication = run.Run.Replication,
+            Status = PointStatuses.Judge(run),
             Updates = ValueOf(Metrics.Aggregated),
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
             Stages = [.. AllStages.Select(stage => (stage.Stage, ValueOf(stage)))],

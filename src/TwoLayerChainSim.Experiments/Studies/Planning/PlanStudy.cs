@@ -251,7 +251,7 @@ internal sealed class PlanStudy
         return isAccuracyTarget && !Scenario.Trains
             ? throw CreateError(
                 "plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
-            : target;
+            : target with { Score = run => run.Status.HasFailed() ? 0 : target.Score(run) };
     }
 
     private InputException CreateError(string key, string problem, string? allowed = null) =>

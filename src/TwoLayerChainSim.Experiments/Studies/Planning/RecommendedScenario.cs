@@ -11,6 +11,9 @@ internal static class RecommendedScenario
 {
     public const string FileName = "recommended.yaml";
 
+    private static readonly string[] AlwaysWritten =
+        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key];
+
     public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
@@ -21,23 +24,30 @@ internal static class RecommendedScenario
             : Math.Min(advice.Samples.Count, ShardSurvey.MaxRuns);
         ScenarioOverride[] changes =
         [
-            new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"), new(DesignNames.Key, scheme),
+            new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),
             new(Flag.Designs.Key, $"[{scheme}, {rival}]"), Flag.AsPublished.Set("own"),
             .. world.Load is { Tasks: > 0 } load && load.TaskCells == world.MecNodes
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
                 : Array.Empty<ScenarioOverride>(),
         ];
 
-        // A config.yaml writes every key, and the sections of commands would change the deployment.
-        var values =
-            from value in planned.Changed(changes).Values
-            let key = value.Key.Path
-            let isOfCommand = value.Key.Section is "plan" or "compare" or "sweep" or "map" or "stress"
-                && key != "compare.capped-committee"
-            let isNeeded = DependentDefaults.Keys.Contains(key) || ScenarioTemplate.GetComment(key) is not ""
-                || !planned.HasDefault(key)
-            where changes.Any(change => change.Key == key) || (!isOfCommand && isNeeded)
-            select value;
+        // The sections of commands would change the deployment.
+        var wanted = planned.Changed(changes).Values
+            .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
+                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
+            .Select(one => one with { Origin = new ValueOrigin(FileName) }).ToArray();
+        var layers = ScenarioReader.OpenText("{}", FileName, ".", [], new DiagnosticList());
+        layers.Set(wanted.Where(one => AlwaysWritten.Contains(one.Key.Path)));
+
+        // Values decide instead of origins, because a config.yaml writes every key. A key may move later defaults.
+        while (DependentDefaults.Apply(layers.Draft) is var draft
+            && wanted.Where(one => !draft.IsWritten(one.Key.Path) && draft[one.Key.Path].Value.Yaml != one.Value.Yaml)
+                .MinBy(one => DependentDefaults.Keys.Contains(one.Key.Path)) is { } missing)
+        {
+            layers.Set([missing]);
+        }
+
+        var values = layers.Draft.Values;
         PortableScenario.Write(
             folder, FileName, "The advice of plan, for run, compare, why, stress and explore.", values,
             ScenarioTemplate.GetComment);

@@ -24,6 +24,7 @@ internal sealed class ShardSurvey
         Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
         PlanCandidate[] timed = [.. Safe.Where(HasDelay)];
         IsComplete = timed.Length == Safe.Length;
+        timed = [.. timed.Where(row => !GetStatus(row).HasFailed())];
         Fastest = timed.MinBy(row => ComputeRatio(row, timed[^1]));
         Recommended = timed.FirstOrDefault(row => ComputeRatio(row, Fastest!) <= SimilarDelayRatio);
     }
@@ -74,7 +75,10 @@ internal sealed class ShardSurvey
     }
 
     /// <summary>Returns whether a candidate has enough runs for a statement on its delay.</summary>
-    public bool IsMeasured(PlanCandidate row) => Safe.Contains(row) ? HasDelay(row) : CountRuns(row) >= _firstRuns;
+    public bool IsMeasured(PlanCandidate row) =>
+        !GetStatus(row).HasFailed() && (Safe.Contains(row) ? HasDelay(row) : CountRuns(row) >= _firstRuns);
+
+    public DesignStatus GetStatus(PlanCandidate row) => PointStatuses.Combine(ListRuns(row).Select(run => run.Status));
 
     public bool HasDelay(PlanCandidate row) => EstimateDelay(row).Mean is not null;
 

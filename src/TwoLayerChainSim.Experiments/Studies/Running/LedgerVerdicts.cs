@@ -44,6 +44,15 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         }
     }
 
+    /// <summary>The problems in a few words, with the worst as an example; null if there are none.</summary>
+    public string? Summary => Rows.Where(row => row.Verdict.Problem is not null).ToArray() is [_, ..] problems
+        && problems.MaxBy(row => (row.Verdict.Kind, !IsLocal(row.Verdict))) is var (run, worst)
+            ? $"{CountProblems(problems)}, such as a {(IsLocal(worst) ? "local" : "global")} chain of "
+                + $"{NameDesign(run.Scheme)}{(worst.Reason is "" ? "" : $": {worst.Reason}")} (see verdicts.csv)"
+            : null;
+
+    public static bool IsLocal(ChainVerdict ledger) => ledger.Chain.StartsWith("lmuc-", StringComparison.Ordinal);
+
     /// <summary>The table of all ledgers with their verdicts, for JSON and CSV output.</summary>
     public ResultTable Table => CreateTable(Rows.Select(row => row.Verdict));
 
@@ -78,6 +87,14 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             return $"{subject} safe and live ({blocks:N0} blocks verify){remarks}";
         }
 
+        var expectation = AreAllExpected ? ", as the scenario expects" : string.Empty;
+        var details = AreAllExpected && problems.All(IsOutvoted) ? DescribeOutvoted(problems) : ListProblems(problems);
+
+        return $"{CountProblems(problems)}{expectation}: {details}{remarks}";
+    }
+
+    private string CountProblems(LedgerRow[] problems)
+    {
         var diverged = problems.Count(problem => problem.Verdict.Kind == VerdictKind.Diverged);
         var failure = diverged switch
         {
@@ -85,10 +102,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             _ when diverged == problems.Length => "diverged",
             _ => $"failed ({diverged} diverged, the others stopped making progress)",
         };
-        var expectation = AreAllExpected ? ", as the scenario expects" : string.Empty;
-        var details = AreAllExpected && problems.All(IsOutvoted) ? DescribeOutvoted(problems) : ListProblems(problems);
-
-        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {failure}{expectation}: {details}{remarks}";
+        return $"{problems.Length:N0} of {Rows.Length:N0} ledgers {failure}";
     }
 
     /// <summary>Returns clauses, each starting with "; ", to append to the supporting sentence; may be empty.</summary>

@@ -227,6 +227,13 @@ public sealed class Episode
     internal void CountForgery(int author) =>
         Counts = Counts with { Captured = Counts.Captured + (World.MaliciousMecNodes.Colludes(author) ? 1 : 0) };
 
+    /// <summary>Counts the mean of one site like <see cref="CountForgery"/>. Others can outweigh it.</summary>
+    internal void CountForgedMean(int site)
+    {
+        CountForgery(site);
+        (Task.Learning as ICountsActivity)?.Activity.AddForgedMeans(World.MaliciousMecNodes.Colludes(site) ? 1 : 0);
+    }
+
     /// <summary>Records the devices whose updates went into the decided global model.</summary>
     public void Aggregated(IReadOnlyList<int> devices)
     {

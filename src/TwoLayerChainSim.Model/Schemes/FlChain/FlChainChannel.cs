@@ -161,7 +161,7 @@ public abstract class FlChainChannel : IScheme
     {
         // A malfunction strikes later, when the node forwards the mean.
         var author = World.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, HonestForwarding.Instance);
-        episode.CountForgery(cell);
+        episode.CountForgedMean(cell);
         return author.Forward(await episode.AverageAtEdge(cell, Model, uploaded));
     }
 

@@ -2,6 +2,9 @@ using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
+/// <summary>The decisions of local committees with this many devices, and malicious ones among them.</summary>
+internal readonly record struct LocalVotes(int Voters, int Attackers, int Count, int Captured);
+
 /// <summary>A learning task that counts the attacks and defences of its run.</summary>
 internal interface ICountsActivity
 {
@@ -19,6 +22,12 @@ internal sealed class ActivityCounter
     private readonly HashSet<int> _labelTamperers = [];
     private readonly HashSet<int> _updateFalsifiers = [];
     private readonly HashSet<QualityCheck> _checks = [];
+    private readonly SortedDictionary<(int Voters, int Attackers), LocalVotes> _votes = [];
+    private int _forgedMeans;
+
+    public int ForgedMeans => _forgedMeans;
+
+    public IEnumerable<LocalVotes> Votes => _votes.Values;
 
     /// <summary>
     /// Malicious devices that attacked in some episode, rather than behaving honestly to gain reputation.
@@ -65,6 +74,17 @@ internal sealed class ActivityCounter
         lock (_gate)
         {
             MalfunctioningNodes = Math.Max(MalfunctioningNodes, nodesInEpisode);
+        }
+    }
+
+    public void AddForgedMeans(int count) => Interlocked.Add(ref _forgedMeans, count);
+
+    public void AddVote(int voters, int attackers, bool isCaptured)
+    {
+        lock (_gate)
+        {
+            var (_, _, count, captured) = _votes.GetValueOrDefault((voters, attackers));
+            _votes[(voters, attackers)] = new(voters, attackers, count + 1, captured + (isCaptured ? 1 : 0));
         }
     }
 

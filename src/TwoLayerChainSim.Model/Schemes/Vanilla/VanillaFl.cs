@@ -85,7 +85,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             {
                 means = world.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, episode.Forwarding[cell])
                     .Forward(means);
-                episode.CountForgery(cell);
+                episode.CountForgedMean(cell);
                 await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
             }
 

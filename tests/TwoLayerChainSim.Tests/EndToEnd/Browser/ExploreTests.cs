@@ -37,7 +37,9 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Contains(Flatten(await ReadAsync("#answer .verdict")), printed);
         var row = Flatten(await ReadAsync("#answer tr:nth-child(3)"));
         Assert.Contains(row, printed);
-        Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run(await ReadAsync("#shards code")).Printed);
+        var steps = (await ReadAsync("#shards code")).Split(" && ");
+        _cli.Run(steps[0].Split(' ')[1..]);
+        Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run(steps[1]).Printed);
         Assert.Equal(6, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('figure > svg').length"));
         Assert.Equal(390, await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
 
@@ -186,7 +188,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         await first.MoveNextAsync();
         Assert.Contains("cannot confirm the fastest", first.Current.Html);
 
-        Assert.Contains("2 MEC nodes", await server.ReadFirstAsync("answer", "sites=2"));
+        Assert.Contains("2 sites", await server.ReadFirstAsync("answer", "sites=2"));
         while (await first.MoveNextAsync())
         {
             Assert.NotEqual("shards", first.Current.Id);
@@ -227,7 +229,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
 
     [Theory]
     [InlineData("feng2022", "3 MEC nodes")]
-    [InlineData("mobility", "7 MEC nodes")]
+    [InlineData("mobility", "7 sites")]
     [InlineData("hospitals", "Permissioned chain")]
     public async Task A_scenario_is_the_base_and_a_signal_ends_the_command_without_files(string name, string expected)
     {
@@ -266,7 +268,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         var seconds = FindNumber(parts["answer"], @"takes ([\d.]+) s");
         Assert.Equal(seconds, FindNumber(parts["shards"], @"takes ([\d.]+) s"), tolerance: 0.02 * seconds);
         Assert.Equal(seconds, SumStages(parts["stages"]), tolerance: 0.01 * seconds);
-        Assert.Contains("compression.bits=8", parts["shards"]);
+        Assert.Contains("--variant small", parts["shards"]);
         Assert.Contains("no attackers", parts["shards"]);
     }
 

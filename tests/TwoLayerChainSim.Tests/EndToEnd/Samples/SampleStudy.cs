@@ -25,7 +25,7 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
             "--set", "compare.city-sites=[4, 6]", "--set", "compare.city-devices=3",
             .. TinyStudy.Small([])]),
         new("compare-incentives", ["compare"], Trained, "--quick", "--incentive", "none,stackelberg,contract"),
-        new("compare-assumptions", ["compare", "--assumptions"], Timed),
+        new("compare-assumptions", ["compare", "--assumptions", "--set", "attacks.malfunctioning-mec-nodes=0"], Timed),
         new("stress", ["stress"], Trained),
         new("stress-suite", ["stress"], "samples/suite.yaml"),
         new("stress-suite-v2", ["stress"],

@@ -29,6 +29,7 @@ internal static class Snapshot
 
         var withoutPaths = study.Input.Aggregate(
             text.ToString(), (all, word) => all.Replace(SampleStudy.Resolve(word), word, StringComparison.Ordinal));
+        withoutPaths = Regex.Replace(withoutPaths, "(Try it: twolayerchain run ).*", "$1recommended.yaml");
         return Regex.Replace(withoutPaths, "^Report: .*", "Report: report.html", RegexOptions.Multiline);
     }
 

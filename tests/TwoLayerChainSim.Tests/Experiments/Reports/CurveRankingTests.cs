@@ -47,7 +47,7 @@ public class CurveRankingTests
         var table = new MetricTable([], rows.SelectMany(ofRun => ofRun));
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
-        var answers = SampleExperiment.BuildContent(table, Summary.Compute(table)).Answer.Statistics
+        var answers = SampleExperiment.BuildContent(table, Summary.Compute(table)).Answer.Sections[0].Statistics
             .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);

@@ -36,9 +36,9 @@ public class ReportPageTests
 
     /// <summary>The positive control of the checker above.</summary>
     [Theory]
-    [InlineData("<p>", "<p><img src=\"https://example.org/a.png\" />")]
+    [InlineData("<main>", "<main><img src=\"https://example.org/a.png\" />")]
     [InlineData("svg [fill", "@import url(x.css); svg [fill")]
-    [InlineData("<p>", "<p><a href=\"other.html\">x</a>")]
+    [InlineData("<main>", "<main><a href=\"other.html\">x</a>")]
     public void A_reference_to_the_outside_is_noticed(string from, string to)
     {
         Assert.NotEqual(string.Empty, OutsideReferences(Page(SampleExperiment.Facts with { Verdicts = [] })
@@ -50,9 +50,12 @@ public class ReportPageTests
     {
         var page = Parse(Page(SampleExperiment.Facts));
 
+        Assert.Equal(["How well does the model learn?", "More"], page.Descendants("h2").Select(h => h.Value));
         Assert.Equal(
-            ["Findings", "Figures", "Verdicts", "Tables", "Configuration", "Limitations"],
-            page.Descendants("h2").Select(h => h.Value));
+            page.Descendants("h2").Select(heading => $"#{heading.Attribute("id")!.Value}"),
+            page.Descendants("nav").Elements().Select(link => link.Attribute("href")!.Value));
+        Assert.All(
+            page.Descendants("table"), table => Assert.Null(table.Ancestors("details").First().Attribute("open")));
     }
 
     [Fact]
@@ -84,7 +87,7 @@ public class ReportPageTests
         var page = Parse(Page(SampleExperiment.Facts));
 
         var figure = SampleExperiment.DrawCurves(Summary.Compute(SampleExperiment.Table))[0];
-        var links = page.Descendants("a")
+        var links = page.Descendants("figcaption").Elements("a")
             .ToDictionary(a => (string)a.Attribute("download")!, a => Content((string)a.Attribute("href")!));
         Assert.Equal(
             ["fig5a.csv", "fig5a.svg", "fig5a.tex", "fig5b.csv", "fig5b.svg", "fig5b.tex"], links.Keys.Order());
@@ -111,7 +114,7 @@ public class ReportPageTests
 
         GoldenFile.AssertEqual(
             "report/answer.txt",
-            string.Join('\n', [.. content.Answer.Sentences, "", .. content.Answer.Statistics]) + "\n");
+            string.Join('\n', [.. content.Answer.Sentences, "", .. content.Answer.Sections[0].Statistics]) + "\n");
     }
 
     [Fact]
@@ -138,8 +141,7 @@ public class ReportPageTests
         Assert.Contains(
             "Interrupted: 0 of 24 planned runs completed", page.Descendants("header").Single().Value,
             StringComparison.Ordinal);
-        Assert.Contains("No claim was judged", page.Value, StringComparison.Ordinal);
-        Assert.Equal(["Verdicts", "Configuration", "Limitations"], page.Descendants("h2").Select(h => h.Value));
+        Assert.Equal(["Tables", "Limitations", "Configuration"], page.Descendants("summary").Select(h => h.Value));
     }
 
     [Fact]
@@ -181,7 +183,7 @@ public class ReportPageTests
     private static string OutsideReferences(string page)
     {
         var attributes = Regex.Matches(page, "(?:src|href|action|data|poster)=\"([^\"]*)\"").Where(match =>
-            !match.Groups[1].Value.StartsWith("data:", StringComparison.Ordinal));
+            !Regex.IsMatch(match.Groups[1].Value, "^(data:|#)"));
         var styles = Regex.Matches(page, @"@import|url\((?!data:)");
         return string.Join('\n', attributes.Concat(styles).Select(match => match.Value));
     }

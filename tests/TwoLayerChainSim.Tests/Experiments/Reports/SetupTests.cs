@@ -15,7 +15,7 @@ public class SetupTests
 {
     private const string TimingOnly = "learning.mode=timing-only";
 
-    /// <summary>4 of 12 devices flip their labels, and 1 of 3 MEC nodes malfunctions.</summary>
+    /// <summary>4 of 12 devices flip their labels, and 1 of 3 sites malfunctions.</summary>
     private static readonly string[] Attacked =
     [
         SchemeRuns.Training, "scheme=vanilla-plain", "replications=1", "attacks.malicious-fraction=0.3",
@@ -26,13 +26,13 @@ public class SetupTests
         [.. SchemeCatalog.Entries.Where(scheme => !scheme.IgnoresAttacks).Select(scheme => scheme.Name)];
 
     [Theory]
-    [InlineData("33.3 % of devices tamper with their labels (flip); 1 of 3 MEC nodes malfunctions in each episode")]
+    [InlineData("33.3 % of devices tamper with their labels (flip); 1 of 3 sites malfunctions in each episode")]
     [InlineData(
         "% of devices falsify their updates (absolute);", "attacks.label-attack=none",
         "attacks.update-attack=absolute")]
     [InlineData("their labels (flip) and falsify their updates (absolute);", "attacks.update-attack=absolute")]
     [InlineData("no device tampers with its labels;", "attacks.label-attack=none")]
-    [InlineData("no MEC node malfunctions;", "attacks.malfunction-strength=0")]
+    [InlineData("no site malfunctions;", "attacks.malfunction-strength=0")]
     [InlineData("; no update is checked.", "aggregation.rule=median")]
     [InlineData("; all updates are checked alike (cosine).", "aggregation.check=cosine")]
     [InlineData("33.3 % of devices count as attackers", TimingOnly)]
@@ -51,7 +51,7 @@ public class SetupTests
     {
         var points = Observe([$"scheme={scheme}", "aggregation.check=cosine", "aggregation.rule=median"]);
 
-        Assert.Matches("devices tamper.*1 of 3 MEC nodes.*checked alike", AttackText.Describe(points));
+        Assert.Matches("devices tamper.*1 of 3 sites.*checked alike", AttackText.Describe(points));
         Assert.Empty(UnusedMechanisms.ListWarnings(points));
     }
 
@@ -113,7 +113,7 @@ public class SetupTests
         Assert.EndsWith("updates are checked (cosine), except in Mine.", AttackText.Describe(points));
         Assert.Equal(
             [
-                "The malfunction of MEC nodes (absolute) never acted in Mine",
+                "The malfunction of sites (absolute) never acted in Mine",
                 "The update check (cosine) never acted in Mine",
             ],
             UnusedMechanisms.ListWarnings(points).Select(warning => warning.Text.Split(':')[0]));

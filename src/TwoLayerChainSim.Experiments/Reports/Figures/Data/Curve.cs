@@ -11,6 +11,9 @@ public readonly record struct CurvePoint(double X, Estimate Estimate, int Censor
 {
     /// <summary>Position on the y axis: the mean.</summary>
     public double Y => Estimate.Mean!.Value;
+
+    /// <summary>The status of the design, unless the value itself shows a failure, as an accuracy does.</summary>
+    internal DesignStatus Status { get; init; }
 }
 
 /// <summary>One data series of a figure, usually the results of one scheme.</summary>
@@ -111,6 +114,6 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
             return Swept.FormatQuantity(number.Value, Unit);
         }
 
-        return name ?? FigureText.FormatTick(position);
+        return name is null ? FigureText.FormatTick(position) : SchemeStyle.Display(name);
     }
 }

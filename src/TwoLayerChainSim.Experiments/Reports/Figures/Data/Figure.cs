@@ -140,20 +140,7 @@ public sealed record Figure
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
 
-    /// <summary>The description, with a note if any point is the mean of exactly two runs.</summary>
-    /// <remarks>
-    /// The confidence interval of two runs is very wide, so the figure draws both runs as dots instead.
-    /// </remarks>
-    internal string Caption
-    {
-        get
-        {
-            var points = Subplots.Prepend(this).SelectMany(chart => chart.Curves).SelectMany(curve => curve.Points);
-            var hasDots = Form is FigureForm.Lines or FigureForm.Bars
-                && points.Any(point => point.GetDrawnRuns().Length > 0);
-            return hasDots ? $"{Description} With only two runs, dots show the runs instead." : Description;
-        }
-    }
+    internal string Caption => FigureCaption.Write(this);
 
     /// <summary>Returns the opacity of a curve's bars in the <see cref="BarColors"/>; later curves are paler.</summary>
     internal double GetBarOpacity(int curveIndex) => 1 - ((double)curveIndex / Curves.Count);

@@ -64,7 +64,10 @@ public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
         ];
 
         CurvePoint ToPoint(SummaryRow row) =>
-            new(GetX(xKey, row.Swept, row.Episode)!.Value, row.Estimate, row.Censored);
+            new(GetX(xKey, row.Swept, row.Episode)!.Value, row.Estimate, row.Censored)
+            {
+                Status = row.Metric.IsShare ? default : row.Status,
+            };
     }
 
     /// <summary>Returns the x value of a row; null if the row does not belong on this axis.</summary>

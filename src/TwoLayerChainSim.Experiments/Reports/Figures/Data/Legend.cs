@@ -45,9 +45,12 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         // each further cycle, the dashes and markers shift against the colours, which keeps the styles distinct.
         const int choices = 5;
         var cycle = index / choices;
+        string?[] colors = [.. variants.Select(variant => variant.Changes.Where(one => one.Key.Path == DesignNames.Key)
+            .Select(scheme => SchemeStyle.GetFamilyColor(scheme.Value.Text)).FirstOrDefault())];
+        var comparesSchemes = !colors.Contains(null) && colors.Distinct().Count() > 1;
         return new PlotStyle(
             variants[index].Name,
-            SchemeStyle.Colors[index % choices],
+            comparesSchemes ? colors[index]! : SchemeStyle.Colors[index % choices],
             Dashes[(index + (2 * cycle)) % choices],
             (Marker)((index + cycle) % choices),
             IsOpen: cycle % 2 == 1);

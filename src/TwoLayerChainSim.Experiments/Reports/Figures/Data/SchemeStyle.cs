@@ -2,6 +2,8 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
@@ -57,7 +59,7 @@ internal static class SchemeStyle
         if (DesignNames.FindVariant(scheme) is { } variant)
         {
             var shape = (Marker)(BuiltInVariants.All.IndexOf(variant) % 5);
-            return new PlotStyle(variant.Name, Get(DesignNames.GetScheme(scheme)).Color, "3 3", shape, IsOpen: true);
+            return new(variant.Name, GetFamilyColor(DesignNames.GetScheme(scheme)), "3 3", shape, IsOpen: true);
         }
 
         // Read the hash as a mixed-radix number, whose digits choose among 5 colours, 3 dashes, 5 markers and 2 fills.
@@ -76,4 +78,13 @@ internal static class SchemeStyle
         var index = Array.FindIndex(Known, known => known.Name == scheme);
         return index < 0 ? Known.Length : index;
     }
+
+    /// <summary>Renames the central server in a text for people. Its released label is part of CSV files.</summary>
+    public static string Display(string text) => text
+        .Replace(VanillaFl.Plain.Style.Label, "Central server", StringComparison.Ordinal)
+        .Replace(VanillaFl.Ideal.Style.Label, "Ideal server", StringComparison.Ordinal);
+
+    /// <summary>Returns the colour of a scheme's variants. Edge averaging is a form of FLchain.</summary>
+    public static string GetFamilyColor(string scheme) =>
+        Get(scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme).Color;
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
@@ -316,6 +317,12 @@ internal sealed class LineDrawing
             foreach (var run in point.GetDrawnRuns())
             {
                 _canvas.Circle(position.X, _frame.Y(run), RunRadius / 2, curve.Style.Color, fill: curve.Style.Color);
+            }
+
+            foreach (var arm in point.Status.HasFailed() ? [4.0, -4.0] : Array.Empty<double>())
+            {
+                var (left, right) = ((position.X - 4, position.Y - arm), (position.X + 4, position.Y + arm));
+                _canvas.Curve([left, right], SchemeStyle.Black, LineWidth, dash: "");
             }
 
             var x = _figure.X.TextOf(point.X);

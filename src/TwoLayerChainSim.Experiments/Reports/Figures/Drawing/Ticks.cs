@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes;
+
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The range and the tick positions of an axis.</summary>
@@ -164,6 +166,13 @@ internal static class FigureTicks
             _ => [.. axis.Includes],
         };
         double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
+
+        if (axis.Column == Metrics.Accuracy.Name)
+        {
+            // On a narrower axis, noise looks like a collapse.
+            const double MinSpan = 0.2;
+            covered = [.. covered, Math.Max(0, covered.Max() - MinSpan), Math.Max(MinSpan, covered.Max())];
+        }
 
         return axis.LinearLimit is { } linearLimit
             ? Ticks.SymmetricLogarithmic(covered.Min(), covered.Max(), linearLimit)

@@ -34,18 +34,18 @@ internal static class ComparisonFigures
         Id = "fig5a",
         Title = "Accuracy by episode",
         Description = "Share of the test set that the global model classifies correctly, against the episode, "
-            + $"one curve per scheme. {Bands}",
+            + $"one curve per design. {Bands}",
     };
 
     public static CurveLabels Delay { get; } = new(
-        Metrics.Delay, DevicesPerMec, new FigureAxis("devices_per_mec", "Devices per MEC node", Unit: "1"),
+        Metrics.Delay, DevicesPerMec, new FigureAxis("devices_per_mec", "Devices per site", Unit: "1"),
         FigureAxis.Of(Metrics.Delay, "Delay of an episode"),
-        new FigureWords("with {0} devices per MEC node", "slower", "faster", "fastest", IsLessBetter: true))
+        new FigureWords("with {0} devices per site", "slower", "faster", "fastest", IsLessBetter: true))
     {
         Id = "fig5b",
         Title = "Delay by number of devices",
-        Description = "Simulated time of an episode against the number of devices per MEC node, one curve per "
-            + $"scheme. {Bands}",
+        Description = "Simulated time of an episode against the number of devices per site, one curve per "
+            + $"design. {Bands}",
     };
 
     /// <summary>Returns the labels of a built-in study's curves; null if it has no figure of its own.</summary>

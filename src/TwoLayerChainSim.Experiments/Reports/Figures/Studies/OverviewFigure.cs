@@ -27,11 +27,7 @@ internal static class OverviewFigure
     public static Figure BuildPaper(Figure accuracy, Figure delay) => Combine(
         [
             accuracy with { Title = "(a) Accuracy; only two-layer checks updates" },
-            delay with
-            {
-                Title = "(b) Only the paper's delays; logarithmic axis",
-                Y = delay.Y with { IsLogarithmic = true },
-            },
+            delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } },
         ],
         "Fig. 5 of Feng et al. 2022, under their conditions.") with
     {

@@ -119,7 +119,7 @@ internal static class ParetoFigures
                 "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {rows[0].Task}"),
 
             Description =
-                "Each point is a scheme under an incentive: mean over the replications with a cross of 95 % confidence "
+                "Each point is a design under an incentive: mean over the replications with a cross of 95 % confidence "
                     + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "
                     + "In each panel the points with a ring are not dominated by another one in its two quantities; "
                     + "the upper reference is left out.",

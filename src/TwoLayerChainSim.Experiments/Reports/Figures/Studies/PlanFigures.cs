@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class PlanFigures
 {
-    private const string CaptureTitle = "Probability that Byzantine MEC nodes capture a chain";
+    private const string CaptureTitle = "Probability that compromised sites capture a chain";
 
     private static readonly Metric AskedRisk = new("capture_risk", "1", "The risk for the plan's compromised sites.");
 

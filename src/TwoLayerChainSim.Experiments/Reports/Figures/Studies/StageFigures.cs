@@ -68,7 +68,7 @@ internal static class StageFigures
     public static Figure? Build(PointResult point, Legend legend)
     {
         CurvePoint? Measure(string design, Metric stage) => point.Find(design, stage) is { } result
-            ? new CurvePoint(X: 0, Estimate.OfMean([.. result.Values.Values]), Censored: 0)
+            ? new CurvePoint(X: 0, Estimate.OfMean([.. result.Values.Values]), Censored: 0) { Status = result.Status }
             : null;
         var bars =
             from run in point.Designs
@@ -91,11 +91,11 @@ internal static class StageFigures
         {
             Id = id,
             Title = $"Stages of the delay {place}",
-            Description = "Mean time of each stage of an episode, one bar per scheme. "
+            Description = "Mean time of each stage of an episode, one bar per design. "
                 + "Each stage is counted from the end of the previous one.",
             WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.
             Form = FigureForm.Stacks,
-            X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. bars.Select(bar => bar.Label)] },
+            X = new FigureAxis("scheme", "Design", Unit: "1") { Names = [.. bars.Select(bar => bar.Label)] },
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
             Curves = [.. labelled.Where(stage => IsVisible(stage, totals))],
         };

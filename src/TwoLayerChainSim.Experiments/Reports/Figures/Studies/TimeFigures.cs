@@ -88,7 +88,7 @@ internal static class TimeFigures
             Id = rows.FileName("added-delay", panels),
             Title = rows.Title("Time that the chain adds", panels),
             Description = $"Episode delay minus that of {baseline.Style.Label}, which has no chain, against the "
-                + "devices per MEC node. Bands are 95 % confidence intervals of the paired difference."
+                + "devices per site. Bands are 95 % confidence intervals of the paired difference."
                 + scale,
             X = delay.X,
             Y = new FigureAxis(AddedDelayColumn, "Added time per episode", "s") { LinearLimit = linearLimit },

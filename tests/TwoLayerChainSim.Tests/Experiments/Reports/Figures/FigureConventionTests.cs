@@ -18,7 +18,7 @@ public class FigureConventionTests
         var ticks = FigureTicks.ChooseY(figure);
 
         Assert.Equal([0.62, 0.78], point.GetDrawnRuns().Select(run => Math.Round(run, 9)));
-        Assert.Equal((0.6, 0.8), (ticks.Low, ticks.High));
+        Assert.Equal((0.55, 0.8), (ticks.Low, ticks.High));
         Assert.DoesNotContain("fill-opacity", figure.ToSvg(), StringComparison.Ordinal);
         Assert.Contains("dots show the runs", figure.ToSvg(), StringComparison.Ordinal);
         Assert.DoesNotContain("fill between", figure.ToTex(), StringComparison.Ordinal);

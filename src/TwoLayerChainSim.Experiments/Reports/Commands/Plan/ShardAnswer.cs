@@ -68,10 +68,11 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         {
             return _survey.Safe.IsEmpty
                 ? $"No number of shards works ({fewest.Reason})."
+                : _survey.IsComplete ? "No number of shards works."
                 : "No recommendation: not every safe number of shards has a finished run.";
         }
 
-        var instead = best != fewest && _survey.HasDelay(fewest)
+        var instead = best != fewest && _survey.HasDelay(fewest) && !_survey.GetStatus(fewest).HasFailed()
             ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
             : string.Empty;
         var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0 }

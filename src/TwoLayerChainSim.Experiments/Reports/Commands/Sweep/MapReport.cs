@@ -144,6 +144,12 @@ internal sealed class MapReport
             return null;
         }
 
+        // A sole survivor has no lead, and the answer opens with the failure of the others.
+        if (ranking.Contenders.Length < 2 && !_goal.Metric.IsShare)
+        {
+            return null;
+        }
+
         Rival Describe(string id) => new(id, [.. runs.Where(run => GetRival(run.Key) == id)]);
         var lead = scale.IsLessBetter ? ranking.CompareValues(next, best) : ranking.CompareValues(best, next);
         return new Victory(cell, Describe(best), Describe(next), lead.Difference);

@@ -41,6 +41,7 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
             [
                 new("Episode (s)", row => survey.EstimateDelay(row) switch
                 {
+                    _ when survey.GetStatus(row).HasFailed() => survey.GetStatus(row).ToWords(),
                     { Count: 1, Mean: { } only } when survey.Runs > 1 => $"{PlanWords.Number(only)} (1 run)",
                     { Mean: not null } delay => EstimateText.FormatForTable(delay),
                     _ => null,

@@ -12,20 +12,20 @@ internal sealed class ToleranceAnswer(MetricTable table, IReadOnlyList<PlannedRu
     public IEnumerable<string> Describe() => malicious == 0
         ? []
         : ToleranceStudy.ListChains(runs).Select(chain => DescribeBound(chain) + DescribeTrials(chain))
-            .DefaultIfEmpty($"No design has a committee of MEC nodes, so {ToleranceStudy.Key} has no effect.");
+            .DefaultIfEmpty($"No design has a committee of sites, so {ToleranceStudy.Key} has no effect.");
 
     private string DescribeBound(ValidatedChain chain)
     {
         var attackers = Phrases.Count([malicious], "malicious member");
         if (chain.CountNeeded(malicious) is not { } needed)
         {
-            return $"With {chain.Protocol.Name}, no number of validators tolerates {attackers}.";
+            return $"With {chain.Protocol.Name}, no number of voters tolerates {attackers}.";
         }
 
         var own = chain.Validators < needed
             ? $"but the chain has only {chain.Validators}"
             : $"and the chain's {chain.Validators} tolerate {chain.CountTolerated(chain.Validators)}";
-        return $"With {chain.Protocol.Name}, {needed} validators tolerate {attackers}, {own}.";
+        return $"With {chain.Protocol.Name}, {needed} voters tolerate {attackers}, {own}.";
     }
 
     private string DescribeTrials(ValidatedChain chain)
@@ -45,7 +45,7 @@ internal sealed class ToleranceAnswer(MetricTable table, IReadOnlyList<PlannedRu
         var safeSizes = worstBySize.Where(point => point.Failed == 0).Select(point => $"{point.Trials.Members}");
         var outcomes = worstBySize.Where(point => point.Failed > 0)
             .Select(point => Invariant($"{point.Failed * point.Trials.Trials:N0} failed among {point.Trials.Members} ")
-                + $"validators ({point.Trials.Misbehaviour.Verb})")
+                + $"voters ({point.Trials.Misbehaviour.Verb})")
             .Concat(safeSizes.Any() ? [$"none failed among {Phrases.Join(safeSizes, "or")}"] : []);
         return Invariant($" Of {worstBySize[0].Trials.Trials:N0} decisions per attack, {Phrases.Join(outcomes)}.");
     }

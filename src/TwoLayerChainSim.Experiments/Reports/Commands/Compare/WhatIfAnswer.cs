@@ -70,7 +70,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         var hasOtherWinner = ranking.Winner != baseline.Winner
             && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
-        var means = FormatMeans(shown.Select(one => one.design), unit: "s");
+        var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
         return StudyFinding.From(
             StudyAnswer.PublicNetworkId, matters ? Importance.Caveat : Importance.Detail,
             means is "" ? "" : $"In {PublicNetwork.Words}, the answer {(matters ? "changes" : "holds")}: {means}.");
@@ -79,7 +79,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
     private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)
     {
         var baseline = RankBaseline(unchanged, whatIfs[0]);
-        if (baseline.Designs.Length < 2)
+        if (baseline.Contenders.Length < 2)
         {
             yield break;
         }
@@ -94,10 +94,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
                 group whatIf.Name by whatIf.Ranking.Winner into names
                 let subject = names.Key is null ? "No design is clearly" : $"{Label(names.Key)} is"
                 select $"{subject} the fastest with {string.Join(", or with ", names)}.";
-
-            // The verdict of a trade-off covers several networks, but a what-if only one.
-            var scope = results.Settings.TradeOff.IsEmpty ? "" : $"In {unchanged.Point.Settings.Environment}: ";
-            yield return new(StudyAnswer.BoundaryId, Importance.Caveat, scope + string.Join(' ', sentences));
+            yield return new(StudyAnswer.BoundaryId, Importance.Caveat, string.Join(' ', sentences));
         }
 
         var (best, next) = (baseline.Designs[0], baseline.Designs[1]);
@@ -141,7 +138,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
     private string Label(string id) => results.Legend.Label(id);
 
     private string FormatMeans(IEnumerable<DesignResult> designs, string unit) => string.Join(
-        ", ", designs.Select(design => $"{Label(design.Id)} {EstimateText.WithUnit(design.Mean, unit)}"));
+        ", ", designs.Select(design => $"{Label(design.Id)} {ComparisonTable.Format(design, unit)}"));
 
     private static ResultTable BuildCsvTable(WhatIfResult[] whatIfs) => ResultTable.Of(
         "what-if",
@@ -171,9 +168,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             .Distinct()
             .OrderBy(results.Legend.Rank)
             .Select(id => new Column<WhatIfResult>(
-                Label(id), whatIf => whatIf.Ranking.Designs.FirstOrDefault(rival => rival.Id == id)?.Mean));
+                Label(id),
+                row => ComparisonTable.Format(row.Ranking.Designs.FirstOrDefault(one => one.Id == id), "s")));
         return ResultTable.Of(
-            "what-if", "What if: mean delay of an episode (s)",
+            "what-if", "What if: mean delay of an episode",
             [new("With", whatIf => whatIf.Name), .. columns], onDelay);
     }
 

@@ -86,6 +86,9 @@ internal sealed class PointResult
     public Ranking Rank(Metric metric, IEnumerable<string>? designs = null) => new(
         Measure(metric).Where(design => designs?.Contains(design.Id) ?? true), MetricRanking.GetScale(metric));
 
+    public PointResult Only(IEnumerable<string> designs) =>
+        new(designs.Select(id => Designs.First(run => run.Key.Scheme == id)), _rows);
+
     /// <summary>Adds the designs that only another result for the same deployment has.</summary>
     public PointResult Complete(PointResult other) =>
         new([.. Designs, .. other.Designs], [.. _rows, .. other._rows.Where(row => !Has(row.Run.Scheme))]);

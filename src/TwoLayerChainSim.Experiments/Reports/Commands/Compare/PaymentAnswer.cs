@@ -54,7 +54,7 @@ internal sealed class PaymentAnswer
 
         var caveat = "Only means are compared; the report has their intervals";
         var hasOtherSchemes = _options.Length < _figure.Curves.Count;
-        caveat += hasOtherSchemes ? " and the other schemes." : ".";
+        caveat += hasOtherSchemes ? " and the other designs." : ".";
         return new StudyAnswer(statement, BuildTable(scheme))
         {
             FigureId = _figure.Id,

@@ -14,6 +14,9 @@ internal sealed class DelayVerdict
     private readonly ComparisonResult _results;
     private readonly StudyKind _kind;
 
+    /// <summary>The number of rivals, including those that are not ranked.</summary>
+    private readonly int _rivals;
+
     /// <summary>The ranking of the rivals at each size, in ascending order.</summary>
     private readonly (int Size, Ranking Ranking)[] _sizes;
 
@@ -22,6 +25,10 @@ internal sealed class DelayVerdict
     {
         (_results, _kind, Point) = (results, kind, points[^1]);
         var rivals = IsCity ? CityStudy.SelectRivals(Point.Designs) : results.SelectRivals(Point);
+        _rivals = rivals.Length;
+        rivals = Point.Rank(Metrics.Delay, rivals).Contenders is [_, ..] working
+            ? [.. working.Select(design => design.Id)]
+            : rivals;
         _sizes =
         [
             .. from point in points
@@ -46,6 +53,11 @@ internal sealed class DelayVerdict
     public string Describe()
     {
         var best = Ranking.Designs[0];
+        if (best.Status.HasFailed())
+        {
+            return $"No {(_rivals < Point.Designs.Length ? "blockchain" : "design")} worked{Place}, so none is ranked.";
+        }
+
         if (Ranking.Designs is not [_, var next, ..])
         {
             return $"An episode of {Label(best.Id)} takes {Format(best)}{Place}.";
@@ -56,9 +68,10 @@ internal sealed class DelayVerdict
             return sentence;
         }
 
-        var hasReferences = Ranking.Designs.Length < Point.Designs.Length;
+        var hasReferences = _rivals < Point.Designs.Length;
         var among = hasReferences && IsCity ? "Among blockchains that record every update, " : "";
         var fastest = hasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
+        fastest += Ranking.Designs.Length < _rivals ? " of the rest" : "";
         if (Ranking.Winner is null)
         {
             // The sentence names at most three designs; the table has all.
@@ -82,14 +95,13 @@ internal sealed class DelayVerdict
             + DescribeSmallerSizes(_sizes[..first], best.Id);
     }
 
-    /// <summary>Returns a caveat if the fastest design aggregates no updates, or far fewer than the next.</summary>
+    /// <summary>Returns a caveat if the fastest design aggregates far fewer updates than the next.</summary>
     public string DescribeLessWork()
     {
-        double[] updates = [.. Ranking.Designs.Select(design => Point.FindMean(design.Id, Metrics.Aggregated) ?? 0)];
+        double[] updates = [.. Ranking.Contenders.Select(one => Point.FindMean(one.Id, Metrics.Aggregated) ?? 0)];
         var best = Label(Ranking.Designs[0].Id);
         return updates switch
         {
-            [0, ..] => $"{best} aggregates no updates.",
             [var own, var next, ..] when own < AssumptionAnswer.MinUpdateShare * next =>
                 $"{best} aggregates only {Phrases.Count([Rounding.Nearest(own)], "update")} instead of {next:0}.",
             _ => string.Empty,
@@ -102,10 +114,10 @@ internal sealed class DelayVerdict
         var best = Ranking.Designs[0].Id;
         var settings = Point.GetSettings(best);
         string? FindSafer(Func<ScenarioSettings, bool> isSafer) =>
-            Ranking.Designs.FirstOrDefault(design => isSafer(Point.GetSettings(design.Id)))?.Id;
+            Ranking.Contenders.FirstOrDefault(design => isSafer(Point.GetSettings(design.Id)))?.Id;
         if (settings.SurvivesBadSite == false && FindSafer(rival => rival.SurvivesBadSite == true) is { } robust)
         {
-            return $"One malicious site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
+            return $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
         }
 
         return settings.Trust is { IncludesSingleNode: true } trust
@@ -119,7 +131,7 @@ internal sealed class DelayVerdict
     private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
 
     private string DescribeSizes(IEnumerable<int> sizes) =>
-        IsCity ? Phrases.Count(sizes, "site") : $"{Phrases.Count(sizes, "device")} per node";
+        IsCity ? Phrases.Count(sizes, "site") : $"{Phrases.Count(sizes, "device")} per site";
 
     /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
     private string? DescribeOnlyChain()
@@ -141,6 +153,12 @@ internal sealed class DelayVerdict
     /// <summary>Returns the sentence on the sizes at which the winner of the largest one does not win.</summary>
     private string DescribeSmallerSizes((int Size, Ranking Ranking)[] sizes, string winner)
     {
+        var failed = sizes.Where(size => size.Ranking.Find(winner).Status.HasFailed()).Select(size => size.Size);
+        if (failed.Any())
+        {
+            return $" With {DescribeSizes(failed)}, it fails.";
+        }
+
         var lost = sizes.Where(size => size.Ranking.Leader is { } leader && leader != winner).ToArray();
         if (lost.Length == 0)
         {

@@ -39,7 +39,7 @@ internal static class PlanWords
 
     /// <summary>Names a candidate with its committee size, such as "2 shards of 6 validators".</summary>
     public static string FullName(PlanCandidate candidate) => IsAboutShards(candidate) && candidate.Safety is { } safety
-        ? $"{Names(candidate)} of {string.Join(" or ", safety.Members.Distinct().Order())} validators"
+        ? $"{Names(candidate)} of {string.Join(" or ", safety.Members.Distinct().Order())} sites"
         : Names(candidate);
 
     /// <summary>Returns the axis title for a varied key.</summary>
@@ -89,7 +89,7 @@ internal static class PlanWords
         StationKind.Cell => "uplinks of cells",
         StationKind.Chain => "chains",
 
-        _ => $"{KeyChoice.Word($"{kind}")}s of MEC nodes",
+        _ => $"{KeyChoice.Word($"{kind}")}s of the sites",
     };
 
     /// <summary>
@@ -110,7 +110,7 @@ internal static class PlanWords
     private static string Describe(string key, string value) => key switch
     {
         Shards => value == "1" ? "1 shard" : $"{value} shards",
-        "network.mec-nodes" => value == "1" ? "1 MEC node" : $"{value} MEC nodes",
+        "network.mec-nodes" => value == "1" ? "1 site" : $"{value} sites",
         Backhaul => $"{value} between sites",
         _ => $"{key} = {value}",
     };

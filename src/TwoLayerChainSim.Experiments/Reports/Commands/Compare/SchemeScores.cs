@@ -105,7 +105,7 @@ internal static class SchemeScores
         var hasPanels = scores.Select(score => score.Panel).Distinct().Count() > 1;
         Column<SchemeScore>[] columns =
         [
-            new("Scheme", score => score.Label),
+            new("Design", score => score.Label),
 
             // The panel's column has the header "of", so that a row reads as "FLchain" of "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
@@ -139,11 +139,11 @@ internal static class SchemeScores
                 Title = naming.Title("Time to an accuracy", panels.Length),
                 Description =
                     "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
-                        + "per scheme and accuracy. Whiskers are the shortest and the longest run. A scheme without a "
+                        + "per design and accuracy. Whiskers are the shortest and the longest run. A design without a "
                         + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
 
-                X = new FigureAxis("scheme", "Scheme", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
+                X = new FigureAxis("scheme", "Design", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
                 Y = FigureAxis.Of(timeMetric, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",

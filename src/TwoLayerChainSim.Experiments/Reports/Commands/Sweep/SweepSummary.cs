@@ -50,6 +50,7 @@ internal sealed class SweepSummary(
         RunKey[][] pairs =
         [
             .. points.Where(point => metrics.Any(metric => Collect(point, metric) is not null))
+                .Where(point => _rows[GetPoint(point, axes)].First().Status == DesignStatus.Worked)
                 .GroupBy(GetPosition).OrderBy(pair => pair.Key)
                 .Select(pair => pair.ToArray()).Where(pair => pair.Length == 2),
         ];
@@ -128,14 +129,10 @@ internal sealed class SweepSummary(
     private string GetLabel(RunKey point) => labels.FormatValue(point, Scheme);
 
     /// <summary>Returns the values of a point's replications; null if none has a value.</summary>
-    private DesignResult? Collect(RunKey point, Metric metric)
-    {
-        var values = _rows[GetPoint(point, axes)].GroupBy(row => row.Run.Replication)
-            .Select(run => (run.Key, Value: GetValue(run, metric)))
-            .Where(run => run.Value is not null)
-            .ToDictionary(run => run.Key, run => run.Value!.Value);
-        return values.Count > 0 ? new DesignResult(point.Scheme, values) : null;
-    }
+    private DesignResult? Collect(RunKey point, Metric metric) =>
+        MetricRanking.Collect(_rows[GetPoint(point, axes)], metric) is [var result]
+            ? result with { Status = Judge(_rows[GetPoint(point, axes)].First(), metric) }
+            : null;
 
     private Column<RunKey> CreateColumn(Metric metric)
     {
@@ -144,9 +141,9 @@ internal sealed class SweepSummary(
 
         string Format(DesignResult? result)
         {
-            if (result is null)
+            if (result is null || result.Status.HasFailed())
             {
-                return CurveTable.Missing;
+                return result?.Status.ToWords() ?? CurveTable.Missing;
             }
 
             var estimate = EstimateMean(result, metric, unit);

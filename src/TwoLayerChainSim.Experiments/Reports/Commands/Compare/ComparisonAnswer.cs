@@ -18,43 +18,28 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             return null;
         }
 
-        // Accuracies from another deployment stay out of the table, and their sentence names it.
-        var isOneDeployment = delays.Point.Designs[0].Trains;
-        string[] accuracy = results.Shares is [.., var (percent, most)]
-            ? [DescribeAccuracies(most.Points[0], $"With {percent} attackers, ")]
-            : results.Trained is { } trained
-                ? [DescribeAccuracies(trained, isOneDeployment ? "" : $"Trained on {trained.Size}, ")]
-                : [];
+        // Accuracies from another deployment have their own section.
+        var accuracy = results.IsTrainedApart || results.Trained is null ? string.Empty
+            : results.Shares is [.., var (percent, most)] ? DescribeAccuracies(most, $"With {percent} attackers, ")
+            : DescribeAccuracies(results.Find(StudyKind.Accuracy)!, opening: string.Empty);
         var scope = results.Shares is []
             ? string.Empty
             : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
-        var verdict = string.Join(' ', [scope + delays.Describe(), .. isOneDeployment ? accuracy : []]);
+        var verdict = $"{scope}{delays.Describe()} {accuracy}".TrimEnd();
         return new StudyAnswer(verdict, new ComparisonTable(results, delays).Build())
         {
             FigureId = figureId,
-            Explanation = [.. isOneDeployment ? [] : accuracy, .. tolerance],
+            Explanation = [.. tolerance],
+            Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
             [
                 .. StudyFinding.From("less-work", Importance.Caveat, delays.DescribeLessWork()),
                 .. StudyFinding.From("unequal-trust", Importance.Caveat, delays.DescribeUnequalTrust()),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
-                .. delays.IsCity ? [] : DescribeOtherSizes(delays),
             ],
         };
     }
-
-    /// <summary>Gives the verdict of each study of other sizes. A plain comparison shows them in its figure.</summary>
-    private IEnumerable<StudyFinding> DescribeOtherSizes(DelayVerdict own) =>
-        from result in results.List(StudyKind.Delay, StudyKind.City)
-        where result.Points.Any(point => point.Size != own.Point.Size) && !result.Points.Contains(own.Point)
-        let verdict = new DelayVerdict(results, result.Study.Kind, result.Points)
-        let nodes = verdict.Point.Settings.World.MecNodes
-        let name = verdict.IsCity ? "A growing city"
-            : nodes == own.Point.Settings.World.MecNodes ? "Other sizes"
-            : $"Other sizes, in a network of {nodes} nodes"
-        let importance = results.Settings.IsPlain && !verdict.IsCity ? Importance.Detail : Importance.FurtherStudy
-        select new StudyFinding("other-sizes", importance, $"{name}: {verdict.Describe()}");
 
     /// <summary>
     /// Returns the sentence that tells how to compare the runs' common incentive with the unpaid baseline, a plain
@@ -78,9 +63,11 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 
     /// <summary>Names the most accurate designs.</summary>
     /// <param name="opening">The words that name the training runs, if they are not those of the delays.</param>
-    private string DescribeAccuracies(PointResult trained, string opening)
+    public string DescribeAccuracies(StudyResult study, string opening)
     {
-        var ranking = trained.Rank(Metrics.Accuracy, results.SelectRivals(trained));
+        var (trained, rivals) = (study.Points[0], results.SelectRivals(study.Points[0]));
+        var working = trained.Rank(Metrics.Accuracy, rivals).Contenders.Select(design => design.Id).ToArray();
+        var ranking = trained.Rank(Metrics.Accuracy, working);
         string Begin(string word) => opening is "" ? word : opening + word.ToLowerInvariant();
         if (ranking.Designs is not [var best, .., var worst])
         {
@@ -95,7 +82,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 && !results.Legend.HasVariants
                 && !ReportLimitations.DescribeUnequalChecks(trained.Designs, results.Legend).Any();
             var everyone = trained.Rank(Metrics.Accuracy);
-            var limit = everyone.AreSame(everyone.Designs) ? "" : " blockchains";
+            var limit = working.Length < rivals.Length ? " of the rest"
+                : everyone.AreSame(everyone.Designs) ? "" : " blockchains";
             return $"{Begin(sharesDefence ? "With the same update check, all" : "All")}{limit} reach the same "
                 + $"accuracy, about {EstimateText.Significant(best.Mean, digits: 2)}.";
         }
@@ -103,7 +91,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         if (ranking.Tiers is not [var leaders, [var behind, ..], ..])
         {
             return $"{Begin("The")} accuracy is {Format(best.Mean)} with {Label(best)} and {Format(worst.Mean)} with "
-                + $"{Label(worst)}; {Phrases.DescribeDoubt(ranking.Replications)}.";
+                + $"{Label(worst)}; {Phrases.DescribeDoubt(ranking.Replications)}."
+                + (ranking.ComputeLead(best.Id, worst.Id) > Ranking.DefaultMargin ? DescribeRace(study, working) : "");
         }
 
         var subject = leaders.Length switch
@@ -112,7 +101,22 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             2 => $"{Label(best)} and {Label(leaders[1])} are the most accurate",
             _ => $"{Label(best)} and {leaders.Length - 1} others are the most accurate",
         };
-        return $"{opening}{subject}: {Format(best.Mean)}, against {Format(behind.Mean)} with {Label(behind)}.";
+        return $"{opening}{subject}: {Format(best.Mean)}, against {Format(behind.Mean)} with {Label(behind)}."
+            + DescribeRace(study, working);
+    }
+
+    /// <summary>Says which of some designs first reaches the lowest target accuracy; empty for several tasks.</summary>
+    private string DescribeRace(StudyResult study, string[] designs)
+    {
+        var all = SchemeScores.Compute(study.Table, results.Legend);
+        var scores = all.Where(score => score.Target == all[0].Target && designs.Contains(score.Scheme)).ToArray();
+        return scores switch
+        {
+            _ when all.DistinctBy(score => score.Panel).Count() != 1 => string.Empty,
+            [{ Times.Median: { } seconds } first, ..] =>
+                $" {first.Label} reaches {first.Target} first, after {EstimateText.WithUnit(seconds, "s")}.",
+            _ => $" None reaches the target of {all[0].Target} in most runs.",
+        };
     }
 
     private static string Format(double value) => EstimateText.Significant(value, digits: 3);

@@ -53,7 +53,7 @@ internal sealed class CurveRanking
     public string DescribeOrder()
     {
         string Format(DesignResult design) =>
-            $"{GetLabel(design.Id)} {EstimateText.WithUnit(design.Mean, _labels.Y.Unit)}";
+            $"{GetLabel(design.Id)} {ComparisonTable.Format(design, _labels.Y.Unit)}";
         var best = _labels.Words.Best;
         return Prefix + Ranking.Tiers switch
         {
@@ -99,6 +99,7 @@ internal sealed class CurveRanking
         var (difference, unpaired) = Ranking.CompareValues(id, otherId);
         var relation = Ranking.Compare(id, otherId) switch
         {
+            _ when Ranking.Find(id).Status != Ranking.Find(otherId).Status => "cannot be ranked against",
             Standing.Same => "is as good as",
             Standing.Unconfirmed => "cannot be ranked against",
             _ => $"is {(difference.Mean > 0 ? _labels.Words.More : _labels.Words.Less)} than",

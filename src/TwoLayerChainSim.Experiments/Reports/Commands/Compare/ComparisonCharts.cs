@@ -54,11 +54,6 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
             && (paper, stated, byTime, delay) is ([var a], [var b], [var c], [_])
             ? [NoteStandIn(OverviewFigure.Build(a, b, c, city.Concat(added).Concat(delay).First(), _training!))]
             : [];
-        if (!results.Settings.TradeOff.IsEmpty && (paper, stated) is ([var left], [var right]))
-        {
-            overview = [OverviewFigure.BuildPaper(left, right), .. overview];
-        }
-
         accuracy = [.. accuracy.Select(NoteStandIn)];
         Figure[] curves =
             results.Settings.HasEdge ? [.. stated, .. delay, .. accuracy] : [.. accuracy, .. stated, .. delay];
@@ -93,7 +88,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     private Figure[] TryDraw(string subject, StudyKind kind, Func<StudyResult, IEnumerable<Figure?>> draw) =>
         optional.TryBuild<Figure[]>(subject, () => [.. results.List(kind).SelectMany(draw).OfType<Figure>()], []);
 
-    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the schemes", kind, DrawCurves);
+    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the designs", kind, DrawCurves);
 
     private IEnumerable<Figure> DrawCurves(StudyResult result) =>
         ComparisonFigures.FindLabels(result.Study)!.Draw(result.Summary).Select(results.Legend.Apply);
@@ -113,7 +108,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         };
         return delay with
         {
-            Description = delay.Description.Replace("devices per MEC node", "devices", StringComparison.Ordinal),
+            Description = delay.Description.Replace("devices per site", "devices", StringComparison.Ordinal),
             Title = results.Shares is [] ? delay.Title
                 : $"{delay.Title}, {100 * _training?.World.Attacks.MaliciousFraction:0.#} % attackers",
             X = new FigureAxis("devices", "Devices", "1"),

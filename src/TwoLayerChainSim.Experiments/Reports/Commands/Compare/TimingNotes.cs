@@ -26,7 +26,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
             let world = run.Scenario.Settings.World
             let limit = result.Study.Kind == StudyKind.City
                 ? $"from {world.MecNodes} sites on"
-                : $"with {world.DevicesPerMec} devices per node (compare.delay-devices forces it)"
+                : $"with {world.DevicesPerMec} devices per site (compare.delay-devices forces it)"
             let matters = result.Study.Kind == results.Plan.VerdictKind
                 && !verdict.Has(design) && !result.Points.Any(point => IsFarBehind(design, point))
             group matters by (Limit: limit, Label: results.Legend.Label(design)))

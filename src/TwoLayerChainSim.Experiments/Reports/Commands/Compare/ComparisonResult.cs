@@ -12,6 +12,9 @@ internal sealed record ComparisonResult(
 {
     private readonly ConcurrentDictionary<StudyResult, CurveRanking[]> _rankings = [];
 
+    /// <summary>Returns what the finished runs among some planned ones did.</summary>
+    public required Func<IEnumerable<PlannedRun>, Legend, ImmutableArray<ObservedPoint>> Observe { get; init; }
+
     /// <summary>The ids of the designs whose runs kept a ledger.</summary>
     public IReadOnlySet<string> Blockchains { get; } = Ledgers.Select(row => row.Run.Scheme).ToHashSet();
 
@@ -35,6 +38,9 @@ internal sealed record ComparisonResult(
 
     /// <summary>The verdict on delay; null if no run gave a result.</summary>
     public DelayVerdict? Verdict => field ??= FindVerdict();
+
+    /// <summary>True if the verdict on delay is about another deployment than the training runs.</summary>
+    public bool IsTrainedApart => Trained is not null && Verdict?.Point.Designs[0].Trains == false;
 
     public bool HasUnequalData => Studies[0].Runs.Any(run => run.Scenario.Settings.HasUnequalData);
 

@@ -58,18 +58,20 @@ internal sealed class SweepReport(
         var leading = measured.Take(MaxVerdictMetrics).ToArray();
         var ranges =
             leading.SelectMany(item => DescribeRanges(item.Metric, item.Curves, MaxVerdictRanges / leading.Length));
-        var differences = measured
-            .SelectMany(item => item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length)))
-            .OfType<string>();
 
         // The name of a training program's metric cannot be validated before the runs, so it may be misspelled.
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
         var answer = Summarise(Arrange([.. ranges]), [.. measured.Select(item => item.Metric)])
-            .With(StudyFinding.From("trend", Importance.Detail, differences))
             .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
-        return new ReportContent([.. measured.SelectMany(item => DrawMetric(item.Metric, item.Curves))], answer);
+        var sections =
+            from item in measured
+            let changes = item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length))
+            let part = ReportContent.FromDetails("trend", changes.OfType<string>())
+            select (part with { Figures = [.. DrawMetric(item.Metric, item.Curves)] })
+                .AsSection($"What happens to {PlainNames.NameMetric(item.Metric)}?");
+        return ReportContent.Join([new(Figures: [], answer), .. sections]);
     }
 
     /// <summary>Fills the verdict and the explanation with whole sentences, since a cut would drop a doubt.</summary>
@@ -114,7 +116,12 @@ internal sealed class SweepReport(
     private IEnumerable<string> DescribeRanges(Metric metric, SweptRun[][] curves, int limit)
     {
         string[] otherAxes = [.. axes.Where(axis => axis != Scheme)];
-        var runs = curves.SelectMany(curve => curve).Where(run => run.Value is not null);
+        var runs = curves.SelectMany(curve => curve).Where(run => run.Value is not null && !run.Status.HasFailed());
+        if (!runs.Any())
+        {
+            return [];
+        }
+
         if (!axes.Contains(Scheme) || planned.DistinctBy(run => GetPoint(run, otherAxes)).Count() == 1)
         {
             var points = Collect(runs, run => DescribePoint(run.Key, axes));
@@ -232,7 +239,7 @@ internal sealed class SweepReport(
     private SweptRun[][] GroupIntoCurves(Metric metric) =>
     [
         .. table.Rows.GroupBy(row => row.Run).OrderBy(run => Array.IndexOf(_points, GetPoint(run.Key, axes)))
-            .Select(run => new SweptRun(run.Key, GetX(run.Key), GetValue(run, metric)))
+            .Select(run => new SweptRun(run.Key, GetX(run.Key), GetValue(run, metric), Judge(run.First(), metric)))
             .GroupBy(run => GetPoint(run.Key, axes.Skip(1)))
             .Select(curve => curve.ToArray())
             .Where(curve => curve.Any(run => run.Value is not null)),
@@ -286,12 +293,12 @@ internal sealed class SweepReport(
             Points =
             [
                 .. from run in runs
-                   group run.Value by run.X into point
+                   group run.Value by (run.X, run.Status) into point
                    let known = point.OfType<double>().ToArray()
                    where known.Length > 0
-                   orderby point.Key
-                   select new CurvePoint(
-                       point.Key, Estimate.OfMean(known).ClipToRange(metric), Censored: point.Count() - known.Length),
+                   orderby point.Key.X
+                   let mean = Estimate.OfMean(known).ClipToRange(metric)
+                   select new CurvePoint(point.Key.X, mean, point.Count() - known.Length) { Status = point.Key.Status },
             ],
         };
     }
@@ -331,7 +338,8 @@ internal sealed class SweepReport(
     /// <param name="comparisons">The number of curves, whose intervals must hold together with 95 % confidence.</param>
     private string? DescribeChange(Metric metric, SweptRun[] runs, int comparisons)
     {
-        double[] ends = [runs.Min(run => run.X), runs.Max(run => run.X)];
+        var places = runs.Where(run => !run.Status.HasFailed()).Select(run => run.X).Order();
+        double[] ends = [.. places.Take(1), .. places.TakeLast(1)];
         var points = Collect(
             runs.Where(run => ends.Contains(run.X)).OrderBy(run => run.X), run => labels.Describe(run.Key, axes[0]));
         var ranking = Rank(points, metric, comparisons);
@@ -381,5 +389,5 @@ internal sealed class SweepReport(
     /// <summary>
     /// A run with its position on the first axis and its value, which is null if it was not measured.
     /// </summary>
-    private sealed record SweptRun(RunKey Key, double X, double? Value);
+    private sealed record SweptRun(RunKey Key, double X, double? Value, DesignStatus Status);
 }

@@ -130,9 +130,9 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
         return result.Status switch
         {
             LeverStatus.Confirmed =>
-                $"{name} meets it{duringOutage}, in {Number(seconds)} s (--set scheme={other.Scheme}).",
+                $"{name} meets it{duringOutage}, in {Number(seconds)} s (--scheme {other.Scheme}).",
             LeverStatus.Estimated =>
-                $"{name} likely meets it{duringOutage}, in {Number(seconds)} s (--set scheme={other.Scheme}).",
+                $"{name} likely meets it{duringOutage}, in {Number(seconds)} s (--scheme {other.Scheme}).",
             _ when seconds > _deadline.LimitSeconds => $"{name} is too slow as well (about {Number(seconds)} s).",
             _ => $"{name} does not meet it reliably either.",
         };

@@ -200,7 +200,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             {
                 var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
                 var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
-                yield return $"A chain of {members} MEC nodes carries at most "
+                yield return $"A chain of {members} sites carries at most "
                     + $"{Number(capacity.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
                     + $", bound by {capacity.Binding}; your targets need {Number(candidate.Asked)} episodes/s.";
             }
@@ -247,7 +247,10 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         var answer = _shards is { HasVerdict: true } ? _shards.Build().With(SurveyFindings) : Decision.With(Findings);
-        answer = state.Best is null ? answer : answer with { ScenarioFile = RecommendedScenario.FileName };
+        answer = (state.Best is null ? answer : answer with { ScenarioFile = RecommendedScenario.FileName })
+            .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")
+            .MoveToSection("How safe is the global chain?", ShardFigure.Id, "capture")
+            .MoveToSection("What if an assumption is wrong?", figureId: null, "assumption");
         var tables = study.IsEstimate ? new OutcomeTables([Tables.All.Exact[0]], Rounded: []) : Tables.All;
         return new(_shards?.Draw() is { } chart ? [.. figures, chart] : figures, answer)
         {

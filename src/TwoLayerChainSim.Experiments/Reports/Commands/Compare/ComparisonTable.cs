@@ -29,7 +29,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         (string Name, Func<string, string?> Format)[] columns =
         [
             ("Design", results.Legend.Label),
-            ("Episode", id => Format(_point.FindMean(id, Metrics.Delay), "s")),
+            ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
             .. verdict.IsCity ? ListCityColumns()
                 : results.Shares.Length > 0 ? ListShareColumns()
                 : results.Settings.IsPlain ? ListPlainColumns() : ListChainColumns(),
@@ -38,6 +38,15 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
         return ResultTable.Of<string>("answer", title, [.. filled], rows);
     }
+
+    /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
+    public static string? Format(DesignResult? design, string unit) => design?.Status switch
+    {
+        _ when unit != "s" => Format(design?.Mean, unit),
+        DesignStatus.Stopped => design.Status.ToWords(),
+        > DesignStatus.Worked => $"{Format(design.Mean, unit)} ({design.Status.ToWords()})",
+        _ => Format(design?.Mean, unit),
+    };
 
     public static string? Format(double? value, string unit, int digits = 3)
     {
@@ -69,7 +78,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     private (string, Func<string, string?>)[] ListPlainColumns() =>
     [
         ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1")),
-        ("Backbone", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
+        ("Between sites", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
         (_point.Settings.World.IsWired ? "Local cables" : "Radio",
             id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2)),
     ];
@@ -79,6 +88,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         // The fastest design without a chain shows how long federated learning alone takes.
         var plain = _point.Rank(Metrics.Delay).Designs.FirstOrDefault(one => !results.Blockchains.Contains(one.Id));
         yield return ("Added by chain", id => results.Blockchains.Contains(id)
+            && _point.Find(id, Metrics.Delay)!.Status == DesignStatus.Worked
             ? Format(_point.FindMean(id, Metrics.Delay) - plain?.Mean, "s", digits: 2)
             : null);
         if (!HasAccuracy)

@@ -25,7 +25,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         ? $"{_nouns.Device}s"
         : PlainNames.NameKey(axis)
             .Replace(Vocabulary.Mobile.Device, _nouns.Device, StringComparison.Ordinal)
-            .Replace(Vocabulary.Mobile.Node, _nouns.Node, StringComparison.Ordinal);
+            .Replace("site", _nouns.Node == Vocabulary.Mobile.Node ? "site" : _nouns.Node, StringComparison.Ordinal);
 
     /// <summary>Returns a run's value on an axis, such as "1 Gbit/s" or a design's label.</summary>
     public string FormatValue(RunKey run, string axis)
@@ -50,9 +50,10 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             return value;
         }
 
-        // A whole number precedes a regular plural, as in "4 devices per MEC node".
+        // A whole number precedes a regular plural, as in "4 devices per site".
         var noun = name.Split(" per ")[0];
-        var isCount = ScenarioKeys.IsKey(axis) && ScenarioKeys.Get(axis).Kind == KeyKind.Whole
+        var isCount = (FlagAxes.Find(axis)?.Key ?? axis) is var key
+            && ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind == KeyKind.Whole
             && noun.EndsWith('s') && !noun.EndsWith("ies", StringComparison.Ordinal);
         return isCount ? $"{value} {(value == "1" ? name.Remove(noun.Length - 1, 1) : name)}" : $"{name} {value}";
     }

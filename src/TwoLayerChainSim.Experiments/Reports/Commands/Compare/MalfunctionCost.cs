@@ -25,7 +25,7 @@ internal static class MalfunctionCost
                let delays = MetricRanking.Collect(
                    scheme, Metrics.Delay, run => run.GetSweptValue(ComparisonTerms.MalfunctioningNodes))
                let ranking = new Ranking(delays, RankingScale.Delay, comparisons: schemes.Length)
-               where delays.Length == 2 && ranking.Winner == "0"
+               where ranking.Contenders.Length == 2 && ranking.Winner == "0"
                let cost = ranking.CompareValues(ranking.Designs[1].Id, "0").Difference.Mean!.Value
                select $"{legend.Label(scheme.Key)} {EstimateText.Significant(cost, digits: 2)} s",
         ];

@@ -1,0 +1,36 @@
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>What became of a design at one point of a study, from best to worst.</summary>
+internal enum DesignStatus
+{
+    Worked,
+
+    /// <summary>It worked, but its devices do not train, so its costs are those of less work.</summary>
+    Untrained,
+
+    /// <summary>Most episodes used no update.</summary>
+    Idle,
+
+    /// <summary>The final model is no better than guessing.</summary>
+    LearnedNothing,
+
+    /// <summary>Attackers chose a global block or most local ones, or a ledger diverged.</summary>
+    Captured,
+
+    /// <summary>The chain decided no more blocks.</summary>
+    Stopped,
+}
+
+internal static class DesignStatusWords
+{
+    public static bool HasFailed(this DesignStatus status) => status > DesignStatus.Untrained;
+
+    /// <summary>Returns the words for a table or a figure.</summary>
+    public static string ToWords(this DesignStatus status) => status switch
+    {
+        DesignStatus.Untrained => "devices do not train",
+        DesignStatus.Idle => "no updates",
+        DesignStatus.LearnedNothing => "learned nothing",
+        _ => status.ToString().ToLowerInvariant(),
+    };
+}

@@ -1,0 +1,188 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using static TwoLayerChainSim.Experiments.Reports.ReportContent;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The reports of the commands <c>compare</c> and <c>run</c>, built from the result tables alone.</summary>
+/// <param name="explainGap">Returns the reason for the largest gap in some rankings by delay.</param>
+internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanking[], string[]> explainGap)
+{
+    private const string AccuracyQuestion = "How well does the model learn?";
+
+    /// <summary>Builds the curves, rankings and scores of a single study, without a verdict.</summary>
+    public static ReportContent BuildCurves(
+        MetricTable table, IReadOnlyList<SummaryRow> summary, params CurveLabels[] curves)
+    {
+        var legend = Legend.OfSchemes;
+        var rankings = curves.SelectMany(labels => CurveRanking.RankTasks(labels, table, summary, legend));
+        var learning = Join(
+            TryBuild("the curves of the designs", () =>
+                new ReportContent([.. curves.SelectMany(labels => labels.Draw(summary))], StudyAnswer.None)),
+            TryBuild("the ranking of the designs", () => Describe([.. rankings])),
+            TryBuild("the time to an accuracy", () => BuildScores(SchemeScores.Compute(table, legend), legend)));
+        return Join(
+            learning.AsSection(AccuracyQuestion),
+            TryBuild("the comparison of incentives", () => BuildIncentives(table, summary, legend)));
+    }
+
+    /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
+    public ReportContent Build(IEnumerable<string> tolerance)
+    {
+        var (legend, optional, tradeOff) = (results.Legend, new OptionalSections(), TradeOffAnswer.Create(results));
+        var scores =
+            BuildEach("the time to an accuracy", _ => BuildScores([.. results.Scores], legend), StudyKind.Accuracy);
+        var incentives = BuildEach(
+            "the comparison of incentives", result => BuildIncentives(result.Table, result.Summary, legend),
+            StudyKind.Accuracy, StudyKind.Incentives);
+        var (figures, files, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
+        var whatIfs = TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent);
+        var paper = new PaperAnswer(results);
+        var own = new ComparisonAnswer(results);
+        var content = Join(
+            scores with
+            {
+                Answer = StudyAnswer.None,
+                Figures = figures,
+                FilesOnly = files,
+                LeftOut = [.. scores.LeftOut, .. optional.LeftOut],
+            },
+            TryBuild("the claims of the paper", paper.BuildSection),
+            TryBuild("the trade-off", () => tradeOff?.BuildSections() ?? BuildStages(results.Verdict?.Point, legend)),
+            BuildEach(
+                "the ranking by accuracy",
+                result => paper.Covers(result) ? Empty : BuildAccuracy(result, scores.Answer, tradeOff is not null),
+                StudyKind.Accuracy),
+            BuildEach(
+                "the ranking by delay", result => paper.Covers(result) ? Empty : BuildSizes(result, tradeOff is null),
+                StudyKind.StatedDelay, StudyKind.Delay, StudyKind.City),
+            BuildWhatIfs(whatIfs, isOfVerdict: tradeOff is null),
+            incentives.AsSection("What do the incentives change?"),
+            BuildEach("the cost of malfunctions", BuildMalfunctions, StudyKind.Malfunctions),
+            BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed));
+        var comparesIncentives = results.Find(StudyKind.Incentives) is not null;
+        return content.Conclude(() => comparesIncentives && incentives.Figures is [var first, ..]
+            ? PaymentAnswer.Build(first, legend) ?? ParetoAnswer.Conclude(first)
+            : tradeOff?.Build(paper.Describe(), tolerance).With(paper.ListCaveats()) ?? own.Build(tolerance, main?.Id));
+    }
+
+    private ReportContent BuildEach(string subject, Func<StudyResult, ReportContent> build, params StudyKind[] kinds) =>
+        Join([.. results.List(kinds).Select(result => TryBuild(subject, () => build(result)))]);
+
+    private ReportContent BuildAccuracy(StudyResult result, StudyAnswer scores, bool hasTradeOff)
+    {
+        if (results.Trained is { } trained && (hasTradeOff || results.IsTrainedApart))
+        {
+            var unequal = ReportLimitations.DescribeUnequalChecks(result.Runs, results.Legend);
+            scores = scores.With(StudyFinding.From("unequal-checks", Importance.Caveat, unequal)) with
+            {
+                Verdict = new ComparisonAnswer(results).DescribeAccuracies(result, $"Trained on {trained.Size}, "),
+                Points = results.Observe(result.Runs, results.Legend),
+                IsLeading = !hasTradeOff,
+            };
+        }
+
+        var first = new ReportContent([], scores with { FigureId = ComparisonFigures.Accuracy.Id });
+        return Join(first, Describe(results.RankTasks(StudyKind.Accuracy))).AsSection(AccuracyQuestion);
+    }
+
+    private ReportContent BuildMalfunctions(StudyResult result) => result.Points is [] ? Empty
+        : FromDetails("malfunction-cost", MalfunctionCost.Describe(result.Table, results.Legend))
+            .About(results.Observe(result.Runs, results.Legend)).AsSection("What does a malfunctioning site cost?");
+
+    /// <param name="isOfVerdict">True if they start from the verdict's deployment, whose caveats they then are.</param>
+    private ReportContent BuildWhatIfs(ReportContent whatIfs, bool isOfVerdict)
+    {
+        var lifted = whatIfs.Answer.Findings.Where(one => isOfVerdict && one.Importance == Importance.Caveat).ToArray();
+        var start = isOfVerdict ? [] : results.Verdict?.Point.Designs ?? [];
+        return (whatIfs with { Answer = StudyAnswer.None.With(whatIfs.Answer.Findings.Except(lifted)) })
+            .About(results.Observe(start, results.Legend)).AsSection("What does the winner depend on?").With(lifted);
+    }
+
+    /// <summary>Builds the section of a study of delay by size.</summary>
+    private ReportContent BuildSizes(StudyResult result, bool mayLead)
+    {
+        if (result.Points is [])
+        {
+            return Empty;
+        }
+
+        var (kind, own) = (result.Study.Kind, results.Verdict!);
+        var verdict = new DelayVerdict(results, kind, result.Points);
+        var rankings = results.RankTasks(kind);
+        var sites = Phrases.Count([verdict.Point.Settings.World.MecNodes], "site");
+        var question = verdict.IsCity ? "Which design is faster as a city grows?"
+            : kind == StudyKind.StatedDelay ? "Which design is faster if only the paper's delays count?"
+            : $"Which design is faster with other sizes, at {sites}?";
+        var reason = TryBuild(
+            "why the slowest design is slow",
+            () => FromDetails("delay-reason", kind == StudyKind.Delay ? explainGap(rankings) : []));
+        var answer = new StudyAnswer(verdict.Describe())
+        {
+            IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
+                && (verdict.IsCity || !results.Settings.IsPlain) && !result.Points.Contains(own.Point)
+                && result.Points.Any(point => point.Size != own.Point.Size),
+            Findings = mayLead || !result.Points.Contains(own.Point) ? []
+                : [.. new TimingNotes(results, own.Point).List()],
+        };
+        return Join(new ReportContent([], answer), Describe(rankings), reason)
+            .About(results.Observe(result.Runs, results.Legend), ComparisonFigures.FindLabels(result.Study)!.Id)
+            .AsSection(question);
+    }
+
+    /// <summary>Builds the section on the stages of an episode in one deployment.</summary>
+    public static ReportContent BuildStages(PointResult? point, Legend legend)
+    {
+        if (point is null || StageFigures.Build(point, legend) is not { } figure)
+        {
+            return Empty;
+        }
+
+        var clauses =
+            from bar in figure.X.Names.Index()
+            let longest = figure.Curves.MaxBy(stage => stage.At(bar.Index + 1)?.Y)
+            group bar.Item by longest.Style.Label into designs
+            select $"'{designs.Key}'" + (designs.Count() < figure.X.Names.Length ? $" in {Phrases.Join(designs)}" : "");
+        var text = $"In {point.Settings.Environment}, the longest stage is {string.Join("; ", clauses)}.";
+        return new ReportContent([figure with { HasSummaryTable = false }], new StudyAnswer(text))
+            .AsSection("Where does the time go?");
+    }
+
+    private static ReportContent Describe(CurveRanking[] rankings) => new(Figures: [], StudyAnswer.None with
+    {
+        Findings = [.. StudyFinding.From("ranking", Importance.Detail, rankings.Select(one => one.DescribeOrder()))],
+        Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
+    });
+
+    private static ReportContent BuildScores(ImmutableArray<SchemeScore> scores, Legend legend) =>
+        FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
+        {
+            Figures = [.. SchemeScores.Figures(scores, legend)],
+            Tables = SchemeScores.BuildTables(scores),
+        };
+
+    private static ReportContent BuildIncentives(MetricTable table, IReadOnlyList<SummaryRow> summary, Legend legend)
+    {
+        var figures = ParetoFigures.From(summary, legend);
+        var sentences = ParetoAnswer.Describe(table, figures, legend);
+        return FromDetails("incentives", sentences) with { Figures = figures };
+    }
+
+    /// <summary>Reports an entry of <c>compare.studies</c> as a sweep, under its own name.</summary>
+    private ReportContent BuildListed(StudyResult result, bool isInOtherSection)
+    {
+        var (study, legend) = (result.Study, results.Legend);
+        string[] axes = [.. study.Grid.Axes.Skip(1).Append(study.Designs).Select(axis => axis.Key)];
+        var labels = new SweepLabels(result.Runs, legend);
+        var (figures, answer) =
+            new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels).Build([study.Metric]);
+        var verdict = figures.Count > 0 ? answer.Verdict : $"No run measured {study.Metric.Name}.";
+        figures = [.. figures.Take(1).Select(one => one with { Id = study.Grid.Purpose!.Label, Title = study.Name })];
+        var section = new StudyAnswer(verdict) { IsLeading = true }.With(answer.Findings)
+            .With(StudyFinding.From("trend", Importance.Detail, answer.Sections.SelectMany(one => one.Sentences)));
+        return isInOtherSection
+            ? Empty with { FilesOnly = figures }
+            : new ReportContent(figures, section).About(results.Observe(result.Runs, legend)).AsSection(study.Name);
+    }
+}

@@ -1,0 +1,102 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The verdict beside a trade-off on the two claims of Feng et al. 2022, Fig. 5.</summary>
+/// <remarks>It reads the studies that have the paper's conditions, whether they are built in or listed.</remarks>
+internal sealed class PaperAnswer
+{
+    private static readonly string TwoLayer = TwoLayerScheme.Entry.Name;
+
+    private readonly ComparisonResult _results;
+    private readonly StudyResult? _accuracy;
+
+    /// <summary>The studies of delay by devices. They may give their designs different numbers of runs.</summary>
+    private readonly StudyResult[] _curves;
+
+    /// <summary>The studies of delay at one point, which show the limits of the claim.</summary>
+    private readonly StudyResult[] _limits;
+
+    public PaperAnswer(ComparisonResult results)
+    {
+        var studies = results.Studies.Where(one => !results.Settings.TradeOff.IsEmpty && one.Points.Length > 0
+            && one.Points[0].Settings.Environment == ComparisonTerms.PaperEnvironment).ToArray();
+        var timed = studies.Where(one => one.Study.Kind is StudyKind.StatedDelay or StudyKind.Listed
+            && one.Study.Metric == Metrics.Delay && !one.Runs[0].Scenario.HasDefault("delays")).ToArray();
+        _results = results;
+        _accuracy = studies.LastOrDefault(one => one.Study.Kind == StudyKind.PaperAccuracy
+            || (one.Study.Kind == StudyKind.Accuracy && results.Settings.Defence == CompareDefence.Own));
+        _curves = [.. timed.Where(one => one.Study.Grid.Axes is [_, { Key: ComparisonFigures.DevicesPerMec }, ..])];
+        _limits = [.. timed.Where(one => _curves.Length > 0 && one.Study.Grid.Axes.Length == 1)];
+    }
+
+    private PointResult? Largest => _curves.Select(one => one.Points[^1]).GroupBy(point => point.Size)
+        .FirstOrDefault()?.Aggregate((point, other) => point.Complete(other));
+
+    public bool Covers(StudyResult study) =>
+        Describe() is not "" && (study == _accuracy || _curves.Contains(study) || _limits.Contains(study));
+
+    /// <summary>Returns the sentence; empty if no study compared two-layer with another blockchain.</summary>
+    public string Describe()
+    {
+        string?[] claims =
+        [
+            Judge(_accuracy?.Points[0], Metrics.Accuracy, "most accurate blockchain"),
+            Judge(Largest, Metrics.Delay, $"fastest with {Largest?.Settings.World.DevicesPerMec} devices per site"),
+        ];
+        return claims is [null, null]
+            ? string.Empty
+            : $"In the setting of Feng et al., two-layer is {string.Join(" and ", claims.OfType<string>())}.";
+    }
+
+    /// <summary>Returns the reason why the claim on accuracy compares unequal designs.</summary>
+    public IEnumerable<StudyFinding> ListCaveats() => StudyFinding.From(
+        "unequal-checks", Importance.Caveat,
+        _accuracy?.Points[0].Designs.Where(run => run.Scenario.Settings.UsesValidationSets).ToArray() is [var only]
+            ? $"In the paper's setting, only {_results.Legend.Label(only.Key.Scheme)} has an update check."
+            : string.Empty);
+
+    public ReportContent BuildSection()
+    {
+        var accuracy = _accuracy is null ? [] : ComparisonFigures.FindLabels(_accuracy.Study)!.Draw(_accuracy.Summary);
+        var rows = _curves.SelectMany(one => one.Summary).Where(row => row.Metric == Metrics.Delay)
+            .DistinctBy(row => (row.Scheme, row.Task, row.Episode, row.GetSweptValue(ComparisonFigures.DevicesPerMec)));
+        var delay = (_curves.Select(one => ComparisonFigures.FindLabels(one.Study)).FirstOrDefault()
+            ?? ComparisonFigures.Delay).Draw([.. rows]);
+        Figure[] figures = (accuracy, delay) is ([var left], [var right])
+            ? [OverviewFigure.BuildPaper(_results.Legend.Apply(left), _results.Legend.Apply(right))]
+            : [];
+        var limits =
+            from study in _limits
+            let claim = Judge(study.Points[0], Metrics.Delay, "fastest")
+            where claim is not null
+            select $"With {study.Study.Name}, it is {claim}.";
+        string DescribeRuns(IEnumerable<PlannedRun> runs, string subject) =>
+            SetupText.DescribeBriefly(_results.Observe(runs, _results.Legend), subject);
+        return new ReportContent(figures, new StudyAnswer(Describe()))
+            .With(StudyFinding.From("paper", Importance.Caveat, limits))
+            .With(StudyFinding.From(
+                StudyAnswer.SetupId, Importance.Setup, DescribeRuns(_accuracy?.Runs ?? [], "Accuracy"),
+                DescribeRuns(_curves.SelectMany(one => one.Runs), "Delay")))
+            .AsSection("Does the paper hold?");
+    }
+
+    private string? Judge(PointResult? point, Metric metric, string superlative)
+    {
+        if (point is null || _results.SelectRivals(point) is not { Length: > 1 } rivals || !rivals.Contains(TwoLayer))
+        {
+            return null;
+        }
+
+        var rival = point.Rank(metric, rivals).FindBestOther(TwoLayer);
+        var ranking = point.Rank(metric, [TwoLayer, rival.Id]);
+        var degree = ranking.Winner == TwoLayer ? "" : ranking.Leader == TwoLayer ? "not clearly " : "not ";
+        string Format(DesignResult one) => metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.Format(one, "s")!;
+        return $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))} against {Format(rival)})";
+    }
+}

@@ -1,0 +1,207 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The verdict and the table of <c>compare.trade-off</c>.</summary>
+/// <remarks>The verdict compares the rows in pairs: the first with the second, the third with the fourth.</remarks>
+internal sealed class TradeOffAnswer(ComparisonResult results)
+{
+    private const int MaxPairs = 2;
+    private const double MaxDrawnRatio = 10;
+
+    /// <summary>The lead in percent below which two designs are about as fast.</summary>
+    private const double SimilarLead = 5;
+
+    private readonly Legend _legend = new(results.Settings.TradeOff);
+    private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
+
+    private StudyResult[] Timed => field ??= ListColumns(Metrics.Delay);
+
+    private StudyResult[] Trained => field ??= ListColumns(Metrics.Accuracy);
+
+    private string[][] Pairs => [.. _designs.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
+
+    /// <summary>Returns null if the scenario has no trade-off, or a column lacks results.</summary>
+    public static TradeOffAnswer? Create(ComparisonResult results) =>
+        new TradeOffAnswer(results) is { Timed: [_, ..], _designs: [_, _, ..] designs } answer
+        && results.List(StudyKind.TradeOff, StudyKind.TradeOffBaseline)
+            .All(column => column.Points is [var point] && designs.All(point.Has)) ? answer : null;
+
+    /// <param name="paper">The sentence on the claims of the paper; may be empty.</param>
+    public StudyAnswer Build(string paper, IEnumerable<string> tolerance)
+    {
+        var tradeOff = string.Join(' ', Pairs.Select((pair, index) =>
+            DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Trained.Select(one => Judge(one, pair)))));
+        var setup = Trained.Select(column => $"* With and without {column.Study.Name}, among {column.Points[0].Size}.")
+            .Append(SetupText.DescribeBriefly(Observe(Timed[0]), "Timed"));
+        return new StudyAnswer(paper is "" ? tradeOff : paper, BuildTable())
+        {
+            Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
+            IsTableWhole = true,
+            FigureId = "trade-off",
+            Points = Observe(Timed[0]),
+            Findings = [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup)],
+        };
+    }
+
+    public ReportContent BuildSections()
+    {
+        var first = Timed[0].Points[0];
+        var size = ReadableUnit.Choose("B", Math.Min(1e9, _designs.Max(MeasureBackbone)));
+        DesignResult InUnit(string id, double bytes) =>
+            new(id, new Dictionary<int, double> { [0] = bytes / size.Size });
+        var traffic = DrawBars(
+            "trade-off", $"Traffic with {Timed[0].Study.Name}", new FigureAxis("traffic", "Per episode", size.Symbol),
+            ("Between sites", id => InUnit(id, MeasureBackbone(id))), ("Radio", id => InUnit(id, MeasureRadio(id))));
+        var delays = DrawBars(
+            "trade-off-delay", "Delay", ComparisonFigures.Delay.Y,
+            Timed.Select(column => Read(Phrases.Capitalise(column.Study.Name), column)));
+        var warmUp = first.Designs[0].WarmUpEpisodes;
+        var speed = new StudyAnswer(string.Join(' ', Pairs.Select(pair => DescribeSpeed(pair[0], pair[1], false))))
+        {
+            Table = _legend.Tables[0],
+            Findings =
+            [
+                .. StudyFinding.From(StudyAnswer.LocalChainsId, Importance.Caveat, DescribeLocalChains()),
+                .. StudyFinding.From(
+                    StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])),
+                    warmUp > 0 ? $"Timed from episode {warmUp + 1} on." : ""),
+            ],
+        };
+        return ReportContent.Join(
+        [
+            new ReportContent([delays, traffic], speed).AsSection($"Which design is faster with {first.Size}?"),
+            ComparisonReport.BuildStages(first.Only(ListDrawn()), _legend),
+            .. Trained.Select(BuildAttack),
+        ]);
+    }
+
+    private static (string, Func<string, DesignResult>) Read(string label, StudyResult column) =>
+        (label, id => column.Points[0].Find(id, column.Study.Metric)
+            ?? new(id, new Dictionary<int, double> { [0] = 0 }));
+
+    private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
+
+    private ReportContent BuildAttack(StudyResult column)
+    {
+        var figure = DrawBars(
+            column.Study.Grid.Purpose!.Label, "Final accuracy", ComparisonFigures.Accuracy.Y,
+            Read($"With {column.Study.Name}", column), Read("Without", FindBaseline(column)));
+        string[] survivors = [.. _designs.Where(id => Survives(column, id)).Select(_legend.Label)];
+        var limit = results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
+        var text = survivors is [] ? "No design survives." : $"At most {limit} is lost with {Phrases.Join(survivors)}.";
+        var setup = new StudyFinding(
+            StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(Observe(column), "Trained"));
+        return new ReportContent([figure], new StudyAnswer(text).With(setup)).About(Observe(column))
+            .AsSection($"What happens with {column.Study.Name}?");
+    }
+
+    /// <summary>Lists the designs whose bars do not dwarf those of the others.</summary>
+    private string[] ListDrawn()
+    {
+        var delays = Timed[0].Points[0].Measure(Metrics.Delay);
+        var limit = MaxDrawnRatio * delays.Min(design => design.Mean);
+        return [.. _designs.Intersect(delays.Where(design => design.Mean <= limit).Select(design => design.Id))];
+    }
+
+    private Figure DrawBars(
+        string id, string title, FigureAxis y,
+        params IEnumerable<(string Label, Func<string, DesignResult> Read)> series)
+    {
+        var designs = y == ComparisonFigures.Accuracy.Y ? _designs : ListDrawn();
+        var omitted = Phrases.Join(_designs.Except(designs).Select(_legend.Label));
+        var curves = series.Select((one, index) => CurveChart.Curve(
+            one.Label, index % SchemeStyle.Colors.Count, CurveLine.Solid,
+            designs.Select((design, i) => (i + 1.0, Estimate.OfMean([.. one.Read(design).Values.Values]))))).ToArray();
+        var description = (curves[0].Points[0].Estimate.Count > 1 ? "Means with 95 % intervals." : "Means.")
+            + (omitted is "" ? "" : $" Off the scale: {omitted}.");
+        var x = new FigureAxis("design", "Design", "1") { Names = [.. designs.Select(_legend.Label)] };
+        return CurveChart.WithBars(CurveChart.Create(id, title, description, x, y, curves)) with
+        {
+            BarColors = [.. designs.Select(design => _legend.Style(design).Color)],
+            HasSummaryTable = false,
+        };
+    }
+
+    private StudyResult[] ListColumns(Metric metric) =>
+        [.. results.List(StudyKind.TradeOff).Where(column => column.Study.Metric == metric)];
+
+    private string DescribeSpeed(string one, string other, bool namesMechanism)
+    {
+        var outcomes = Timed.GroupBy(column => CompareDelays(column.Points[0], one, other), column => column.Study.Name)
+            .ToArray();
+        var speed = Phrases.Join(
+            outcomes.Select(same => outcomes.Length == 1 ? same.Key : $"{same.Key} with {string.Join(" or ", same)}"));
+        var movesTraffic = namesMechanism && 2 * MeasureBackbone(one) < MeasureBackbone(other)
+            && MeasureRadio(one) > MeasureRadio(other);
+        var mechanism = movesTraffic ? " needs less traffic between sites, but more radio. It" : "";
+        return $"Compared with {_legend.Label(other)}, {_legend.Label(one)}{mechanism} is {speed}.";
+    }
+
+    private string Judge(StudyResult column, string[] pair) => pair.Where(id => Survives(column, id)).ToArray() switch
+    {
+        [] => $" Neither survives {column.Study.Name}.",
+        [var only] => $" Only {_legend.Label(only)} survives {column.Study.Name}.",
+        _ => $" Both survive {column.Study.Name}.",
+    };
+
+    private static string CompareDelays(PointResult point, string one, string other)
+    {
+        var ranking = point.Rank(Metrics.Delay, [one, other]);
+        var best = ranking.Designs[0].Id;
+        return ranking.Contenders.Length < 2 ? "not ranked"
+            : ranking.ComputeLead(best) < SimilarLead ? "about as fast"
+            : (best == one ? "faster" : "slower") + (ranking.Winner is null ? " (unconfirmed)" : "");
+    }
+
+    private double MeasureBackbone(string id) => Timed[0].Points[0].MeasureLastEpisode(id, ComparisonTable.Backbone);
+
+    private double MeasureRadio(string id) =>
+        ComparisonTable.InCells.Sum(metric => Timed[0].Points[0].MeasureLastEpisode(id, metric));
+
+    private (double? Attacked, double? Baseline) MeasureAccuracy(StudyResult column, string id) => (
+        column.Points[0].FindMean(id, Metrics.Accuracy),
+        FindBaseline(column).Points[0].FindMean(id, Metrics.Accuracy));
+
+    private StudyResult FindBaseline(StudyResult column) =>
+        results.List(StudyKind.TradeOffBaseline).First(baseline => baseline.Study.Name == column.Study.Name);
+
+    private bool Survives(StudyResult column, string id) => MeasureAccuracy(column, id) is var (attacked, baseline)
+        && !column.Points[0].Find(id, Metrics.Delay)!.Status.HasFailed()
+        && baseline - attacked <= results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
+
+    private ResultTable BuildTable() => ResultTable.Of(
+        "answer",
+        $"Per episode with {Timed[0].Points[0].Size}; traffic with {Timed[0].Study.Name}",
+        [
+            new("Design", id => _legend.Label(id)),
+            .. Timed.Select(column => new Column<string>(
+                Phrases.Capitalise(column.Study.Name),
+                id => ComparisonTable.Format(column.Points[0].Find(id, Metrics.Delay), "s")!)),
+            new("Between sites", id => ComparisonTable.Format(MeasureBackbone(id), "B", digits: 2)!),
+            new("Radio", id => ComparisonTable.Format(MeasureRadio(id), "B", digits: 2)!),
+            .. Trained.Select(column => new Column<string>(
+                Trained.Length > 1 ? Phrases.Capitalise(column.Study.Name) : "Accuracy*",
+                id => $"{MeasureAccuracy(column, id).Attacked:0.00} of {MeasureAccuracy(column, id).Baseline:0.00}")),
+        ],
+        _designs);
+
+    /// <summary>Names the costs of local chains that the table does not show.</summary>
+    private string DescribeLocalChains()
+    {
+        var point = Timed[0].Points[0];
+        if (_designs.FirstOrDefault(id => point.GetSettings(id).Scheme == TwoLayerScheme.Entry.Name) is not { } design)
+        {
+            return string.Empty;
+        }
+
+        var runs = Timed[0].Runs.Select(run => run.Key).Where(run => run.Scheme == design).ToHashSet();
+        var stalled = results.Ledgers.Count(row => runs.Contains(row.Run) && row.Verdict.Stalls > 0) / runs.Count;
+        return $"In {_legend.Label(design)}, each voting device sees its neighbours' raw updates."
+            + (stalled > 1 ? $" About {stalled} chains stall at least once, which the timed episodes may hide." : "");
+    }
+}

@@ -1,0 +1,30 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports.Figures;
+
+/// <summary>The description of a figure, with notes on what its drawing could hide.</summary>
+internal static class FigureCaption
+{
+    public static string Write(Figure figure)
+    {
+        Figure[] charts = [figure, .. figure.Subplots];
+        var points = charts.SelectMany(chart => chart.Curves).SelectMany(curve => curve.Points);
+        var hasDots = figure.Form is FigureForm.Lines or FigureForm.Bars
+            && points.Any(point => point.GetDrawnRuns().Length > 0);
+        var failed = Phrases.JoinFirst(
+            from chart in charts
+            from curve in chart.Curves
+            from point in curve.Points
+            where point.Status.HasFailed()
+            let name = chart.X.Names.IsEmpty ? curve.Style.Label : chart.X.TextOf(point.X)
+            select $"{name} ({point.Status.ToWords()})");
+        var equal = charts.Where(chart => chart.Form == FigureForm.Lines)
+            .SelectMany(chart => chart.Curves.Where(curve => curve.Points.Count > 1).GroupBy(
+                curve => string.Join(',', curve.Points.Select(one => (one.X, one.Y))), curve => curve.Style.Label))
+            .FirstOrDefault(labels => labels.Count() > 1);
+        return figure.Description
+            + (hasDots ? " With only two runs, dots show the runs instead." : "")
+            + (equal is null ? "" : $" Curves of {Phrases.JoinFirst(equal)} coincide.")
+            + (failed is "" ? "" : $" Not working{(figure.Form == FigureForm.Lines ? " at a cross" : "")}: {failed}.");
+    }
+}

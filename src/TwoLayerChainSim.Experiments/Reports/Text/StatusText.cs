@@ -1,0 +1,45 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on the designs that did not work, which open an answer.</summary>
+internal static class StatusText
+{
+    /// <summary>Returns one sentence per kind of failure, the worst first; empty if all worked.</summary>
+    public static string Describe(ImmutableArray<ObservedPoint> points) => string.Join(
+        ' ',
+        from point in points
+        where point.Status.HasFailed()
+        group point by (point.Status, point.Label) into failed
+        let all = points.Where(point => point.Label == failed.Key.Label).ToArray()
+        group failed.Key.Label + DescribePlace([.. failed], all) by failed.Key.Status into designs
+        orderby designs.Key descending
+        select $"{Phrases.JoinFirst(designs, limit: 4)} {DescribeFailure(designs.Key, designs.Count())}.");
+
+    public static string DescribeUntrained(ImmutableArray<ObservedPoint> points) =>
+        points.FirstOrDefault(point => point.Status == DesignStatus.Untrained) is { } untrained
+        && points.Any(point => point.Status != DesignStatus.Untrained)
+            ? $"The devices of {untrained.Label} hand over their data and do not train, so its speed is not ranked."
+            : string.Empty;
+
+    private static string DescribeFailure(DesignStatus status, int designs) => status switch
+    {
+        DesignStatus.Stopped => "stopped: the chain made no progress",
+        DesignStatus.Captured => $"{(designs == 1 ? "was" : "were")} captured by attackers",
+        DesignStatus.Idle => "used no update in most episodes",
+        _ => "learned nothing: the model only guesses",
+    };
+
+    private static string DescribePlace(ObservedPoint[] failed, ObservedPoint[] all)
+    {
+        var values =
+            from swept in failed[0].Run.Key.Swept
+            where all.Any(point => point.Run.Key.GetSweptValue(swept.Key) != swept.Value)
+            let number = CsvNumbers.TryParse(swept.Value)
+            select $"{PlainNames.NameKey(swept.Key)} "
+                + (number is null ? swept.Value : Swept.FormatQuantity(number.Value, Swept.GetUnit(swept.Key)));
+        return failed.Length == all.Length ? ""
+            : failed.Length == 1 ? $" (with {Phrases.Join(values)})"
+            : $" (at {failed.Length} of {all.Length} points)";
+    }
+}

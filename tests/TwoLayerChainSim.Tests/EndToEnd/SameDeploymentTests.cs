@@ -1,0 +1,98 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The flags, and what plan assumes and recommends.</summary>
+[Trait("Category", "EndToEnd")]
+public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--episodes 1 --replications 2 --set learning.mode=timing-only";
+
+    private const string Trained = "--episodes 4 --replications 2 --set learning.model=softmax "
+        + "--set learning.learning-rate=0.3 --set learning.samples-per-device=50 --set learning.test-samples=500 "
+        + "--set learning.train-samples=4000";
+
+    [Fact]
+    public void Plan_gives_the_times_of_its_advice_and_of_run()
+    {
+        const string Flags = "--sites 4 --devices 48 --model-size 5MB --environment public-5g";
+        var (plan, folder) = Ask($"plan {Flags}");
+        var advised = Find(plan, "let 4 devices per site vote: an episode takes");
+
+        Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
+            Find(plan, "If all 12 vote, as published, it takes"));
+        Assert.Contains("Unlike run, plan assumes 4 voters, chains that never give up and 1 episode.", plan);
+        Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
+        Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);
+        Assert.DoesNotContain("assumes 4 voters", Ask($"plan {Flags} --voters 4 --quick").Text);
+    }
+
+    [Fact]
+    public void A_plan_with_attackers_times_as_many_episodes_as_run() => Assert.Contains(
+        "\nepisodes: 8\n",
+        File.ReadAllText($"{Ask("plan --sites 4 --devices 16 --attackers 25% --quick").Folder}/config.yaml"));
+
+    [Fact]
+    public void The_total_of_devices_holds_along_an_axis_of_sites_also_in_a_rerun()
+    {
+        var folder = Ask($"sweep --devices 24 --axis sites=4,8 {Timed} --set movement.churn=0").Folder;
+
+        Assert.All([folder, Ask("sweep", $"{folder}/config.yaml").Folder], one => Assert.Equal(
+            [("4", "24"), ("8", "24")],
+            ResultFolderCheck.Rows($"{one}/summary.csv").Where(row => row["metric"] == "devices_selected")
+                .Select(row => (row["sites"], row["mean"]))));
+    }
+
+    [Fact]
+    public void Lists_give_one_panel_per_share_and_one_of_delay()
+    {
+        var (text, folder) = Ask($"compare --as-published --attackers 0,20%,40% --devices 20,8 {Trained}");
+
+        var panels = ResultFolderCheck.Rows($"{folder}/figures/overview.csv").ToLookup(row => row["panel"]);
+        Assert.Equal(["a", "b", "c", "d"], panels.Select(panel => panel.Key));
+        Assert.Equal(["8", "20"], panels["d"].Select(row => row["x"]).Distinct());
+        Assert.Matches("With 40 % attackers.* reaches .*4 sites × 5 devices", text);
+    }
+
+    [Fact]
+    public void A_compromised_site_ruins_the_faster_design_which_then_does_not_win()
+    {
+        var text = Ask($"compare --sites 7 --devices 28 --compromised 1 --designs flchain,two-layer-tuned {Trained}")
+            .Text;
+
+        Assert.Matches("^FLchain learned nothing[^.]*\\. An episode of Two-layer tuned takes", text);
+    }
+
+    [Fact]
+    public void Each_compromised_site_has_one_malicious_device()
+    {
+        var folder = Ask($"run --sites 7 --devices 28 --compromised 2 {Timed}").Folder;
+
+        var malicious = ResultFolderCheck.Rows($"{folder}/devices.csv")
+            .Where(row => row["replication"] == "0" && row["malicious"] is "1" or "true");
+        Assert.Equal(["0", "1"], malicious.Select(row => row["cell"]));
+    }
+
+    [Theory]
+    [InlineData("compare --sites 8 --devices 16 --compromised 3 --designs two-layer,flchain",
+        "^Two-layer and FLchain stopped.*none is ranked")]
+    [InlineData("compare --designs crowdsensing,flchain", "^An episode of FLchain .* do not train")]
+    [InlineData("compare --designs central,flchain-edge --compromised 1", "^Central server was captured.*An episode")]
+    [InlineData("sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", @"1 s\) stopped.* 1 stopped")]
+    [InlineData("run --parameters 1663370", "dense model of 6.65 MB, trained in up to 12 s")]
+    [InlineData("run --designs flchain-tuned", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
+    public void The_answer_says_what_happened(string command, string pattern) =>
+        Assert.Matches(pattern, Ask($"{command} {Timed}").Text);
+
+    private static double Find(string text, string words) =>
+        double.Parse(Regex.Match(text, $"{words} ([0-9.]+) s").Groups[1].Value);
+
+    private (string Text, string Folder) Ask(string command, params string[] file)
+    {
+        var folder = scratch.NewFolder();
+        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. file, "--output", folder]);
+        Assert.True(result.ExitCode is 0 or 3, result.Error);
+        return (Regex.Replace(result.Out, @"\s+", " "), folder);
+    }
+}
