@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# The main job: Fig. 5a (accuracy against episode) and Fig. 5b (delay against devices per MEC node) of
+# The full study: Fig. 5a (accuracy against episode) and Fig. 5b (delay against devices per MEC node) of
 # Feng et al. 2022, "Two-Layered Blockchain Architecture for Federated Learning over the Mobile Edge Network".
 # Keys that are not written here have the defaults of README.md in this folder.
 name: feng2022
