@@ -20,8 +20,6 @@ internal static class QuestionOptions
         SharedOptions.Set,
     ];
 
-    public static IEnumerable<Option> AllBut(Flag omitted) => All.Where(option => option != ByFlag[omitted]);
-
     public static Question Read(string? file, ParseResult parsed) => new()
     {
         File = file,

@@ -16,11 +16,20 @@ internal sealed class StressExperiment : Experiment
 
     public override IReadOnlyList<PlannedRun> Runs { get; }
 
-    /// <summary>Creates this study, or the attack suite if the scenario names one.</summary>
-    public static Experiment Create(ResolvedScenario scenario) => scenario.Settings.Stress.Suite == SuiteVersion.None
-        ? new StressExperiment(StressDefence.Apply(scenario))
-        : new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario)));
+    /// <summary>Creates the attack suite if the scenario names one, the limits for a plain one, or else this.</summary>
+    /// <param name="revision">The revision that began the study.</param>
+    public static Experiment Create(ResolvedScenario scenario, int revision = ModelRevision.Current) => scenario switch
+    {
+        { Settings.Stress.Suite: not SuiteVersion.None } =>
+            new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario))),
+
+        // A search cannot write devices.csv.
+        { Settings: { Compare.IsPlain: true, DeviceTable: not DeviceTable.Always } }
+            when Math.Min(revision, scenario.Stored?.Revision ?? revision) >= ModelRevision.FirstWithCommonQuestion =>
+            new LimitExperiment(scenario),
+        _ => new StressExperiment(StressDefence.Apply(scenario)),
+    };
 
     public override StudyAnalysis Analyse(StudyResults results) =>
-        new((_, summary) => StressAnswer.BuildReport(summary, Legend, Scenario.Settings.World.Attacks));
+        new((_, summary) => StressAnswer.BuildReport(summary, Legend, Scenario.Settings));
 }

@@ -172,7 +172,7 @@ internal sealed class StudyReport(
         var legend = experiment.Legend;
 
         // The other runs of a search are trials, which may be invalid on purpose.
-        var planned = _runs.Select(run => run.Key.Point).ToHashSet();
+        var planned = _runs.Where(run => !run.StopsWhenRuined).Select(run => run.Key.Point).ToHashSet();
         ReplicationResult[] atPoints = [.. _ended.Where(result => planned.Contains(result.Run.Point))];
         return
         [

@@ -85,7 +85,7 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
         StoredMetrics.Contains(metric.Name) || ProgramMetrics.Find(metric.Name) is not null;
 
     /// <summary>Converts the progress of one round to the progress of the whole search.</summary>
-    private sealed class RoundProgress(IProgress<ExperimentProgress> whole, double earlierWork, double laterWork)
+    internal sealed class RoundProgress(IProgress<ExperimentProgress> whole, double earlierWork, double laterWork)
         : IProgress<ExperimentProgress>
     {
         public void Report(ExperimentProgress value) =>

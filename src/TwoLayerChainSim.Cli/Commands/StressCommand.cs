@@ -10,10 +10,10 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
 
     public override Command Create() => Create(
         name: "stress",
-        description: "Finds the share of attackers that breaks each design, and how often consensus fails",
+        description: "Finds the fewest malicious devices and compromised sites that break each design",
         example: "stress topologies/stress-gmuc.yaml --quick",
-        QuestionOptions.AllBut(Flag.Attackers));
+        QuestionOptions.All);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
-        StressExperiment.Create(scenario);
+        StressExperiment.Create(scenario, question.Revision);
 }

@@ -13,6 +13,8 @@ internal static class BuiltInVariants
         .. Read("attack-suite"),
         Read("attack-suite-v1").Single() with { Id = FormerId, Name = "Two-layer hardened v1" },
         .. Read("bad-sites").Where(variant => variant.Sets("aggregation.rule")),
+        .. Parse("compare.variants: "
+            + "{FLchain hardened: {scheme: flchain, aggregation: {check: reference, rule: median}}}"),
     ]);
 
     public static ImmutableArray<Variant> All => Variants.Value;
@@ -33,9 +35,9 @@ internal static class BuiltInVariants
         };
     }
 
-    private static ImmutableArray<Variant> Read(string name)
-    {
-        var suite = new ShippedScenario($"topologies/{name}.yaml");
-        return ScenarioReader.ReadText(suite.Text, suite.Name).Scenario!.Settings.Compare.Variants;
-    }
+    private static ImmutableArray<Variant> Read(string name) =>
+        Parse(new ShippedScenario($"topologies/{name}.yaml").Text, name);
+
+    private static ImmutableArray<Variant> Parse(string text, string name = "built-in") =>
+        ScenarioReader.ReadText(text, name).Scenario!.Settings.Compare.Variants;
 }

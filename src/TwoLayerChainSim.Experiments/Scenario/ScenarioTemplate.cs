@@ -5,6 +5,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The plain scenario of a question without a file, which the command <c>new</c> also writes.</summary>
 internal static class ScenarioTemplate
 {
+    public const string Designs = "[two-layer, flchain, blockfl-pow, vanilla-plain]";
+
     /// <summary>The keys and their comments. One without a value is written only if an option sets it.</summary>
     private static readonly (string Key, string? Value, string Comment)[] Lines =
     [
@@ -23,7 +25,7 @@ internal static class ScenarioTemplate
         ("attacks.malicious-fraction", "0", "share of the devices that attack"),
         ("attacks.malfunctioning-mec-nodes", "0", "sites that add noise"),
         ("attacks.malicious-mec-nodes", null, "compromised sites"),
-        (CompareSettings.DesignsKey, "[two-layer, flchain, blockfl-pow, vanilla-plain]", ""),
+        (CompareSettings.DesignsKey, Designs, ""),
     ];
 
     public static string Write(string name) => WriteHead(name, "twolayerchain") + ScenarioWriter.Format(

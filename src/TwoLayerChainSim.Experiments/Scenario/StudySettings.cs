@@ -208,6 +208,7 @@ internal sealed record StressSettings
     public const string SchemesKey = "stress.schemes";
 
     private const string InSuite = "stress.suite!=none";
+    private const string InSearch = $"{InSuite} or compare.designs!=none";
 
     [Setting("Numbers of Byzantine MEC nodes to try; those above network.mec-nodes are skipped", "[P]", 0, 1000)]
     public ImmutableArray<int> ByzantineMecNodes { get; init; } = [0, 1, 2, 3, 4, 5];
@@ -261,22 +262,22 @@ internal sealed record StressSettings
 
     [Setting(
         "A design is inaccurate if the worst of its last 5 episodes loses more accuracy than this to an attack", "[P]",
-        0, 1, When = InSuite, Before = "0.05", SinceRevision = 2)]
+        0, 1, When = $"{InSuite} or learning.mode=real", Before = "0.05", SinceRevision = 2)]
     public double MaxAccuracyLoss { get; init; } = 0.05;
 
     [Setting(
         "A design is backdoored if backdoor_success exceeds this in one of its last 5 episodes", "[P]", 0, 1,
-        When = InSuite, Before = "0.2", SinceRevision = 2)]
+        When = InSearch, Before = "0.2", SinceRevision = 2)]
     public double MaxBackdoorSuccess { get; init; } = 0.2;
 
     [Setting(
         "A design is stalled if a larger share of its episodes adds no update to the model", "[P]", 0, 1,
-        When = InSuite, Before = "0.1", SinceRevision = 2)]
+        When = InSearch, Before = "0.1", SinceRevision = 2)]
     public double MaxUndecided { get; init; } = 0.1;
 
     [Setting(
         "A design is also stalled if an attack multiplies its mean delay by more than this", "[P]", 1, 1e6,
-        When = InSuite, Before = "3", SinceRevision = 2)]
+        When = InSearch, Before = "3", SinceRevision = 2)]
     public double MaxSlowdown { get; init; } = 3;
 }
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -11,14 +12,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </remarks>
 internal static class StressAnswer
 {
-    /// <summary>The largest loss of accuracy with which a design holds: 5 percentage points.</summary>
-    private const double MaxAccuracyLoss = 0.05;
-
     /// <summary>The maximum number of designs that the verdict names. The table has all.</summary>
     private const int MaxNamed = 3;
 
-    /// <param name="attacks">The attack of the malicious devices, which the verdict names.</param>
-    public static ReportContent BuildReport(IReadOnlyList<SummaryRow> summary, Legend legend, AttackOptions attacks)
+    public static ReportContent BuildReport(IReadOnlyList<SummaryRow> summary, Legend legend, ScenarioSettings settings)
     {
         var optional = new OptionalSections();
         var results = StressResults.From(summary) with { Legend = legend };
@@ -26,15 +23,16 @@ internal static class StressAnswer
         var details = optional.TryBuild("the answer in words", () => ListDetails(results), fallback: []);
         var answer = StudyAnswer.None.With(StudyFinding.From("stress", Importance.Detail, details));
         return new ReportContent(figures, answer) { LeftOut = optional.LeftOut }
-            .Conclude(() => Conclude(results, attacks) ?? StudyAnswer.FromSentences([.. details.Take(1)]));
+            .Conclude(() => Conclude(results, settings) ?? StudyAnswer.FromSentences([.. details.Take(1)]));
     }
 
     public static IReadOnlyList<string> ListDetails(StressResults results) =>
         [.. FindShardsAtLimit(results).Select(DescribeFailures), .. DescribeAccuracy(results)];
 
     /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
-    public static StudyAnswer? Conclude(StressResults results, AttackOptions attacks)
+    public static StudyAnswer? Conclude(StressResults results, ScenarioSettings settings)
     {
+        var (attacks, maxLoss) = (settings.World.Attacks, settings.Stress.MaxAccuracyLoss);
         FailurePoint[] shards = [.. FindShardsAtLimit(results).Select(pair => pair.Shard)];
 
         // A limit needs at least two percentages of malicious devices.
@@ -42,7 +40,7 @@ internal static class StressAnswer
         var sentences = new List<string>();
         if (figure is not null)
         {
-            sentences.Add($"With {NameAttack(attacks)}, {DescribeLimits(figure)}");
+            sentences.Add($"With {NameAttack(attacks)}, {DescribeLimits(figure, maxLoss)}");
         }
 
         if (shards.MaxBy(shard => shard.Probability.Mean) is { } worst)
@@ -55,7 +53,7 @@ internal static class StressAnswer
             return null;
         }
 
-        var table = figure is null ? BuildShardTable(shards) : BuildAccuracyTable(figure);
+        var table = figure is null ? BuildShardTable(shards) : BuildAccuracyTable(figure, maxLoss);
         return new StudyAnswer(string.Join(' ', sentences), table) { FigureId = figure?.Id };
     }
 
@@ -92,35 +90,36 @@ internal static class StressAnswer
 
     /// <summary>Returns a sentence such as "A holds up to 40 % malicious devices, B up to 20 %."</summary>
     /// <param name="figure">Accuracy by percentage of malicious devices, with one curve per design.</param>
-    private static string DescribeLimits(Figure figure)
+    private static string DescribeLimits(Figure figure, double maxLoss)
     {
-        var ranked = figure.Curves.OrderByDescending(FindLimit).Take(MaxNamed).ToArray();
-        var bestLimit = FindLimit(ranked[0]);
+        var ranked = figure.Curves.OrderByDescending(curve => FindLimit(curve, maxLoss)).Take(MaxNamed).ToArray();
+        var bestLimit = FindLimit(ranked[0], maxLoss);
         var remark = bestLimit == figure.Positions[^1] ? " (the most that were tried)" : string.Empty;
         var best = $"{ranked[0].Style.Label} holds up to {FormatPercent(bestLimit)} malicious devices{remark}";
-        var others = ranked.Skip(1).Select(curve => $"{curve.Style.Label} up to {FormatPercent(FindLimit(curve))}");
+        var others = ranked.Skip(1)
+            .Select(curve => $"{curve.Style.Label} up to {FormatPercent(FindLimit(curve, maxLoss))}");
         return $"{string.Join(", ", others.Prepend(best))}.";
     }
 
     /// <summary>Returns the largest percentage of malicious devices up to which a design holds.</summary>
-    private static double FindLimit(Curve curve) =>
-        curve.Points.TakeWhile(point => point.Y >= curve.Points[0].Y - MaxAccuracyLoss).Last().X;
+    private static double FindLimit(Curve curve, double maxLoss) =>
+        curve.Points.TakeWhile(point => point.Y >= curve.Points[0].Y - maxLoss).Last().X;
 
-    private static ResultTable BuildAccuracyTable(Figure figure)
+    private static ResultTable BuildAccuracyTable(Figure figure, double maxLoss)
     {
         Column<Curve> CreateColumn(double percent) => new(
             $"Accuracy at {FormatPercent(percent)}",
             curve => curve.At(percent) is { } point ? EstimateText.Significant(point.Y, digits: 2) : string.Empty);
         return ResultTable.Of(
             "answer",
-            $"A design holds while it loses at most {CsvNumbers.Text(MaxAccuracyLoss)} of accuracy",
+            $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of accuracy",
             [
                 new("Design", curve => curve.Style.Label),
-                new("Holds up to", curve => FormatPercent(FindLimit(curve))),
+                new("Holds up to", curve => FormatPercent(FindLimit(curve, maxLoss))),
                 CreateColumn(figure.Positions[0]),
                 CreateColumn(figure.Positions[^1]),
             ],
-            figure.Curves.OrderByDescending(FindLimit));
+            figure.Curves.OrderByDescending(curve => FindLimit(curve, maxLoss)));
     }
 
     private static ResultTable BuildShardTable(FailurePoint[] shards) => ResultTable.Of(

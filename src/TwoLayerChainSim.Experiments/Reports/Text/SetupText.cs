@@ -202,7 +202,7 @@ internal static class SetupText
         return point.Scheme.Check(world, schemes) != point.Scheme.Check(without, schemes);
     }
 
-    private static string DescribeData(ObservedPoint point)
+    public static string DescribeData(ObservedPoint point)
     {
         if (point.ProgramLoadsOwnData)
         {

@@ -65,7 +65,7 @@ internal static class UnusedMechanisms
         {
             // A user's own scheme may bypass episode.Forwarding, the only place where a malfunction corrupts data.
             yield return new Inactive(
-                $"malfunction of MEC nodes ({attacks.Malfunction})",
+                $"malfunction of sites ({attacks.Malfunction})",
                 "nothing passed through a malfunctioning node (a scheme of your own must use episode.Forwarding)");
         }
     }

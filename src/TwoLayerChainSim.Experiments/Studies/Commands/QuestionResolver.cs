@@ -127,6 +127,11 @@ internal sealed class QuestionResolver
             string[] keys = _terms.DesignsKey != Flag.Designs.Key ? [_terms.DesignsKey]
                 : Draft.Settings.Compare.IsPlain ? [Flag.Designs.Key, .. lists.Where(Draft.IsWritten)]
                 : lists;
+
+            // A list that equals the default of its key would not show that the user chose it.
+            var namesRows = keys is [StressSettings.SchemesKey] && Draft.Settings.Compare.IsPlain
+                && _question.Revision >= ModelRevision.FirstWithCommonQuestion && !_question.Sets(Flag.Designs.Key);
+            keys = namesRows ? [.. keys, Flag.Designs.Key] : keys;
             var names = string.Join(',', designs);
             var value = keys[0] == DesignNames.Key ? names
                 : ScenarioKeys.Get(keys[0]).IsList ? $"[{names}]" : $"scheme={names}";

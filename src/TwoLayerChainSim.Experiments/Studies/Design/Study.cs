@@ -23,6 +23,9 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     /// <summary>True if the one-off set-up is not simulated, because the study keeps none of its metrics.</summary>
     public bool SkipsSetUp { get; init; }
 
+    /// <summary>True if the run may end once its model is ruined in an episode that the attack suite judges.</summary>
+    public bool StopsWhenRuined { get; init; }
+
     public bool Trains => Trials is null && Scenario.Trains;
 
     /// <summary>A text that is equal for the designs that train at one point in one replication.</summary>

@@ -11,6 +11,10 @@ internal sealed class PointStatuses
     /// <summary>The accuracy above that of guessing which a model must reach.</summary>
     private const double ChanceMargin = 0.03;
 
+    /// <summary>The final episodes by which an attack is judged. Attackers may pause in the last one.</summary>
+    public const int JudgedEpisodes = 5;
+
+    private const double CertainBackdoor = 0.95;
     private const int DigitClasses = 10;
 
     private readonly Dictionary<string, DesignStatus> _byPoint;
@@ -63,6 +67,12 @@ internal sealed class PointStatuses
             : settings?.Scheme == CrowdsensingFl.Entry.Name ? DesignStatus.Untrained
             : DesignStatus.Worked;
     }
+
+    /// <summary>Returns whether a built-in model only guesses, or obeys a backdoor, in a judged episode.</summary>
+    public static bool IsRuined(EpisodeReport report, int episodes) =>
+        report.Episode > Math.Max(1, episodes - JudgedEpisodes)
+        && (report.Accuracy <= (1.0 / DigitClasses) + ChanceMargin
+            || Metrics.BackdoorSuccess.Of(report) > CertainBackdoor);
 
     public MetricTable Mark(MetricTable table) => _byPoint.Values.All(status => status == DesignStatus.Worked)
         ? table

@@ -149,6 +149,8 @@ internal sealed class RunBatch
         var results = new Dictionary<RunKey, ReplicationResult>();
         var byLength = served.ToLookup(planned => planned.Scenario.Settings.Episodes);
         var workPerEpisode = served.Sum(planned => planned.Work) / (run.Episodes * run.Tasks.Count);
+        var mayStop = served.All(planned => planned is { StopsWhenRuined: true, Scenario.Settings.IsBuiltIn: true });
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         run.EpisodeCompleted += report =>
         {
             reports.Add(report);
@@ -157,8 +159,26 @@ internal sealed class RunBatch
             {
                 Conclude(report.Episode, run.VerifyLedgers());
             }
+
+            if (mayStop && !stop.IsCancellationRequested && PointStatuses.IsRuined(report, run.Episodes))
+            {
+                Conclude(run.Episodes, run.VerifyLedgers());
+                stop.Cancel();
+            }
         };
-        Conclude(run.Episodes, run.Execute(cancellation));
+        try
+        {
+            var verdicts = run.Execute(stop.Token);
+            if (!results.ContainsKey(served[0].Key))
+            {
+                Conclude(run.Episodes, verdicts);
+            }
+        }
+        catch (OperationCanceledException) when (results.ContainsKey(served[0].Key))
+        {
+            // The result was taken when the model was ruined.
+        }
+
         return [.. served.Select(planned => results[planned.Key])];
 
         void Conclude(int episodes, ImmutableArray<ChainVerdict> ledgers)

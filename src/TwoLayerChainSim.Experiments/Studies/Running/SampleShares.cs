@@ -18,7 +18,8 @@ internal static class SampleShares
     {
         var largest = points.Distinct()
             .Where(point => point is { Trains: true, Settings.World.Learning.Data: ImageOrigin.Idx })
-            .Where(point => !point.IsWritten(Key)).MaxBy(point => ScenarioWork.SamplesNeeded(point.Settings.World));
+            .Where(point => !point.IsWritten(Key) || point[Key].Origin.Source == AttackSuite.Key)
+            .MaxBy(point => ScenarioWork.SamplesNeeded(point.Settings.World));
         if (largest is null)
         {
             return scenario;

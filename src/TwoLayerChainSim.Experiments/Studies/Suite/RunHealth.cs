@@ -35,10 +35,7 @@ internal enum AttackOutcome
 internal sealed record RunHealth(
     double Accuracy, double? BackdoorSuccess, double UndecidedShare, double DelaySeconds, bool IsUnsafe)
 {
-    /// <summary>
-    /// The number of final episodes that count. The last one alone could miss attackers who pause at times.
-    /// </summary>
-    public const int LastEpisodes = 5;
+    public const int LastEpisodes = PointStatuses.JudgedEpisodes;
 
     /// <summary>Keeps a value that equals a threshold from exceeding it through a rounding error.</summary>
     private const double Tolerance = 1e-9;
