@@ -1,9 +1,3 @@
-using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.BlockFl;
-using TwoLayerChainSim.Model.Schemes.Vanilla;
-
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>The options of a <see cref="Question"/>, and the reading of one from a command line.</summary>

@@ -96,8 +96,10 @@ internal sealed class LimitExperiment : Experiment
                 ? $"Attacked: {(_plan.IsModelSmall ? "the suite's small" : "your")} model, for "
                     + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}."
                 : string.Empty;
+            var hardened = _plan.Questions.Any(one => one.Design.EndsWith("-hardened", StringComparison.Ordinal))
+                && Scenario.Settings.Compare.Variants.IsEmpty ? BuiltInVariants.HardenedText : string.Empty;
             var setup = StudyFinding.From(
-                StudyAnswer.SetupId, Importance.Setup, training, SetupText.Describe(timed, "Delays"));
+                StudyAnswer.SetupId, Importance.Setup, hardened, training, SetupText.Describe(timed, "Delays"));
             var note = ReportContent.FromDetails(
                 "stress", "The further figures try one attack and single committees, under compare.defence.");
             return ReportContent.Join(limits.About(trained.IsEmpty ? timed : trained).With(setup), note, trials);

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

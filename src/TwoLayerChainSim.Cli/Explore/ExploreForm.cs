@@ -1,5 +1,4 @@
 using System.Collections.Specialized;
-using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;

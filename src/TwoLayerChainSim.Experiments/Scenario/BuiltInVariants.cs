@@ -5,6 +5,8 @@ internal static class BuiltInVariants
 {
     public const string TunedText = "Tuned: 8-bit updates, a median over the sites and, in two-layer, 3 voters.";
 
+    public const string HardenedText = "Hardened: each update is checked, and a median replaces the mean.";
+
     private const string HardenedId = "two-layer-hardened";
     private const string FormerId = $"{HardenedId}-v1";
 

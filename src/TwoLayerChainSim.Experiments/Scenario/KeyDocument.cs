@@ -31,7 +31,7 @@ internal static class KeyDocument
         The defaults in the other tables are those of `feng2022`, the default environment.
 
         Files here: [classroom.yaml](classroom.yaml), two layers to watch in the player;
-        [feng2022.yaml](feng2022.yaml), the main job; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
+        [feng2022.yaml](feng2022.yaml), the paper's study; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
         choice at a time; [hospitals.yaml](hospitals.yaml), GPUs on cables;
         [smart-contract.yaml](smart-contract.yaml), a contract with IPFS;
         [faults-example.yaml](faults-example.yaml), faults in phases;

@@ -87,7 +87,7 @@ internal static class ModelRevision
         new(5, "the block time of BLADE-FL", "scheme=blade-fl and blade-fl.block-time=0"),
         new(5, "the handovers of moving devices", "movement.model!=none"),
         new(5, "the risk that a chain breaks during an outage", "plan.outages!=0"),
-        new(5, "the number of runs in a survey of shards", "plan.devices!=0"),
+        new(5, "the number of runs and the mean delay in a survey of shards", "plan.devices!=0"),
         new(5, "the pandas Series that the rules of learning programs return", "learning.program!=none"),
     ];
 

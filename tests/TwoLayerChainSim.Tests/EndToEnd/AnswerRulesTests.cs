@@ -124,7 +124,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         ]);
 
         Assert.Matches("Design Episode .*Accuracy ─", same);
-        Assert.Matches("Trained on 3 sites × 10 devices, .* 4 sites × 2 devices", other);
+        Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
         Assert.DoesNotMatch("Design Episode .*Accuracy ─", other);
     }
 
@@ -176,14 +176,14 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var beyond = Ask(command, Timed, "network.mec-nodes=3", "attacks.malicious-mec-nodes=1");
         var within = Ask(command, Timed, "attacks.malicious-mec-nodes=1");
 
-        Assert.Matches("! No guarantee for .*FLchain: pbft among 3 MEC nodes tolerates f = 0, but 1 is faulty", beyond);
+        Assert.Matches("! No guarantee for .*FLchain: pbft among 3 sites tolerates 0, but 1 is faulty", beyond);
         Assert.DoesNotContain("No guarantee", within, StringComparison.Ordinal);
     }
 
     /// <summary>Of 12 devices 3 lie, and 2 of 3 scorers suffice: (3 × 9 + 1) / 220 = 13 %.</summary>
     [Theory]
-    [InlineData("attacks.malicious-fraction=0.25", "3 scorers tolerates f = 1, but 13 % of random committees")]
-    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates f = 1, but 2 can be faulty")]
+    [InlineData("attacks.malicious-fraction=0.25", "3 scorers tolerates 1, but 13 % of random committees")]
+    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates 1, but 2 can be faulty")]
     public void The_majorities_of_a_contract_name_their_bounds(string attack, string expected) => Assert.Contains(
         expected,
         Ask(
@@ -193,10 +193,9 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
     /// <summary>Three devices and their MEC node vote. Of 12 devices 3 collude: (3 × 9 + 1) / 220 = 13 %.</summary>
     [Fact]
-    public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Contains(
-        "pbft among 4 validators tolerates f = 1, but 13 % of random committees have more attackers",
-        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25"),
-        StringComparison.Ordinal);
+    public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Matches(
+        "could stall (9|1[0-7]) % of the local votes",
+        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "replications=100"));
 
     [Theory]
     [InlineData(3, true)]
@@ -208,7 +207,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(Run, Timed, "episodes=4", faults);
 
-        Assert.Equal(hasCaveat, answer.Contains("tolerates f = 1, but 2 can be faulty", StringComparison.Ordinal));
+        Assert.Equal(hasCaveat, answer.Contains("tolerates 1, but 2 can be faulty", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -93,9 +93,17 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(replications, question.BisectionReplications);
     }
 
+    [Fact]
+    public void A_design_without_updates_does_not_win()
+    {
+        var (answer, _) = Compare(
+            "--variant", "FLchain: scheme=flchain", "--variant", "Other: scheme=flchain, collection.deadline=1 s");
+
+        Assert.Matches(@"^Other aggregates no updates\. .*FLchain takes", answer.GetProperty("verdict").GetString());
+    }
+
     [Theory]
     [InlineData("collection.sample=0.5", "Other aggregates only")]
-    [InlineData("collection.deadline=1 s", "Other aggregates no updates.")]
     [InlineData(
         "aggregation.at-edge=true, flchain.consensus=raft",
         "Other must trust every leader. FLchain trusts 2/3 of MEC nodes for its ledger, "

@@ -63,8 +63,8 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
     }
 
     [Theory]
-    [InlineData("compare.malicious-validators=2", "7 validators tolerate 2 .* failed among 6 .* none failed among 7")]
-    [InlineData("network.mec-nodes=3", "4 validators tolerate 1 malicious member, but the chain has only 3")]
+    [InlineData("compare.malicious-validators=2", "7 voters tolerate 2 .* failed among 6 .* none failed among 7")]
+    [InlineData("network.mec-nodes=3", "4 voters tolerate 1 malicious member, but the chain has only 3")]
     [InlineData("compare.variants={R: {scheme: flchain, flchain.consensus: raft}}", "With raft, no number of")]
     [InlineData("compare.variants={P: {scheme: blockfl-pow}}", "No design has a committee of sites")]
     public void The_number_of_validators_follows_the_protocol_and_the_attackers(string setting, string expected)

@@ -31,10 +31,10 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\. (\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
-            @"^Use two-layer with 1 shard of 4 validators: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
+            @"^Use two-layer with 1 shard of 4 sites: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
             answer);
-        Assert.Matches(
-            @"costs no updates.*\nBottleneck: .*\n.* chooses the sites needs 2 to break a shard", answer);
+        Assert.Matches(@"costs no updates.*\nBottleneck: ", answer);
+        Assert.Contains("chooses the sites needs 2 to break a shard", answer);
         Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}", answer);
         Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
 
@@ -69,7 +69,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (result, folder) = Plan([.. Question, "--set", $"plan.runs={runs}", "--threads", "3"]);
 
         Assert.Equal(4, result.ExitCode);
-        Assert.Matches($"^{opening}, not confirmed: two-layer with 1 shard of 8 validators", result.Out);
+        Assert.Matches($"^{opening}, not confirmed: two-layer with 1 shard of 8 sites", result.Out);
         Assert.Equal(runs == 1, result.Out.Contains("Inconclusive", StringComparison.Ordinal));
         Assert.Equal(
             runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());

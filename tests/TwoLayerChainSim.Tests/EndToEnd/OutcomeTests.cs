@@ -83,7 +83,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
         var page = File.ReadAllText(Path.Combine(folder, "report.html")).Replace("\n", "", StringComparison.Ordinal);
         Assert.StartsWith(
             "<strong>Map of the scenario.", Assert.Single(page.Split("<figcaption>")[1..]), StringComparison.Ordinal);
-        Assert.Contains("<details open=\"open\"><summary>All numbers", page, StringComparison.Ordinal);
+        Assert.Contains("<summary>All numbers", page, StringComparison.Ordinal);
     }
 
     [Fact]

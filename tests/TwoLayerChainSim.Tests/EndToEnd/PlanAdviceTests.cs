@@ -39,7 +39,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.All(["backhaul", "compression"], lever => Assert.Equal("insufficient", changes[lever]["status"]));
 
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
-        Assert.Matches("(?s)<section class=\"brief\".*Confirmed ways.*target 8 s.*<h2>Findings", report);
+        Assert.Matches("(?s)<section class=\"brief\".*Confirmed ways.*target 8 s.*<details", report);
         Assert.DoesNotMatch("not as expected|asks for", report);
 
         // A plan that starts from a remedy reaches the same conclusion by its own test.

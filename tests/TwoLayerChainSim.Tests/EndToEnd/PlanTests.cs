@@ -30,7 +30,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(other));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(
-            @"^Use \d shards of \d validators: the cheapest option that meets every target \(95 % confidence\)\."
+            @"^Use \d shards of \d sites: the cheapest option that meets every target \(95 % confidence\)\."
                 + @" 80 % of ",
             one.Out);
         Assert.Matches(

@@ -32,12 +32,12 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
 
     /// <summary>TLC_QUESTIONS=1000 asks more than the soak tests do.</summary>
     public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(4, int.Parse(Environment.GetEnvironmentVariable("TLC_QUESTIONS") ?? "25"))];
+        [.. Enumerable.Range(3, int.Parse(Environment.GetEnvironmentVariable("TLC_QUESTIONS") ?? "25"))];
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    [InlineData(3)]
+    [InlineData(984)]
     public void All_commands_agree_on_a_few_questions(int seed) => Check(seed);
 
     [Theory]
@@ -105,7 +105,7 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
         var why = Ask($"why {flags} --format json");
         AssertSame(run, why, (double)JsonNode.Parse(why.Accepted.Out)!["mean_delay_s"]!);
 
-        // A single shard draws its leaders from another stream than a chain without shards.
+        // Plan always lays out shards, so its counterpart is a run with --shards.
         var shards = flags.Contains("--shards") ? "" : " --shards 1";
         run = shards is "" ? run : Ask($"run {flags}{shards}");
         CheckPlan(run, Ask($"plan --quick --shards {(flags.Contains("--shards 2") ? 2 : 1)}", file), unless: null);

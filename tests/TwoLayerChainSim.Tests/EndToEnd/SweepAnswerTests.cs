@@ -33,7 +33,7 @@ public class SweepAnswerTests : ResultScratch
         // A server gets 24 updates of 1 MB, 16 of them over the backbone, and the model goes to 2 nodes and 3 cells.
         Assert.Matches(@"^With 24 devices, FLchain has .* MB more traffic \(.* against 45\.0 MB per episode\)", text);
         Assert.Contains("Only FLchain has ledger growth (24.0 MB per episode)", text, StringComparison.Ordinal);
-        Assert.Matches(@"24 Central server \S+ 45\.0 0 – 12 FLchain \S+ \S+ 12\.0 \S+ 12 Vanilla", text);
+        Assert.Matches(@"24 Central server \S+ 45\.0 0 – 12 FLchain \S+ \S+ 12\.0 \S+ 12 Central", text);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void Devices_stay_per_node_if_another_axis_changes_their_total() => Assert.Matches(
-        "with 1 device per MEC node and 3 MEC nodes to .* with 8 devices per MEC node and 4 MEC nodes",
+        "with 1 device per site and 3 sites to .* with 8 devices per site and 4 sites",
         Sweep("--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
     [Theory]

@@ -21,7 +21,8 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Every_point_has_the_numbers_of_a_run_of_its_own()
     {
-        var (result, folder) = Sweep("--axis", "gmuc.shards=1,2", "--set", Sound);
+        string[] settings = ["--set", Sound, "--set", "episodes=6"];
+        var (result, folder) = Sweep(["--axis", "gmuc.shards=1,2", .. settings]);
 
         Assert.Equal(0, result.ExitCode);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -29,7 +30,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         {
             // The same random numbers: a point does not depend on the others.
             var alone =
-                study.Done("run", study.Scenario, $"shards-{shards}", "--set", $"gmuc.shards={shards}", "--set", Sound);
+                study.Done("run", study.Scenario, $"shards-{shards}", ["--set", $"gmuc.shards={shards}", .. settings]);
             Assert.Equal(Numbers(alone), Numbers(folder, row => row["gmuc.shards"] == shards));
         }
 

@@ -12,10 +12,10 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     ];
 
     [Theory]
-    [InlineData("1Gbit/s", "it is slower with public 5G and about as fast with multicast.")]
-    [InlineData("5Mbit/s", "it is faster.")]
+    [InlineData("1Gbit/s", "It is slower with public 5G and about as fast with multicast.")]
+    [InlineData("5Mbit/s", "It is faster.")]
     public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Contains(
-        $"Compared with FLchain, Two-layer moves traffic from the backbone to the radio: {expected}",
+        $"Compared with FLchain, Two-layer needs less traffic between sites, but more radio. {expected}",
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6").ReplaceLineEndings(" "));
 
     [Fact]
@@ -23,7 +23,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
 
-        Assert.StartsWith("Among blockchains in the paper's setting", answer);
+        Assert.StartsWith("In the setting of Feng et al.", answer);
         Assert.Matches("Neither survives one bad site.*Both survive one bad site", answer.ReplaceLineEndings(" "));
         Assert.Matches(@"\n Two-layer  .* 0\.1\d of 0\.[78]\d", answer);
         Assert.Contains("\n Central server ", answer);

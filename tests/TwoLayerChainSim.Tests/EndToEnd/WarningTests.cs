@@ -30,7 +30,7 @@ public class WarningTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var page = ReadPage(RunAsPartAndCollect(journal => journal));
 
-        Assert.Contains("no device tampers with its labels; 1 of 4 MEC nodes", page, StringComparison.Ordinal);
+        Assert.Contains("no device tampers with its labels; 1 of 4 sites", page, StringComparison.Ordinal);
         Assert.Equal(ReadPage(whole), page);
     }
 

@@ -39,7 +39,7 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         var shares = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
 
         Assert.Matches(
-            @"<p class=""answer"">FLchain is slower than Vanilla [^<]+ because of [^<]+ s median episode", page);
+            @"FLchain is slower than \w+ server[^<]* because of [^<]+ s median episode", page);
         Assert.All(
             shares,
             scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))

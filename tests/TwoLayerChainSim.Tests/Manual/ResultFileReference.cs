@@ -36,6 +36,7 @@ internal static class ResultFileReference
         ("what-if.csv", "the means under each what-if, if there are what-ifs"),
         ("assumptions.csv", "one row per changed setting"),
         ("worlds.csv", "one row per drawn world, in which several settings change at once"),
+        ("limits.csv", "of a plain stress test: the fewest devices and sites that break each design"),
         ("breaking-points.csv", "of the attack suite: the share of attackers that breaks each design"),
         ("break-probabilities.csv", "of version 2 of the attack suite: how many runs broke at each share"),
         ("without-attack.csv", "of the attack suite: each design's accuracy and delay without attackers"),

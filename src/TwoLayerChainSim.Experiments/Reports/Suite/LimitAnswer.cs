@@ -31,9 +31,10 @@ internal sealed class LimitAnswer(
         ];
         var meaning = $"A model is broken if it loses over {stress.MaxAccuracyLoss} of accuracy in its last "
             + $"{RunHealth.LastEpisodes} episodes, or if a backdoor then succeeds above {stress.MaxBackdoorSuccess}. "
-            + "A ledger is broken if it stalls, splits or takes a forged block; for devices, a local chain counts.";
-        var definitions = new StudyAnswer(meaning, all) { Question = "What counts as broken?" }
-            .With(StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
+            + "A ledger is broken if it stalls, splits or takes a forged block; for devices, a local chain counts. "
+            + "Each site that attacks the model has a malicious device of its own.";
+        var definitions = new StudyAnswer(meaning, all) { Question = "What counts as broken?" }.With(
+            StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
         var answer = new StudyAnswer(Conclude(), BuildTable())
         {
             Explanation = [.. Designs.Select(DescribeLedgerBreak).OfType<string>()],
@@ -168,9 +169,9 @@ internal sealed class LimitAnswer(
 
     private IEnumerable<Figure> Draw()
     {
-        const string Description = "Harm is the accuracy that the worst attack costs, or the success of its backdoor "
-            + "if that is larger. Most points are single runs. Attacks on ledgers are not drawn.";
-        var y = new FigureAxis("harm", "Accuracy lost, or backdoor success", "1") { Includes = [0, 1] };
+        const string Description = "Harm is the accuracy that an attack costs, or the success of its backdoor if that "
+            + "is larger. A point shows the worst attack that ran there, often once. Attacks on ledgers are not drawn.";
+        var y = new FigureAxis("harm", "Harm", "1") { Includes = [0, 1] };
         var harms = plan.Questions.Where(one => one.IsOfModel)
             .Select(one => (one.Design, one.IsOfSites, Points: search.MeasureHarm(one).ToArray()))
             .Where(one => one.Points.Length > 0).ToArray();
@@ -191,7 +192,7 @@ internal sealed class LimitAnswer(
             var devices = DrawPanel(ofSites: false, "Malicious devices");
             yield return devices with
             {
-                Title = "Harm to the model",
+                Title = "Harm: lost accuracy, or the success of a backdoor",
                 Curves = [.. devices.Curves.Select(curve => curve with { Points = [] })],
                 Subplots = [devices, DrawPanel(ofSites: true, "Compromised sites")],
             };

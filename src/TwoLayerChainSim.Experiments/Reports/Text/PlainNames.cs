@@ -9,7 +9,6 @@ internal static class PlainNames
     private static readonly Dictionary<string, string> Exceptions = new()
     {
         ["scheme"] = "design",
-        ["scheme"] = "design",
         ["network.mec-nodes"] = "sites",
         ["attacks.malicious-mec-nodes"] = "compromised sites",
         ["two-layer.lmuc-committee"] = "voters",

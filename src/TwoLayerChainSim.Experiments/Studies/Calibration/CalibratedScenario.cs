@@ -1,4 +1,3 @@
-using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 

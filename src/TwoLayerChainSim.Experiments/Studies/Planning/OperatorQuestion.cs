@@ -1,7 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 

@@ -63,7 +63,10 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (question.Has(Flag.AsPublished))
         {
             Set(Flag.AsPublished, "own");
-            Imply(ValueOrigin.Default.Source, ("aggregation.check", "none"));
+
+            // A check that is part of the named design stays.
+            const string Check = "aggregation.check";
+            Imply(ValueOrigin.Default.Source, layers.Draft[Check].Origin.IsCommandLine ? [] : [(Check, "none")]);
         }
     }
 

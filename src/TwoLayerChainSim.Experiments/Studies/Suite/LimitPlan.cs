@@ -4,6 +4,9 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -33,7 +36,10 @@ internal sealed class LimitPlan
     public const string Prefix = "limit-";
 
     private static readonly string[] DefaultDesigns =
-        ["two-layer", "flchain", "blockfl-pow", "two-layer-hardened", "flchain-hardened"];
+    [
+        TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name, "two-layer-hardened",
+        "flchain-hardened",
+    ];
 
     /// <summary>The attacks of the suite that break some design first.</summary>
     private static readonly (LimitKind Kind, string[] Attacks)[] Attacks =

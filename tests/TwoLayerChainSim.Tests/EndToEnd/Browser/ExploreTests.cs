@@ -228,7 +228,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [Theory]
-    [InlineData("feng2022", "3 MEC nodes")]
+    [InlineData("feng2022", "3 sites")]
     [InlineData("mobility", "7 sites")]
     [InlineData("hospitals", "Permissioned chain")]
     public async Task A_scenario_is_the_base_and_a_signal_ends_the_command_without_files(string name, string expected)
@@ -261,6 +261,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
               delay-replications: 0
               variants:
                 Small: {scheme: flchain, compression.bits: 8, backbone.rate: 10 Mbit/s}
+            attacks: {malfunctioning-mec-nodes: 0}
             """);
         using var server = Start("mine.yaml");
         var parts = await ReadLastAsync(server, "attackers=0%25&compromised=0");
@@ -281,6 +282,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
             network: {mec-nodes: 2, devices-per-mec: 2}
             learning: {mode: timing-only}
             compare: {delay-schemes: [flchain], accuracy-schemes: [flchain], delay-devices: [2], delay-replications: 2}
+            attacks: {malfunctioning-mec-nodes: 0}
             faults: [{kind: slow-device, on: devices, fraction: 1, factor: 1000, from-episode: 13}]
             """);
         using var server = Start("late.yaml");
