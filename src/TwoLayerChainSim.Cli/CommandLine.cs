@@ -16,7 +16,7 @@ internal sealed class CommandLine(
     IEnumerable<CommandGroup> groups, Terminal terminal, Interruption interruption, StandardErrorLogger logger)
 {
     /// <summary>The lock for building and parsing, because all command lines of a process share the options.</summary>
-    private static readonly Lock SharedOptionsLock = new();
+    internal static readonly Lock SharedOptionsLock = new();
 
     /// <summary>Runs the command that the arguments name, and returns its exit code.</summary>
     public async Task<int> RunAsync(string[] args)

@@ -46,15 +46,24 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         var options = command.Options.Where(option => !option.Hidden).Append(SharedOptions.Quiet).ToArray();
         var deployment = options.Contains(QuestionOptions.All[0]) ? QuestionOptions.All.Intersect(options) : [];
         var execution = options.IntersectBy(SharedOptions.ExecutionOptions.Select(one => one.Name), one => one.Name);
+        var isBrief =
+            deployment.Any() && options.Contains(SharedOptions.Verbose) && !parsed.GetValue(SharedOptions.Verbose);
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
             ("Arguments:", command.Arguments), ("Deployment:", deployment),
-            ("Options:", options.Except(deployment).Except(execution)), ("Execution and output:", execution),
-            ("Commands:", command.Subcommands),
+            ("Options:", options.Except(deployment).Except(execution)),
+            ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];
         foreach (var (heading, symbols) in sections.Where(section => section.Symbols.Any()))
         {
-            WriteSection(output, heading, symbols, OptionWidth);
+            WriteSection(output, heading, symbols, OptionWidth, isBrief);
+        }
+
+        if (isBrief)
+        {
+            var lines = TextTable.ToLines(string.Join(", ", execution.Select(option => option.Name)), Width - 2);
+            output.WriteLine("Execution and output (--help --verbose explains all options in full):");
+            output.WriteLine($"  {string.Join("\n  ", lines)}\n");
         }
     }
 
@@ -65,13 +74,17 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         _ => symbol.Name,
     };
 
-    private static void WriteSection(TextWriter output, string heading, IEnumerable<Symbol> symbols, int nameWidth)
+    /// <param name="isBrief">True to write only the first clause of each description.</param>
+    private static void WriteSection(
+        TextWriter output, string heading, IEnumerable<Symbol> symbols, int nameWidth, bool isBrief = false)
     {
         output.WriteLine(heading);
         foreach (var symbol in symbols)
         {
             var name = $"  {Name(symbol)}";
-            var lines = TextTable.ToLines(symbol.Description!, Width - nameWidth);
+            var text = symbol.Description!;
+            text = isBrief ? text.Split([". ", "; ", " ("], StringSplitOptions.None)[0] : text;
+            var lines = TextTable.ToLines(text, Width - nameWidth);
             foreach (var (index, line) in (name.Length < nameWidth ? lines : lines.Prepend("")).Index())
             {
                 output.WriteLine(((index == 0 ? name : "").PadRight(nameWidth) + line).TrimEnd());

@@ -18,7 +18,7 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "mnist, fashion-mnist (downloaded once) or IDX, .npz or CSV files, instead of generated digits",
+            "--data", "mnist, fashion-mnist or IDX, .npz or CSV files. A named set is downloaded once",
             "name|dir");
 
     public static Option<string?> Scheme { get; } = WithCompletions(
@@ -43,7 +43,7 @@ internal static class SharedOptions
 
     public static Option<string[]> Variant { get; } = new("--variant")
     {
-        Description = "Your own, as \"NAME: key=value, ...\", or the name of a design; repeatable",
+        Description = "Your own, as \"NAME: key=value, ...\", or a name; repeatable",
         HelpName = "design",
     };
 

@@ -76,10 +76,7 @@ internal sealed class LimitExperiment : Experiment
         var stress = Scenario.Settings.Stress;
         var baselines = results.Runs.IntersectBy(_plan.Baselines.Select(run => run.Key), run => run.Key).ToArray();
         ImmutableArray<ObservedPoint> Observe(bool trains) =>
-        [
-            .. results.Observe(baselines.Where(run => run.Trains == trains), Legend)
-                .Select(point => point with { Label = Legend.Label(point.Run.Key.Scheme[LimitPlan.Prefix.Length..]) }),
-        ];
+            results.Observe(baselines.Where(run => run.Trains == trains), Legend);
         double? Measure(string design, Metric metric) => baselines
             .Where(run => run.Key.Scheme == LimitPlan.Prefix + design && run.Trains == (metric == Metrics.Accuracy))
             .SelectMany(run => results.Results.Where(result => result.Run.Point == run.Key.Point))
@@ -88,9 +85,9 @@ internal sealed class LimitExperiment : Experiment
         return new StudyAnalysis((_, summary) =>
         {
             var limits = new LimitAnswer(_plan, new(stress, results.Folder.Find), stress, Legend, Measure).Build();
+            var searched = baselines.Select(run => run.Key.Scheme).ToHashSet();
             var trials = StressAnswer.BuildReport(
-                [.. summary.Where(row => !row.Scheme.StartsWith(LimitPlan.Prefix, StringComparison.Ordinal))], Legend,
-                Scenario.Settings);
+                [.. summary.Where(row => !searched.Contains(row.Scheme))], Legend, Scenario.Settings);
             var (trained, timed) = (Observe(trains: true), Observe(trains: false));
             var training = trained is [var first, ..]
                 ? $"Attacked: {(_plan.IsModelSmall ? "the suite's small" : "your")} model, for "

@@ -11,7 +11,7 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
     public override Command Create() => Create(
         name: "stress",
         description: "Finds the fewest malicious devices and compromised sites that break each design",
-        example: "stress topologies/stress-gmuc.yaml --quick",
+        example: "stress --sites 10 --devices 100",
         QuestionOptions.All);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>

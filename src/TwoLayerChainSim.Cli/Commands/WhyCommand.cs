@@ -26,7 +26,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private static readonly Option<string?> Trace =
         SharedOptions.CreateTextOption(
-            "--trace", "Write the episode's events as a trace for ui.perfetto.dev", placeholder: "file.json");
+            "--trace", "Write a trace of the episode for ui.perfetto.dev", placeholder: "file.json");
 
     private static readonly Option<string[]> TraceNodes = new("--trace-node")
     {

@@ -43,6 +43,7 @@ internal static class InProcessCli
         // A study reports progress and messages from several threads.
         var terminal = new Terminal(output, TextWriter.Synchronized(error));
         var exitCode = CommandHost.RunAsync(arguments, runner, terminal).GetAwaiter().GetResult();
+        OptionParents.Clear();
         return new(exitCode, output.ToString(), error.ToString());
     }
 }

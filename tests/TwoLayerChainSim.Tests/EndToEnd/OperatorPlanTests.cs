@@ -35,7 +35,8 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
             answer);
         Assert.Matches(@"costs no updates.*\nBottleneck: ", answer);
         Assert.Contains("chooses the sites needs 2 to break a shard", answer);
-        Assert.Matches(@"\nAssumed: 8 devices on 4 sites .*100 kB.*\n(With .*\n){3}", answer);
+        Assert.Matches("Simulated: .*4 sites × 2 devices.*100 kB", answer);
+        Assert.Matches(@"\n(With .*\n){3}", answer);
         Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
 
         // Two of the four sites have no neighbour.

@@ -11,7 +11,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [
         "stress", "--episodes", "2", "--replications", "1", "--set", "stress.trials=1", "--set",
         "stress.malicious-devices=[0]", "--set", "stress.byzantine-mec-nodes=[0]", "--set",
-        "learning.test-samples=300", "--set", "learning.train-samples=4000",
+        "learning.test-samples=300",
     ];
 
     private static readonly string[] Trained =
@@ -36,16 +36,17 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("2", 3)]
     public void Shards_lower_the_limit_of_the_ledger(string shards, int sites)
     {
-        var (_, folder) = Stress(
+        var (text, folder) = Stress(
             "--sites", "14", "--devices", "28", "--designs", "two-layer", "--shards", shards, "--set",
             "learning.mode=timing-only");
 
         Assert.Equal(sites, ReadLimit(folder, "two-layer", "sites", "ledger"));
+        Assert.Contains($" {sites} (stalls)", text);
     }
 
     [Theory]
-    [InlineData("1", "FLchain hardened survives 1 compromised site.")]
-    [InlineData("5", "No design survives 5 compromised sites.")]
+    [InlineData("1", "FLchain hardened survives 1 malicious device with 1 compromised site.")]
+    [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
     public void Given_attackers_replace_the_search(string sites, string verdict) =>
         Assert.StartsWith(verdict, Stress([.. Trained, "--compromised", sites]).Text);
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Text;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Tests.Cli;
 using static TwoLayerChainSim.Tests.Manual.ReferencePage;
 
 namespace TwoLayerChainSim.Tests.Manual;
@@ -15,12 +15,7 @@ internal static class CommandReference
 
     public static string Write()
     {
-        // A command needs its services only when it runs.
-        Command[] commands =
-        [
-            .. CommandCatalog.Create(terminal: null!, interruption: null!, runner: null!)
-                .SelectMany(group => group.Commands, (_, command) => command.Create()),
-        ];
+        var commands = OptionParents.CreateCommands();
         Option[] shared =
         [
             .. commands.SelectMany(command => command.Options).GroupBy(option => option)

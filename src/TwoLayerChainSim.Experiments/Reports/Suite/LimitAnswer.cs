@@ -64,7 +64,7 @@ internal sealed class LimitAnswer(
 
     private Limit? Find(string design, bool ofSites) => Find(design, question => question.IsOfSites == ofSites);
 
-    private string Name(IEnumerable<string> designs) => Phrases.JoinFirst(designs.Select(legend.Label), limit: 4);
+    private string Name(IEnumerable<string> designs) => Phrases.JoinFirst(designs.Select(legend.Label), limit: 5);
 
     private string Conclude()
     {
@@ -100,7 +100,7 @@ internal sealed class LimitAnswer(
             : $"{Name(weak)} {(weak is [_] ? "falls" : "fall")} to {Describe(weak, limit => limit.Count, "or")}.";
         return (fall + (robust is [var best, ..]
             ? Recommend(best, $": it holds against {Describe([best], limit => limit.Held, "or")}")
-            : " No design that was tried survives every single attacker.")).Trim();
+            : " None survives: one attacker of some kind suffices for each.")).Trim();
     }
 
     /// <summary>Names a design with its price, against its own scheme if that is a row, and else the fastest.</summary>
@@ -176,7 +176,7 @@ internal sealed class LimitAnswer(
             .Select(one => (one.Design, one.IsOfSites, Points: search.MeasureHarm(one).ToArray()))
             .Where(one => one.Points.Length > 0).ToArray();
         Figure DrawPanel(bool ofSites, string title) => CurveChart.Create(
-            Id, $"({(ofSites ? 'b' : 'a')}) {title}", Description,
+            Id, ofSites ? "(b) Lost accuracy" : "(a) Lost accuracy, or a backdoor's success", Description,
             new FigureAxis(ofSites ? "sites" : "devices", title, "1", IsLogarithmic: !ofSites),
             y with { TargetName = ofSites ? "limit" : "backdoor limit" },
             from harm in harms
@@ -192,7 +192,7 @@ internal sealed class LimitAnswer(
             var devices = DrawPanel(ofSites: false, "Malicious devices");
             yield return devices with
             {
-                Title = "Harm: lost accuracy, or the success of a backdoor",
+                Title = "Harm to the model",
                 Curves = [.. devices.Curves.Select(curve => curve with { Points = [] })],
                 Subplots = [devices, DrawPanel(ofSites: true, "Compromised sites")],
             };

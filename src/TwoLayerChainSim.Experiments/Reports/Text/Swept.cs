@@ -48,8 +48,9 @@ internal static class Swept
     /// <summary>Returns the SI unit of an axis; <c>1</c> for dimensionless numbers and for words.</summary>
     public static string GetUnit(string axis)
     {
-        var keyIndex = ScenarioKeys.IndexOf(axis == Flag.ModelSize.Name ? "plan.model-size" : axis);
-        return keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
+        var keyIndex = ScenarioKeys.IndexOf(axis);
+        return axis == Flag.ModelSize.Name ? "B"
+            : keyIndex < 0 ? "1" : ScenarioKeys.All[keyIndex].Dimension?.SiUnit ?? "1";
     }
 
     /// <summary>Returns a metric's name in words, with a capital letter.</summary>
@@ -67,7 +68,7 @@ internal static class Swept
     public static string FormatQuantity(double value, string unit)
     {
         string[] prefixes = ["", "k", "M", "G"];
-        var hasPrefix = (unit is "bit/s" or "Hz" or "bit") && value >= 1;
+        var hasPrefix = (unit is "bit/s" or "Hz" or "bit" or "B") && value >= 1;
         var powerOfThousand = hasPrefix ? Math.Min(prefixes.Length - 1, (int)Math.Log10(value) / 3) : 0;
         var number = (value / Math.Pow(1000, powerOfThousand)).ToString("G12", CultureInfo.InvariantCulture);
         return unit == "1" ? number : $"{number} {prefixes[powerOfThousand]}{unit}";

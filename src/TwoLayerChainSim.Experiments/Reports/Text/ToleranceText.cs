@@ -32,7 +32,7 @@ internal static class ToleranceText
         where point.Settings is { SurvivesBadSite: false, Trust.IncludesSingleNode: false }
         select point.Label) is [_, ..] designs
         ? $"With a device that scales up its update, one compromised site can ruin the model of {designs}, even if "
-            + "the ledger is safe. --compromised 1 tries this attack in training."
+            + "the ledger is safe. In compare, --compromised 1 trains with this attack."
         : string.Empty;
 
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>

@@ -50,11 +50,11 @@ internal static class FlagAxes
                 .ApplyFlags());
     }
 
-    /// <summary>Returns a flag's value for result tables: a share as a fraction, and a size in bits.</summary>
+    /// <summary>Returns a flag's value for result tables: a share as a fraction, and a size in bytes.</summary>
     public static string GetLabel(Flag flag, string text)
     {
         var question = new Question().With(flag, text);
-        return flag == Flag.ModelSize ? $"{ChainOptions.ModelBits(question.Parameters!.Value)}"
+        return flag == Flag.ModelSize ? $"{ChainOptions.ModelBits(question.Parameters!.Value) / 8}"
             : flag == Flag.Parameters ? $"{question.Parameters}"
             : flag.IsSwitch ? text.Trim()
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);

@@ -187,6 +187,13 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
                 variesSites ? PlanStudy.ListCandidates(Draft).Max(one => one.Settings.World.MecNodes) : World.MecNodes);
         var targets = count > 0 ? CompromisedSites.LimitRisk(Plan.Targets) : Plan.Targets;
         layers.Set(new(CompromisedSites.Key, $"{count}", option), ScenarioOverride.OfList(TargetsKey, targets, option));
+
+        // The attacking sites of a file count as compromised, so they cannot be more than the flag says.
+        if (World.Attacks.MaliciousMecNodes > count && !Draft[Flag.Compromised.Key].Origin.IsCommandLine
+            && question.Revision >= ModelRevision.FirstWithCommonQuestion)
+        {
+            layers.Set(Flag.Compromised.Set(count));
+        }
     }
 
     /// <summary>Lists the deadline first, then the user's own targets and the accepted risk.</summary>

@@ -29,7 +29,10 @@ internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, 
 /// attackers do not always do more harm, so it could miss the smallest share.
 /// </remarks>
 /// <param name="findResult">Returns the result of a run; null if the run has not been executed.</param>
-internal sealed class BreakingSearch(StressSettings thresholds, Func<RunKey, ReplicationResult?> findResult)
+/// <param name="measure">Replaces <see cref="RunHealth.Measure"/>, to look for only some kinds of harm.</param>
+internal sealed class BreakingSearch(
+    StressSettings thresholds, Func<RunKey, ReplicationResult?> findResult,
+    Func<ReplicationResult, RunHealth>? measure = null)
     : ISuiteSearch
 {
     /// <summary>A cache, because a result may have to read its measurements from the disk.</summary>
@@ -99,7 +102,7 @@ internal sealed class BreakingSearch(StressSettings thresholds, Func<RunKey, Rep
     {
         if (!_healthByRun.TryGetValue(result.Run, out var health))
         {
-            health = RunHealth.Measure(result);
+            health = (measure ?? RunHealth.Measure)(result);
             _healthByRun.Add(result.Run, health);
         }
 

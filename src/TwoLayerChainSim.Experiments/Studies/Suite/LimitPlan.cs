@@ -81,6 +81,9 @@ internal sealed class LimitPlan
 
     public ImmutableArray<LimitQuestion> Questions { get; }
 
+    public static string RemovePrefix(string id) =>
+        id.StartsWith(Prefix, StringComparison.Ordinal) ? id[Prefix.Length..] : id;
+
     /// <summary>Gives the suite's model and data sizes to the keys that the user left alone.</summary>
     public ResolvedScenario Shrink(ResolvedScenario scenario) => !IsModelSmall ? scenario : scenario.Changed(
         from value in Suite.Value.Values

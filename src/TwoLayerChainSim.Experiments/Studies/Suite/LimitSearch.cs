@@ -35,22 +35,14 @@ internal sealed class LimitSearch
 
     public LimitSearch(StressSettings stress, Func<RunKey, ReplicationResult?> find)
     {
-        // A model is judged by its answers alone. The ledger of the sites is not broken by one site's own chain.
-        var ofLedger = stress with { MaxSlowdown = double.MaxValue };
-        var model = new BreakingSearch(
-            ofLedger with { MaxUndecided = 1 },
-            key => find(key) is { } run ? run with { Captured = 0, Ledgers = [] } : null);
+        var model = new BreakingSearch(stress, find, MeasureModel);
         _replications = stress.Replications;
         _judges = new()
         {
             [LimitKind.DevicesModel] = model,
             [LimitKind.SitesModel] = model,
             [LimitKind.DevicesLedger] = new(stress, find),
-            [LimitKind.SitesLedger] = new(ofLedger, key => find(key) is not { } run ? null : run with
-            {
-                Captured = PointStatuses.Judge(run) == DesignStatus.Captured ? 1 : 0,
-                Ledgers = [],
-            }),
+            [LimitKind.SitesLedger] = new(stress, find, MeasureGlobalLedger),
         };
     }
 
@@ -93,4 +85,19 @@ internal sealed class LimitSearch
         group harm.Value by step.Percent into attacks
         orderby attacks.Key
         select ((double)attacks.Key, attacks.Max());
+
+    private static RunHealth MeasureModel(ReplicationResult run) =>
+        RunHealth.Measure(run) with { UndecidedShare = 0, DelaySeconds = 0, IsUnsafe = false };
+
+    /// <remarks>One stopped shard breaks the ledger, but one site's own chain does not.</remarks>
+    private static RunHealth MeasureGlobalLedger(ReplicationResult run)
+    {
+        var (health, status) = (RunHealth.Measure(run), PointStatuses.Judge(run));
+        return health with
+        {
+            UndecidedShare = status == DesignStatus.Stopped ? 1 : health.UndecidedShare,
+            DelaySeconds = 0,
+            IsUnsafe = status == DesignStatus.Captured,
+        };
+    }
 }

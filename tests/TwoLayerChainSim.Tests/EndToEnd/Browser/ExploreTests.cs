@@ -261,7 +261,6 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
               delay-replications: 0
               variants:
                 Small: {scheme: flchain, compression.bits: 8, backbone.rate: 10 Mbit/s}
-            attacks: {malfunctioning-mec-nodes: 0}
             """);
         using var server = Start("mine.yaml");
         var parts = await ReadLastAsync(server, "attackers=0%25&compromised=0");

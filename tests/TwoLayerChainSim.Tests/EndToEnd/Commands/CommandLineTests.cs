@@ -6,6 +6,13 @@ namespace TwoLayerChainSim.Tests.Cli;
 [Trait("Category", "EndToEnd")]
 public class CommandLineTests
 {
+    [Fact]
+    public void The_verbose_help_explains_the_options_that_the_short_one_only_names()
+    {
+        Assert.Contains("--threads,", InProcessCli.RunAsTyped("compare", "--help").Out);
+        Assert.Matches("--threads <n> +Parallel runs", InProcessCli.RunAsTyped("compare", "--help", "--verbose").Out);
+    }
+
     [Theory]
     [InlineData("compare")]
     [InlineData("run")]
@@ -19,7 +26,7 @@ public class CommandLineTests
     [InlineData("game")]
     public void Every_command_has_short_help_with_an_example(string verb)
     {
-        var result = InProcessCli.Run(verb, "--help");
+        var result = InProcessCli.RunAsTyped(verb, "--help");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Contains($"Example:\n  twolayerchain {verb}", result.Out, StringComparison.Ordinal);

@@ -28,8 +28,9 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
         new("compare-assumptions", ["compare", "--assumptions", "--set", "attacks.malfunctioning-mec-nodes=0"], Timed),
         new("stress", ["stress"], Trained),
         new("stress-limits", ["stress"], [
-            "--sites", "4", "--devices", "8", "--designs", "flchain", "--episodes", "1", "--replications", "1",
-            "--set", "stress.trials=1", "--set", "stress.malicious-devices=[0]", .. TinyStudy.Small([])]),
+            "--sites", "4", "--devices", "8", "--designs", "flchain", "--episodes", "2", "--replications", "1",
+            "--set", "stress.trials=1", "--set", "stress.malicious-devices=[0]", "--set", "learning.test-samples=100",
+            "--set", "learning.train-samples=4000"]),
         new("stress-suite", ["stress"], "samples/suite.yaml"),
         new("stress-suite-v2", ["stress"],
             "samples/suite.yaml", "--set", "stress.suite=v2", "--set", "stress.trials=12", "--set",

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Manual;
@@ -72,8 +71,7 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void Every_command_that_answers_a_question_has_a_sample()
     {
-        var answering = CommandCatalog.Create(terminal: null!, interruption: null!, runner: null!)
-            .SelectMany(group => group.Commands, (_, command) => command.Create())
+        var answering = OptionParents.CreateCommands()
             .Where(command => command.Options.Contains(SharedOptions.Verbose))
             .Select(command => command.Name);
 

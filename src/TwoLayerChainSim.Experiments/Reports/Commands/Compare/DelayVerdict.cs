@@ -55,7 +55,12 @@ internal sealed class DelayVerdict
         var best = Ranking.Designs[0];
         if (best.Status.HasFailed())
         {
-            return $"No {(_rivals < Point.Designs.Length ? "blockchain" : "design")} worked{Place}, so none is ranked.";
+            var advice = Point.GetSettings(best.Id) is { World.Attacks.MaliciousMecNodes: > 0, SurvivesBadSite: false }
+                && Ranking.Designs.Any(design => design.Status == DesignStatus.LearnedNothing)
+                ? " Against compromised sites, try --designs two-layer-tuned,flchain-tuned."
+                : string.Empty;
+            return $"No {(_rivals < Point.Designs.Length ? "blockchain" : "design")} worked{Place}, so none is ranked."
+                + advice;
         }
 
         if (Ranking.Designs is not [_, var next, ..])

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
@@ -56,7 +57,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             IsOpen: cycle % 2 == 1);
     }
 
-    public string Label(string id) => Style(id).Label;
+    public string Label(string id) => Style(IndexOf(id) < 0 ? LimitPlan.RemovePrefix(id) : id).Label;
 
     /// <summary>Returns a variant or a scheme as the user writes it.</summary>
     public string Name(string id) => IndexOf(id) < 0 ? id : Label(id);
