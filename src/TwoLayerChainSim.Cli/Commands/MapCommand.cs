@@ -22,7 +22,7 @@ internal sealed class MapCommand(Terminal terminal, Interruption interruption, I
         Axis[] axes = [.. keys.Select(key => Axis.Parse(scenario[key].Value.Text, scenario[key].Origin, key))];
         return new MapExperiment(scenario.Changed(
             from pair in keys.Zip(axes)
-            let totals = FlagAxes.KeepTotals(pair.Second, question, axes).Suffix[pair.Second.Suffix.Length..]
+            let totals = FlagAxes.KeepTotals(pair.Second, question, scenario, axes).Suffix[pair.Second.Suffix.Length..]
             where totals.Length > 0
             select new ScenarioOverride(pair.First, scenario[pair.First].Value.Text + totals)));
     }

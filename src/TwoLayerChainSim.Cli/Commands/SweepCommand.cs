@@ -35,7 +35,7 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var given = ParseAxes(parsed.GetValue(_axes) ?? []);
-        ImmutableArray<Axis> axes = [.. given.Select(axis => FlagAxes.KeepTotals(axis, question, given))];
+        ImmutableArray<Axis> axes = [.. given.Select(axis => FlagAxes.KeepTotals(axis, question, scenario, given))];
         if (question.Designs is [_, ..] designs)
         {
             // The designs are the curves, in place of the file's axis of schemes.

@@ -37,6 +37,8 @@ public partial class RandomQuestionTests(TinyStudy scratch) : IClassFixture<Tiny
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(361)]
+    [InlineData(374)]
     [InlineData(984)]
     public void All_commands_agree_on_a_few_questions(int seed) => Check(seed);
 

@@ -94,8 +94,8 @@ internal static class EstimateText
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));
 
-    /// <summary>Returns true if a half width is only floating-point noise, such as 1E-17 for a mean of 0.01.</summary>
-    private static bool IsRoundingNoise(double half, double mean) => half <= 1e-12 * Math.Max(1, Math.Abs(mean));
+    /// <summary>Returns true if a half width is negligible, such as the clock's rounding of a timeout.</summary>
+    private static bool IsRoundingNoise(double half, double mean) => half <= Math.Max(1e-12, 1e-6 * Math.Abs(mean));
 
     /// <summary>
     /// Returns the number of decimals for a half width, by the Particle Data Group's rounding rule: keep two

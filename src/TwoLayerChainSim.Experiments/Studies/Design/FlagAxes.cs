@@ -17,8 +17,14 @@ internal static class FlagAxes
 
     /// <summary>Adds the question's totals to an axis that changes the size, so that they hold at each point.</summary>
     /// <param name="all">All axes of the study. Only the first that changes the size gets the totals.</param>
-    public static Axis KeepTotals(Axis axis, Question question, IReadOnlyList<Axis> all)
+    public static Axis KeepTotals(Axis axis, Question question, ResolvedScenario scenario, IReadOnlyList<Axis> all)
     {
+        // The share that gives each compromised site its device is derived anew for each size.
+        if (!question.Has(Flag.Attackers) && scenario[Flag.Attackers.Key].Origin.Source == Flag.Compromised.Option)
+        {
+            question = question.With(Flag.Attackers, "0");
+        }
+
         var varied = all.SelectMany(one => one.Keys).Select(key => Find(key)?.Key ?? key);
         var isFirst = axis == all.FirstOrDefault(one => one.Keys.Any(key => key is "sites" or "devices" or "tasks"));
         var totals = Relative.Where(flag => isFirst && question.Has(flag) && !varied.Contains(flag.Key))

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -97,7 +98,7 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     internal ImmutableArray<double> Includes { get; init; } = [];
 
     /// <summary>Whether the tick labels carry the unit with a prefix, as in <c>20 Mbit/s</c>.</summary>
-    internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit";
+    internal bool HasUnitPrefixes => Unit is "bit/s" or "Hz" or "bit" || Column == Flag.ModelSize.Name;
 
     /// <summary>
     /// Returns the tick label of a position. The label of a rate, frequency or size includes its unit, as in
