@@ -192,10 +192,11 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         StringComparison.Ordinal);
 
     /// <summary>Three devices and their MEC node vote. Of 12 devices 3 collude: (3 × 9 + 1) / 220 = 13 %.</summary>
+    /// <remarks>Only the committees of the first episode are random.</remarks>
     [Fact]
     public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Matches(
-        "could stall (9|1[0-7]) % of the local votes",
-        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "replications=100"));
+        "could stall 1[1-5] % of the local votes",
+        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "replications=100", "episodes=1"));
 
     [Theory]
     [InlineData(3, true)]
