@@ -28,8 +28,8 @@ internal static class SharedOptions
     public static Option<string[]> Beside { get; } = WithCompletions(
         new Option<string[]>("--beside")
         {
-            Description = "Also explain and play the same episode of this scheme; repeatable",
-            HelpName = "scheme",
+            Description = "Also explain and play the same episode of this design; repeatable",
+            HelpName = "design",
             DefaultValueFactory = _ => [],
         },
         GetChoices("scheme"));

@@ -51,7 +51,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         // Without shared nodes, transaction_latency can only be that of the episodes, which their table has.
         var ofLoad = settings.World.Load.Tasks > 0 ? means : new RunMeans([]);
         var load =
-            OutcomeTables.BuildRunTable("load", "MEC nodes that tasks share, after a warm-up", LoadMetrics.All, ofLoad);
+            OutcomeTables.BuildRunTable("load", "Sites that tasks share, after a warm-up", LoadMetrics.All, ofLoad);
         return tables
             .Append(exact: setUp, rounded: setUp)
             .Append(exact: load, rounded: OutcomeTables.WithBottleneck(load, ofLoad));

@@ -84,8 +84,7 @@ internal static class StudyFacts
 
         if (settings.World.MecNodes < SmallestTolerantCommittee)
         {
-            yield return "With fewer than 4 MEC nodes a BFT committee of MEC nodes "
-                + "tolerates no Byzantine member (f = 0).";
+            yield return "A committee of fewer than 4 sites tolerates no compromised site.";
         }
     }
 }

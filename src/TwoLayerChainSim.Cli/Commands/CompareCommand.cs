@@ -15,7 +15,7 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 
     public override Command Create() => Create(
         name: "compare",
-        description: "Compares the schemes: accuracy against episode, and delay against devices",
+        description: "Compares the designs: accuracy against episode, and delay against devices",
         example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
         [.. QuestionOptions.All, Assumptions]);
 

@@ -17,7 +17,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         new("--python") { Description = "Add a PyTorch model for the scenario to train" };
 
     private static readonly Option<bool> CSharp =
-        new("--csharp") { Description = "Add a C# scheme for the scenario to compare" };
+        new("--csharp") { Description = "Add a C# design for the scenario to compare" };
 
     private static readonly Option<string?> From = SharedOptions.CreateTextOption(
         "--from", "Copies a built-in scenario; see list scenarios", placeholder: "scenario");

@@ -10,7 +10,7 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
 
     public override Command Create() => Create(
         name: "run",
-        description: "Runs one scheme and shows each episode, with means over the replications",
+        description: "Runs one design and shows each episode, with means over the replications",
         example: "run --scheme flchain",
         [.. QuestionOptions.All, SharedOptions.Scheme]);
 

@@ -79,7 +79,7 @@ internal sealed record ExploreControl(
             CreateSlider("devices", "Devices per site", ComparisonTerms.DevicesKey, [2, 5, 10, 15, 20, 30, 50]),
             CreateSlider("shards", "Shards", "gmuc.shards", [1, 2, 3, 4, 5, 6, 8, 12]),
             CreateSlider(
-                "voters", "Voters per cell", "two-layer.lmuc-committee", [3, 4, 7, 10, 20, double.MaxValue]),
+                "voters", "Voters per site", "two-layer.lmuc-committee", [3, 4, 7, 10, 20, double.MaxValue]),
             CreateSlider(
                 "attackers", "Attacking devices", "attacks.malicious-fraction",
                 [0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6], share => $"{100 * share:0.###}%"),

@@ -152,7 +152,7 @@ internal static class AttackSuite
             Question = SuiteQuestion.Chain,
         }.AddPlaced("together"),
         .. new SuiteAttack(
-            "mec-nodes", "MEC nodes", "MEC nodes lie, poison the reference and vote for poisoned blocks", Collude)
+            "mec-nodes", "Compromised sites", "Sites lie, poison the reference and vote for poisoned blocks", Collude)
         {
             Question = SuiteQuestion.Chain,
             UsesDevices = false,
@@ -164,7 +164,7 @@ internal static class AttackSuite
             Question = SuiteQuestion.Chain,
             UsesMecNodes = true,
         },
-        new("bad-site", "Bad site", "MEC nodes collude with one device, which sends -500 times its update",
+        new("bad-site", "Sites with a device", "Sites collude with one device, which sends -500 times its update",
             Collude, KeepLabels, "attacks.update-attack=sign-reversal", "attacks.update-strength=500",
             "attacks.placement=together", "attacks.malicious-votes=true")
         {

@@ -11,7 +11,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Plan = "plan --sites 8 --devices 320 --parameters 1.6M --quick";
 
     [Theory]
-    [InlineData(Compare, "the answer changes: FLchain", "--environment metro-5g")]
+    [InlineData(Compare, "the times change: FLchain", "--environment metro-5g")]
     [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
     [InlineData($"{Plan} --deadline 80s", "or D2D): no candidate is fast enough", "--environment public-5g")]

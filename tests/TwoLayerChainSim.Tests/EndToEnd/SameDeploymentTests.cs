@@ -47,12 +47,16 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void Lists_give_one_panel_per_share_and_one_of_delay()
     {
-        var (text, folder) = Ask($"compare --as-published --attackers 0,20%,40% --devices 20,8 {Trained}");
+        var (text, folder) = Ask($"compare --as-published --attackers 0,40%,20% --devices 20,8 {Trained}");
 
         var panels = ResultFolderCheck.Rows($"{folder}/figures/overview.csv").ToLookup(row => row["panel"]);
         Assert.Equal(["a", "b", "c", "d"], panels.Select(panel => panel.Key));
         Assert.Equal(["8", "20"], panels["d"].Select(row => row["x"]).Distinct());
         Assert.Matches("With 40 % attackers.* reaches .*4 sites × 5 devices", text);
+        Assert.Matches("at 4 sites\\? .* with 20 devices", text);
+        var page = File.ReadAllText($"{folder}/report.html");
+        Assert.Contains("learn with 0 % attackers?", page);
+        Assert.Contains("recognised if 40 % attack?", page);
     }
 
     [Fact]

@@ -29,6 +29,34 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(savings.OrderDescending(), savings);
     }
 
+    [Theory]
+    [InlineData("public-5g", @"largest part, [0-9.]+ s in [0-9]+ steps, went to transfers from sites to devices")]
+    [InlineData("metro-5g", @"Its longest step \([0-9.]+ s\): device [0-9]+ trained")]
+    public void The_verdict_names_a_single_step_only_if_it_dominates_its_kind(string environment, string pattern)
+    {
+        var result = InProcessCli.RunAsTyped(
+            ["why", "--devices", "80", "--model-size", "5MB", "--episode", "1", "--environment", environment]);
+
+        Assert.Matches(pattern, result.Out.ReplaceLineEndings(" "));
+    }
+
+    [Fact]
+    public void A_site_of_the_answer_selects_its_MEC_node_in_a_trace()
+    {
+        string Trace(params string[] options)
+        {
+            var path = Path.Combine(study.NewFolder(), "trace.json");
+            Assert.Equal(0, InProcessCli.RunReal(["why", study.Scenario, "--trace", path, .. options]).ExitCode);
+            return File.ReadAllText(path);
+        }
+
+        var ofSite = Trace("--trace-node", "site 2");
+
+        Assert.Contains("MEC node 2", ofSite);
+        Assert.Equal(Trace("--trace-node", "MEC node 2"), ofSite);
+        Assert.NotEqual(Trace(), ofSite);
+    }
+
     [Fact]
     public void A_comparison_explains_the_delay_gap_and_shows_the_stages()
     {

@@ -11,8 +11,8 @@ public class TutorialTests
     /// <summary>What the tutorial tells the reader to look for in the player, and what its still shows.</summary>
     private static readonly string[] Sights =
     [
-        "rejects the update of device 2 ", "rejects the update of device 43 ", "MEC node 2 relays a corrupt block",
-        "refetches the block of cell 2 from device 14", "Device 2 (an attacker) is excluded",
+        "rejects the update of device 2 ", "rejects the update of device 43 ", "Site 2 relays a corrupt block",
+        "refetches the block of site 2 from device 14", "Device 2 (an attacker) is excluded",
         "Device 43 (an attacker) is excluded",
         "Device 34 (an attacker) stays out: it failed the update check in episode 1",
     ];

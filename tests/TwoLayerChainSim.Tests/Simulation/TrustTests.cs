@@ -49,13 +49,15 @@ public class TrustTests
     [InlineData("flchain", Median, 2)]
     [InlineData("blockfl-bft", Median, 2)]
     [InlineData("smart-contract", "smart-contract.scorers=0", 3)]
-    public void A_median_or_a_majority_survives_bad_sites_up_to_its_bound(string scheme, string keys, int bound)
+    public void A_median_or_a_majority_survives_one_site_and_limits_the_loss_up_to_its_bound(
+        string scheme, string keys, int bound)
     {
         Assert.NotEqual(
             false,
             SchemeRuns.Scenario([.. SevenSites, $"scheme={scheme}", .. keys.Split(' ')]).Settings.SurvivesBadSite);
         var clean = Train(scheme, keys, nodes: 0, devices: 0);
 
+        Assert.InRange(Train(scheme, keys, nodes: 1, devices: 1), clean - new StressSettings().MaxAccuracyLoss, 1);
         Assert.InRange(Train(scheme, keys, bound, devices: 4 * bound), clean - 0.15, 1);
         Assert.InRange(Train(scheme, $"{keys} attacks.mec-attack=lie", bound, devices: 4 * bound), clean - 0.15, 1);
         Assert.InRange(Train(scheme, keys, bound + 1, devices: 4 * (bound + 1)), 0, clean - 0.3);

@@ -19,9 +19,17 @@ internal sealed class DeviceReport(
     private static readonly HashSet<string> Drawn = [.. new[] { Reputation, Income, Utility, Excluded }
         .SelectMany(name => new[] { $"{name}_{Honest}", $"{name}_{Malicious}" })];
 
-    /// <summary>One point for each design and incentive. Of the sizes of a city, it is the largest.</summary>
+    /// <summary>One point for each design and incentive: that with the most attackers, then the largest.</summary>
     private readonly ObservedPoint[] _points =
-        [.. points.GroupBy(point => (point.Label, point.Settings.Incentive)).Select(sizes => sizes.Last())];
+    [
+        .. points.GroupBy(point => (point.Label, point.Settings.Incentive))
+            .Select(same => same.OrderBy(point => point.Attacks.MaliciousFraction).Last()),
+    ];
+
+    /// <summary>The words that name the share of attackers; empty if the study has only one.</summary>
+    private string Scope => CountShares(points) > 1 && CountShares(_points) == 1
+        ? $" if {100 * _points[0].Attacks.MaliciousFraction:0.#} % attack"
+        : string.Empty;
 
     public ReportContent AddTo(ReportContent content)
     {
@@ -49,8 +57,8 @@ internal sealed class DeviceReport(
             ? content with { Figures = [.. content.Figures, .. reputation, .. earnings] }
             : ReportContent.Join(
                 content with { Answer = answer },
-                AsSection("Are attackers recognised?", reputation, hasOwnRules ? [] : exclusion),
-                AsSection("What does a device earn?", earnings, []));
+                AsSection($"Are attackers recognised{Scope}?", reputation, hasOwnRules ? [] : exclusion),
+                AsSection($"What does a device earn{Scope}?", earnings, []));
     }
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
@@ -64,6 +72,9 @@ internal sealed class DeviceReport(
                 .OrderBy(episode => episode.Key).Select(episode => episode.Average());
             return means.Select(mean => metric.Key.IsShare ? mean : sum += mean).ToArray();
         });
+
+    private static int CountShares(IEnumerable<ObservedPoint> points) =>
+        points.DistinctBy(point => point.Attacks.MaliciousFraction).Count();
 
     private static string FormatMean(IEnumerable<double> tokens) => EstimateText.Significant(tokens.Average(), 2);
 

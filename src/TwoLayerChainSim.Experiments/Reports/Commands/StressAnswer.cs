@@ -80,11 +80,11 @@ internal static class StressAnswer
 
     private static string DescribeShard(FailurePoint shard)
     {
-        var attackers = $"{shard.ByzantineMecNodes} Byzantine MEC {(shard.ByzantineMecNodes == 1 ? "node" : "nodes")}";
+        var attackers = Phrases.Count([shard.ByzantineMecNodes], "compromised site");
         var outcome = shard.Failures == 0
             ? $"none of {shard.Trials} trials"
             : $"{shard.Failures} of {shard.Trials} trials if they {StressFigures.GetVerbPhrase(shard.Misbehaviour)}";
-        return $"With {attackers}, which one committee of all nodes tolerates, a shard of {shard.Size} fails in "
+        return $"With {attackers}, which one committee of all sites tolerates, a shard of {shard.Size} fails in "
             + $"{outcome}.";
     }
 
@@ -127,7 +127,7 @@ internal static class StressAnswer
         "Shards drawn at random, with exact 95 % intervals",
         [
             new("Misbehaviour", shard => shard.Misbehaviour),
-            new("Byzantine nodes", shard => shard.ByzantineMecNodes),
+            new("Compromised sites", shard => shard.ByzantineMecNodes),
             new("Failure probability", shard => EstimateText.FormatForTable(shard.Probability)),
         ],
         shards);
@@ -138,10 +138,10 @@ internal static class StressAnswer
     {
         var (shard, gmuc) = points;
         var ofGmuc = gmuc.Failures == 0
-            ? $"although the GMUC tolerates {gmuc.Tolerated!.Value}: it failed in none of {gmuc.Trials} trials"
-            : $"and the whole GMUC in {gmuc.Failures} of {gmuc.Trials} trials";
+            ? $"although all sites tolerate {gmuc.Tolerated!.Value}: they failed in none of {gmuc.Trials} trials"
+            : $"and all sites together in {gmuc.Failures} of {gmuc.Trials} trials";
         return $"A shard of {shard.Size} fails with probability {FormatProbability(shard)} "
-            + $"at b = {shard.ByzantineMecNodes} of {gmuc.Size} MEC nodes "
+            + $"with {shard.ByzantineMecNodes} of {gmuc.Size} sites "
             + $"that {StressFigures.GetVerbPhrase(shard.Misbehaviour)}{ListFailureKinds(shard)}, {ofGmuc}.";
     }
 
@@ -196,8 +196,8 @@ internal static class StressAnswer
                 .ToArray();
             var best = entries.MaxBy(entry => entry.Accuracy);
             var worst = entries.MinBy(entry => entry.Accuracy);
-            var from = FormattableString.Invariant($"{best.Accuracy:0.00} ({best.Percent} %, {best.Nodes} nodes)");
-            var to = FormattableString.Invariant($"{worst.Accuracy:0.00} ({worst.Percent} %, {worst.Nodes} nodes)");
+            var from = FormattableString.Invariant($"{best.Accuracy:0.00} ({best.Percent} %, {best.Nodes} sites)");
+            var to = FormattableString.Invariant($"{worst.Accuracy:0.00} ({worst.Percent} %, {worst.Nodes} sites)");
             yield return $"{map.Title}: from {from} to {to}.";
         }
     }

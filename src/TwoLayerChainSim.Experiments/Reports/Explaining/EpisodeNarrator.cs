@@ -20,7 +20,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
     /// <summary>The words that tell this task from others in a scheme with local chains.</summary>
     private string OfCells =>
-        _hasLocalChains && _hasOtherTasks ? $" of {NodeWords.List("cell", Episode.Task.Cells)}" : "";
+        _hasLocalChains && _hasOtherTasks ? $" of {NodeWords.List("site", Episode.Task.Cells)}" : "";
 
     public void Narrate()
     {
@@ -48,10 +48,10 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
     private void NarrateCollection()
     {
         var start = MecNodesTrain
-            ? "Devices sell data to their MEC nodes, which train on them."
+            ? "Devices sell data to their sites, which train on them."
             : "Devices train on their own data and send their updates.";
         Say(Episode.StartedAt, WorkflowStep.LocalUpdate, start);
-        SayAtEnd(Stage.Collect, WorkflowStep.LocalUpdate, "The MEC nodes have bought their data.");
+        SayAtEnd(Stage.Collect, WorkflowStep.LocalUpdate, "The sites have bought their data.");
         SayAtEnd(Stage.Train, WorkflowStep.LocalUpdate, "The slowest training ends.");
         SayAtEnd(Stage.Upload, WorkflowStep.CrossChain, "The last update arrives.");
         SayAtEnd(Stage.CrossChain, WorkflowStep.CrossChain, "The updates have crossed the backbone.");
@@ -70,7 +70,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
                 narration.Mark(Episode.StartedAt, node, kind, reason);
             }
 
-            var nodes = NodeWords.List("MEC node", group);
+            var nodes = NodeWords.List("site", group);
             var text = group.Count() == 1
                 ? $"{nodes} is {state}: it {reason}."
                 : $"{nodes} are {state}: each {reason}.";
@@ -113,7 +113,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         {
             var judge = rejected switch
             {
-                { Liar: { } liar } => $"the malicious MEC node {liar}",
+                { Liar: { } liar } => $"the compromised site {liar}",
                 { AreOutscored: true } => "the scoring by peers",
                 _ => "the update check",
             };
@@ -132,7 +132,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         var noun = senders.Length == 1 ? "update" : "updates";
         if (MecNodesTrain)
         {
-            return $"{noun} of {NodeWords.List("MEC node", senders)}";
+            return $"{noun} of {NodeWords.List("site", senders)}";
         }
 
         var attackers = Phrases.Count([senders.Count(device => World.IsMalicious[device])], "attacker");
@@ -192,8 +192,8 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
         foreach (var (at, repeated) in log.List<DownloadRepeated>())
         {
-            var text = $"The download in cell {repeated.Cell} does not match the chain, so the devices fetch it from "
-                + $"MEC node {repeated.Source}.{(repeated.IsValid ? "" : " That copy is corrupt too.")}";
+            var text = $"The download at site {repeated.Cell} does not match the chain, so the devices fetch it from "
+                + $"site {repeated.Source}.{(repeated.IsValid ? "" : " That copy is corrupt too.")}";
             Say(at, WorkflowStep.GlobalUpdate, text, involved: [repeated.Cell, repeated.Source]);
         }
     }

@@ -79,7 +79,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
 
     private static void AddLegend(Html html, bool hasReputations)
     {
-        html.Add($"<p class=\"legend soft\"><span>■ MEC node</span> <span>● device</span> <span>▲ attacker</span>")
+        html.Add($"<p class=\"legend soft\"><span>■ site</span> <span>● device</span> <span>▲ attacker</span>")
             .Add($"<span><b>✕</b> update rejected</span>");
         if (hasReputations)
         {
@@ -142,7 +142,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         foreach (var mark in marks.Take(MaxMarkRows))
         {
             var device = mark.Node - recording.World.Options.MecNodes;
-            var name = device < 0 ? $"MEC node {mark.Node}" : NodeWords.NameDevice(recording.World, device);
+            var name = device < 0 ? $"site {mark.Node}" : NodeWords.NameDevice(recording.World, device);
             var state = KeyChoice.Word(mark.Kind.ToString()).Replace('-', ' ');
             html.Add($"<tr data-node=\"{mark.Node}\"><td>{Phrases.Capitalise(name)}</td><td>{state}</td>")
                 .Add($"<td>It {mark.Reason}.</td>");

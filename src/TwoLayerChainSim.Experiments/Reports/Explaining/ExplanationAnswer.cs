@@ -5,7 +5,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The short answer of the command <c>why</c>: an episode's longest step and the changes that save time.
+/// The short answer of the command <c>why</c>: an episode's main cause and the changes that save time.
 /// </summary>
 internal static class ExplanationAnswer
 {
@@ -22,10 +22,9 @@ internal static class ExplanationAnswer
             ? $"An episode of {first.Scheme} takes {FormatSeconds(mean)} on average ({Phrases.Count([runs], "run")}). "
                 + $"Episode {first.Episode.Episode}, the first run's longest, took {FormatSeconds(GetDelay(first))}."
             : $"Episode {first.Episode.Episode} of {first.Scheme} took {FormatSeconds(GetDelay(first))}.";
-        if (first.Path?.Segments.MaxBy(segment => segment.Time) is { } longest)
+        if (first.Path is { Segments: [_, ..] segments })
         {
-            var step = ExplanationText.DescribeSegment(longest, first.Names);
-            verdict += $" Its longest step ({FormatSeconds(longest.Time.TotalSeconds)}): {step}.";
+            verdict += $" {DescribeMainSteps(segments, first.Names)}";
         }
 
         if (FindLargestSaving(first) is { } saving)
@@ -42,6 +41,17 @@ internal static class ExplanationAnswer
                 Status = explanation.Status,
             });
         return new StudyAnswer(verdict, table).With(caveat).Complete([.. points], tables: []);
+    }
+
+    /// <summary>Names the kind of step that takes the most time, or its one step that takes most of that.</summary>
+    private static string DescribeMainSteps(IEnumerable<PathSegment> segments, CauseNames names)
+    {
+        var (kind, seconds, steps) = ExplanationText.FindMainKind(segments, names);
+        var longest = steps.MaxBy(segment => segment.Time)!;
+        return 2 * longest.Time.TotalSeconds > seconds
+            ? $"Its longest step ({FormatSeconds(longest.Time.TotalSeconds)}): "
+                + $"{ExplanationText.DescribeSegment(longest, names)}."
+            : $"The largest part, {FormatSeconds(seconds)} in {steps.Length} steps, went to {kind}.";
     }
 
     private static PlannedRun PlanTimingRun(ResolvedScenario scenario)

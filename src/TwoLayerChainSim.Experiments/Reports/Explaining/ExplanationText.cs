@@ -94,6 +94,15 @@ internal static class ExplanationText
         return $"{names.Describe(segment.Cause)}{times}, {prefix}{names.Describe(segment.Note)}";
     }
 
+    /// <summary>Returns the kind of cause that takes the most time among at least one segment.</summary>
+    public static (string Name, double Seconds, PathSegment[] Steps) FindMainKind(
+        IEnumerable<PathSegment> segments, CauseNames names) => segments
+        .GroupBy(segment => CauseKind.Find(segment.Cause)?.Noun ?? segment.Cause.What)
+        .Select(kind => (
+            Name: names.DescribeKind(kind.First().Cause), Seconds: kind.Sum(segment => segment.Time.TotalSeconds),
+            Steps: kind.ToArray()))
+        .MaxBy(kind => kind.Seconds);
+
     /// <summary>Returns whether a segment has a note. An absent note is a default value, whose text is null.</summary>
     private static bool HasNote(PathSegment segment) => segment.Note.What is not null;
 
@@ -164,16 +173,17 @@ internal static class ExplanationText
     }
 
     /// <summary>
-    /// Returns ", mostly: ..." if one cause occurs in several of the segments and takes more than half of their time;
-    /// otherwise an empty text.
+    /// Returns ", mostly: ..." if one cause occurs in several of the segments and takes more than half of their time.
+    /// Otherwise it names the kind of cause that takes the most.
     /// </summary>
     private static string DescribeMainCause(List<PathSegment> segments, CauseNames names)
     {
         var longest = segments
             .GroupBy(segment => segment.Cause, segment => segment.Time.TotalSeconds)
             .MaxBy(durations => durations.Sum())!;
+        var (kind, seconds, _) = FindMainKind(segments, names);
         return longest.Count() > 1 && 2 * longest.Sum() > segments.Sum(segment => segment.Time.TotalSeconds)
             ? $", mostly: {names.Describe(longest.Key)}"
-            : "";
+            : FormattableString.Invariant($", with {seconds:0.000} s of {kind}");
     }
 }

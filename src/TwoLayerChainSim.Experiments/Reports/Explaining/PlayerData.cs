@@ -36,9 +36,9 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
             ["seconds"] = recording.Episode.Delay.Total.TotalSeconds,
             ["ticks"] = Ticks,
             ["cells"] = world.Options.MecNodes,
-            ["cellWord"] = vocabulary.Reword("Cell"),
-            ["nodesTitle"] = vocabulary.Reword(recording.Chains.Any() ? "Other MEC nodes" : "MEC nodes, no chain"),
-            ["cellsTitle"] = recording.HasLocalChains ? "Local chains (LMUC)" : vocabulary.Reword("Devices"),
+            ["cellWord"] = vocabulary.Reword("Site"),
+            ["nodesTitle"] = vocabulary.Reword(recording.Chains.Any() ? "Other sites" : "Sites, no chain"),
+            ["cellsTitle"] = recording.HasLocalChains ? "Local chains" : vocabulary.Reword("Devices"),
             ["radius"] = world.Options.Placement.CellRadiusMetres,
             ["places"] = new JsonArray([.. Enumerable.Range(0, snapshots).Select(EncodePositions)]),
             ["homes"] = ToJsonArray(recording.Milestones.DeviceCells),
@@ -68,7 +68,7 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
             var name = ledger.Chain.Name;
             var periods = votes[name].Select(
                 held => ToJsonArray([ToTick(recording.Clip(held.Vote.StartedAt)), ToTick(recording.Clip(held.At))]));
-            var title = hasLocalChains ? $"Global chain (GMUC), {NodeWords.NameShard(name)}"
+            var title = hasLocalChains ? $"Global chain, {NodeWords.NameShard(name)}"
                 : hasSeveral ? $"The chain of task {task.Index}"
                 : "The chain";
             yield return new JsonObject

@@ -26,15 +26,15 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             var name = NodeWords.NameShard(shard.Chain.Name);
             var progress = Episode.Number == recording.Episode.Episode ? "" : $" It is in episode {Episode.Number}.";
-            var text = $"When the task was published, {NodeWords.List("MEC node", shard.MecNodes!)} formed {name} of "
-                + $"the global chain (GMUC).{progress}";
+            var text = $"When the task was published, {NodeWords.List("site", shard.MecNodes!)} formed {name} of "
+                + $"the global chain.{progress}";
             narration.Say(Episode.StartedAt, WorkflowStep.TaskPublishing, text);
         }
 
-        var cells = NodeWords.List("cell", Episode.Task.Cells);
+        var cells = NodeWords.List("site", Episode.Task.Cells);
         var devices = Phrases.Count([recording.World.DevicesOf(Episode.Task).Length], "device");
         var selection = $"The task selects {Episode.Counts.Selected} of {devices} in {cells}, by reputation. Those of "
-            + "each cell form its local chain (LMUC).";
+            + "each site form its local chain.";
         narration.Say(Episode.StartedAt, WorkflowStep.LocalChainCreation, selection);
 
         var counts = Episode.Counts;
@@ -43,7 +43,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
             return;
         }
 
-        var links = counts.MessagesOverD2d > counts.MessagesOverCellular ? "over D2D links" : "through their MEC node";
+        var links = counts.MessagesOverD2d > counts.MessagesOverCellular ? "over D2D links" : "through their site";
         var training = $"The devices of {cells} train, then share their updates, mostly {links}.";
         narration.Say(Episode.StartedAt, WorkflowStep.LocalUpdate, training);
     }
@@ -71,7 +71,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             if (silentCellsByChain.TryGetValue(block.Chain, out var cell))
             {
-                var text = $"Cell {cell} has no block, because no device is left to vote.";
+                var text = $"Site {cell} has no block, because no device is left to vote.";
                 narration.Say(at, WorkflowStep.LocalUpdate, text, involved: []);
             }
         }
@@ -83,16 +83,16 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             var blame = agreed.Blockers.IsEmpty
                 ? ""
-                : $" Its MEC node blames {NodeWords.List("device", agreed.Blockers)}.";
-            return $"Cell {agreed.Cell} cannot agree on a block, so its updates are lost.{blame}";
+                : $" It blames {NodeWords.List("device", agreed.Blockers)}.";
+            return $"Site {agreed.Cell} has no agreement on a block, so its updates are lost.{blame}";
         }
 
         var all = Phrases.Count([block.Accepted.Length + block.Rejected.Length + block.Cleared.Length], "update");
         var share = $"{block.Accepted.Length} of {all} accepted";
         var cleared = block.Cleared.IsEmpty ? "" : $", and {block.Cleared.Length} passed on probation";
         return agreed.IsCaptured
-            ? $"Attackers win the vote in cell {agreed.Cell}: {share}, all their own."
-            : $"Cell {agreed.Cell} agrees on its block: {share}{cleared}.";
+            ? $"Attackers win the vote at site {agreed.Cell}: {share}, all their own."
+            : $"The voters of site {agreed.Cell} agree on a block: {share}{cleared}.";
     }
 
     private void NarrateRelays()
@@ -102,8 +102,8 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         foreach (var shard in routine.GroupBy(entry => NameShardOf(entry.Milestone.Cell)))
         {
             var (at, last) = shard.Last();
-            var senders = NodeWords.List("MEC node", shard.Select(entry => entry.Milestone.Sender));
-            var check = last.IsChecked ? "verifies each against its cell's signed votes" : "takes them unchecked";
+            var senders = NodeWords.List("site", shard.Select(entry => entry.Milestone.Sender));
+            var check = last.IsChecked ? "verifies each against its signed votes" : "takes them unchecked";
             narration.Say(at, WorkflowStep.CrossChain, $"{shard.Key} has the local blocks of {senders}, and {check}.");
         }
 
@@ -120,7 +120,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
 
             if (attempts.Last() is (var end, { IsCorrupt: true, IsChecked: true }))
             {
-                var text = $"No valid copy is in reach, so the updates of cell {attempts.Key} are lost.";
+                var text = $"No valid copy is in reach, so the updates of site {attempts.Key} are lost.";
                 narration.Say(end, WorkflowStep.CrossChain, text, involved: []);
             }
         }
@@ -129,12 +129,12 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
     private static string Describe(BlockRelayed relayed, string shard) => relayed switch
     {
         { Device: { } device } =>
-            $"{shard} refetches the block of cell {relayed.Cell} from device {device}, through MEC node "
+            $"{shard} refetches the block of site {relayed.Cell} from device {device}, through site "
             + $"{relayed.Sender}. This copy {(relayed.IsCorrupt ? "is corrupt too" : "is valid")}.",
         { IsChecked: true } =>
-            $"MEC node {relayed.Sender} relays a corrupt block. {shard} refuses it, because it does not match the "
-            + "cell's signed votes.",
-        _ => $"MEC node {relayed.Sender} relays a corrupt block. {shard} takes it unchecked.",
+            $"Site {relayed.Sender} relays a corrupt block. {shard} refuses it, because it does not match the "
+            + "signed votes.",
+        _ => $"Site {relayed.Sender} relays a corrupt block. {shard} takes it unchecked.",
     };
 
     private void NarrateExchange()

@@ -1,8 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -28,18 +26,20 @@ internal static class ReportLimitations
     public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs, Legend legend)
     {
         // Idealised schemes that ignore attacks need no defence and are left out.
-        var defencesByUseOfCleanData = runs.Where(run => run.Trains && !run.Purpose.IsAside)
+        var designsByUseOfCleanData = runs.Where(run => run.Trains && !run.Purpose.IsAside)
             .Where(run => !SchemeCatalog.Find(run.Scenario.Settings.Scheme).IgnoresAttacks)
-            .Select(run => DescribeDefence(legend.Label(run.Key.Scheme), run.Scenario.Settings))
+            .Select(run => (Label: legend.Label(run.Key.Scheme), run.Scenario.Settings.UsesValidationSets))
             .Distinct()
-            .ToLookup(defence => defence.UsesCleanData, defence => defence.Text);
-        if (defencesByUseOfCleanData.Count < 2)
+            .ToLookup(design => design.UsesValidationSets, design => design.Label);
+        if (designsByUseOfCleanData.Count < 2)
         {
             return [];
         }
 
-        var filtered = string.Join(", ", defencesByUseOfCleanData[true]);
-        var unfiltered = string.Join(", ", defencesByUseOfCleanData[false]);
+        // A sweep over the check has the same design on both sides.
+        string[] withData = [.. designsByUseOfCleanData[true]], without = [.. designsByUseOfCleanData[false]];
+        var filtered = Phrases.Join(withData.Select(one => without.Contains(one) ? $"{one} in some runs" : one));
+        var unfiltered = Phrases.Join(without.Select(one => withData.Contains(one) ? $"{one} in the others" : one));
         return
         [
             $"Not like for like: clean reference data check the updates of {filtered}, "
@@ -66,18 +66,6 @@ internal static class ReportLimitations
         {
             yield return "Some planned replications gave no value; means over the others may be biased.";
         }
-    }
-
-    /// <summary>
-    /// Returns a text such as "FLchain (check: none)", which also names an aggregation rule that uses clean data.
-    /// </summary>
-    private static (string Text, bool UsesCleanData) DescribeDefence(string label, ScenarioSettings settings)
-    {
-        var check = SchemeCatalog.Find(settings.Scheme).Check(settings.World, settings.Schemes);
-        var rule = AggregationCatalog.Entries.First(entry => entry.Name == settings.World.Aggregation.Rule);
-        var ruleText = rule.NeedsReference ? $", rule: {rule.Name}" : string.Empty;
-        var text = $"{label} (check: {KeyChoice.Word(check.ToString())}{ruleText})";
-        return (text, UsesCleanData: settings.UsesValidationSets);
     }
 
     private static bool IsSingle(int replications) => replications == 1;

@@ -116,7 +116,10 @@ internal static class ReportPage
             ? $"Interrupted after {Phrases.Count([completed.Length], "run")}."
             : $"{(facts.IsInterrupted ? "Interrupted: " : "")}{allOrCount} {completed.Length} planned runs completed.";
         html.Add($"<header><h1>{facts.Title}</h1>");
-        html.Add($"<p class=\"soft\">Scenario {plan.Scenario}.").Add($"{state}</p></header>");
+
+        // These are the names of the scenarios that commands create from flags.
+        var name = plan.Scenario is "question" or "plan" ? "" : $"Scenario {plan.Scenario}.";
+        html.Add($"<p class=\"soft\">{name}").Add($"{state}</p></header>");
     }
 
     public static void AddFolded(Html html, string title, bool hasContent, Action addContent, bool isOpen = false)

@@ -58,7 +58,7 @@ internal sealed class WorldMap : IReportMap
 
     public string Description =>
         "Replication 0 before its first episode. A ring is a cell"
-        + (HasSharedNodes ? "; " : ", its colour the shard of its MEC node; ")
+        + (HasSharedNodes ? "; " : ", its colour the shard of its site; ")
         + (_links.Length > 0
             ? "a grey line joins devices that hear each other directly."
             : "devices talk through their base station.");
@@ -172,7 +172,7 @@ internal sealed class WorldMap : IReportMap
         canvas.Circle(at.X, at.Y, _world.Options.Placement.CellRadiusMetres * _scale, GetColor(cell.Id), fill: null);
         canvas.Marker(at.X, at.Y, CreateStyle(SchemeStyle.Black, Marker.Square));
         canvas.AddTooltip(
-            at.X, at.Y, $"MEC node {cell.Id}, {(HasSharedNodes ? "tasks" : "shard")} {FormatTasks(cell.Id)}");
+            at.X, at.Y, $"site {cell.Id}, {(HasSharedNodes ? "tasks" : "shard")} {FormatTasks(cell.Id)}");
         canvas.CentredText(at.X, at.Y - FigureText.Size, $"{cell.Id}", TextAnchor.Middle);
     }
 
@@ -181,7 +181,7 @@ internal sealed class WorldMap : IReportMap
         var x = Margin;
         List<(string Text, PlotStyle Style)> kinds =
         [
-            ("MEC node", CreateStyle(SchemeStyle.Black, Marker.Square)),
+            ("site", CreateStyle(SchemeStyle.Black, Marker.Square)),
             ("device", CreateStyle(SchemeStyle.Black, Marker.Circle)),
         ];
         if (_world.IsMalicious.Contains(true))

@@ -37,7 +37,9 @@ internal sealed class LimitAnswer(
             StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
         var answer = new StudyAnswer(Conclude(), BuildTable())
         {
-            Explanation = [.. Designs.Select(DescribeLedgerBreak).OfType<string>()],
+            Explanation = plan.Given is { Devices: > 0, Sites: > 0 }
+                ? ["In the column 'Devices', the compromised sites help them."]
+                : [.. Designs.Select(DescribeLedgerBreak).OfType<string>()],
             IsTableWhole = true,
             Findings = [.. StudyFinding.From(Id, Importance.Caveat, caveats)],
             Sections = [definitions],

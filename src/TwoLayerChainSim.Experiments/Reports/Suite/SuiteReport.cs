@@ -166,7 +166,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         return untouched.Length == 0
             ? string.Empty
             : $"No run broke the chain of {Phrases.JoinFirst(untouched)}. These attackers may have no part in it, or "
-                + "the scheme may not model attacks on it.";
+                + "the design may not model attacks on it.";
     }
 
     private string DescribeSuite()

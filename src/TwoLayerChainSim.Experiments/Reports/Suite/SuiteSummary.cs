@@ -30,7 +30,7 @@ internal sealed class SuiteSummary(
     }
 
     private static string GetAttackerHeading(SuiteAttack attack) =>
-        attack.Question == SuiteQuestion.Poisoning ? "Poisoners" : attack.UsesMecNodes ? "MEC nodes" : "Voters";
+        attack.Question == SuiteQuestion.Poisoning ? "Poisoners" : attack.UsesMecNodes ? "Sites" : "Voters";
 
     private static string FormatWeakest(BreakingPoint[] some)
     {

@@ -115,7 +115,7 @@ internal static class AttackText
         {
             var count = FormatRange(attacks.Select(attack => (double)attack.MaliciousMecNodes));
             var names = JoinNames(byNodes.Select(attack => KeyChoice.Word(attack.MecAttack.ToString())));
-            clauses.Add($"{count} MEC {(count == "1" ? "node is" : "nodes are")} malicious throughout ({names})");
+            clauses.Add($"{count} {(count == "1" ? "site is" : "sites are")} compromised throughout ({names})");
         }
 
         return clauses.Count == 0 ? null : string.Join("; ", clauses);

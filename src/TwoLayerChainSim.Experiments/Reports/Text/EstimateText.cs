@@ -86,10 +86,15 @@ internal static class EstimateText
             + $"{FormatSigned(high, decimals)}{family})";
     }
 
-    public static string WithUnit(double value, string unit, int digits = 3) =>
-        unit == "s" && value >= 2 * 3600
-            ? $"{Significant(value / 3600, digits: 2)} h"
-            : Significant(value, digits) + (unit == "1" ? string.Empty : $" {unit}");
+    /// <summary>Formats a quantity. Unless it is a plain number, zeros replace all but three of its digits.</summary>
+    public static string WithUnit(double value, string unit, int digits = 3)
+    {
+        var step = Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(value))) + 1 - Math.Max(3, digits));
+        var rounded = step > 1 && double.IsFinite(step) ? step * Math.Round(value / step) : value;
+        return unit == "1" ? Significant(value, digits)
+            : unit == "s" && value >= 2 * 3600 ? $"{Significant(value / 3600, digits: 2)} h"
+            : $"{Significant(rounded, digits)} {unit}";
+    }
 
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));

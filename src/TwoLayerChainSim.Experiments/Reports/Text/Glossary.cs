@@ -11,9 +11,8 @@ internal static class Glossary
     [
         ("BFT", "Byzantine fault tolerant consensus"),
         ("PoW", "proof of work"),
-        ("MEC node", "server at the edge of the mobile network, beside a base station"),
-        ("LMUC", "chain of the devices of one MEC node"),
-        ("GMUC", "chain of MEC nodes"),
+        ("LMUC", "local chain of the devices at one site"),
+        ("GMUC", "global chain of the sites"),
         ("D2D", "from device to device"),
         ("IID", "the same mix of labels on every device"),
         ("CI", "confidence interval"),

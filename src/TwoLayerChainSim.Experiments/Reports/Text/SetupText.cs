@@ -211,7 +211,10 @@ internal static class SetupText
 
         var learning = point.Settings.World.Learning;
         var isAssumed = point.Settings.Compare.IsPlain && learning.Data == ImageOrigin.Generated;
-        var data = isAssumed ? "generated digits" : "data";
+        var data = isAssumed ? "generated digits"
+            : learning is { Data: ImageOrigin.Idx, DataDirectory: { } path }
+                ? $"data from {DataSource.ChooseName(point.Run.Scenario, path)}"
+            : "data";
         return learning.Partition == PartitionKind.Iid ? $"IID {data}" : $"non-IID {data}";
     }
 

@@ -34,7 +34,7 @@ internal static class UnusedMechanisms
         {
             if (point.HasLabelAttack || point.HasUpdateAttack || point.HasTimedAttack || point.HasMalfunction)
             {
-                yield return new Inactive("configured attacks", "this scheme ignores attacks by design");
+                yield return new Inactive("configured attacks", "this design ignores attacks");
             }
 
             yield break;
@@ -66,7 +66,7 @@ internal static class UnusedMechanisms
             // A user's own scheme may bypass episode.Forwarding, the only place where a malfunction corrupts data.
             yield return new Inactive(
                 $"malfunction of sites ({attacks.Malfunction})",
-                "nothing passed through a malfunctioning node (a scheme of your own must use episode.Forwarding)");
+                "nothing passed through a malfunctioning site (a design of your own must use episode.Forwarding)");
         }
     }
 
@@ -83,7 +83,7 @@ internal static class UnusedMechanisms
         {
             yield return new Inactive(
                 $"update check ({KeyChoice.Word(check.ToString())})",
-                "no update was validated (a scheme of your own must call episode.Aggregate)");
+                "no update was validated (a design of your own must call episode.Aggregate)");
         }
 
         var rule = point.Settings.World.Aggregation.Rule;

@@ -11,10 +11,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The nouns, in the singular, that an answer uses for the devices and MEC nodes of a study.</summary>
 /// <remarks>
 /// Reports are written in the terms of a mobile network. <see cref="Reword(string)"/> replaces these terms in the
-/// finished text, so that no sentence needs a version for each vocabulary.
+/// finished text, so that no sentence needs a version for each vocabulary. In every vocabulary it replaces "MEC node",
+/// which the causes of a delay keep because they are also values in CSV, JSON and traces.
 /// </remarks>
 internal sealed partial record Vocabulary(string Device, string Node)
 {
+    private const string MecNode = "MEC node";
+
     /// <summary>The terms for wired access, in the singular. A phrase precedes the words that it contains.</summary>
     /// <remarks>They have the nouns of <see cref="CrossSilo"/>, which another vocabulary replaces by its own.</remarks>
     private static readonly (string Mobile, string Wired)[] WiredTerms =
@@ -25,11 +28,11 @@ internal sealed partial record Vocabulary(string Device, string Node)
 
         // These cells are the rectangles of a figure.
         ("winner of each cell", "winner of each point"), ("cells without a clear", "points without a clear"),
-        ("an edge server", "a site"), ("edge server", "site"), ("base station", "site"), ("MEC node", "site"),
+        ("an edge server", "a site"), ("edge server", "site"), ("base station", "site"), (MecNode, "site"),
         ("cell", "site"), ("site", "site"), ("device", "participant"), ("phone", "participant"),
     ];
 
-    public static Vocabulary Mobile { get; } = new("device", "MEC node");
+    public static Vocabulary Mobile { get; } = new("device", "site");
 
     public static Vocabulary CrossSilo { get; } = new("participant", "site");
 
@@ -48,7 +51,9 @@ internal sealed partial record Vocabulary(string Device, string Node)
             && points.All(point => point.Environment != EnvironmentCatalog.CrossSiloName);
         var nouns = hasContract ? Contract : isWired ? CrossSilo : Mobile;
         var kept = points.SelectMany(ListOwnTexts).Concat(quotations ?? []);
-        return isWired ? nouns with { Terms = CreatePattern(kept) } : nouns;
+        return isWired
+            ? nouns with { Terms = CreatePattern(WiredTerms.Select(term => term.Mobile), kept) }
+            : nouns with { Terms = CreatePattern([MecNode], kept) };
     }
 
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>
@@ -97,13 +102,13 @@ internal sealed partial record Vocabulary(string Device, string Node)
             .Select(variant => variant.Name)
             .Concat([point.Description, $"Scenario {point.Name}"]);
 
-    private static Regex CreatePattern(IEnumerable<string> ownTexts)
+    private static Regex CreatePattern(IEnumerable<string> replaced, IEnumerable<string> ownTexts)
     {
         var own = ownTexts.Distinct().Where(text => text.Length > 0)
             .SelectMany(text => new[] { text, WebUtility.HtmlEncode(text) })
             .OrderByDescending(text => text.Length);
         var kept = string.Join('|', own.Select(Regex.Escape));
-        var terms = string.Join('|', WiredTerms.Select(term => term.Mobile));
+        var terms = string.Join('|', replaced);
 
         // A word that touches one of these characters is part of a key, a value, an option or a path.
         const string NotAfter = @"(?<![\w./\\=-]|= )", NotBefore = @"(?![\w/\\=]|[.-]\w)";

@@ -67,8 +67,9 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
     }
 
     /// <summary>Returns whether a description names a node. <c>device 1</c> does not match <c>device 12</c>.</summary>
-    private static bool MentionsNode(string words, string node) =>
-        $"{words} ".Contains($"{node} ", StringComparison.Ordinal);
+    /// <remarks>Answers call a MEC node a site.</remarks>
+    private static bool MentionsNode(string words, string node) => $"{words} "
+        .Contains($"{node.Replace("site ", "MEC node ", StringComparison.Ordinal)} ", StringComparison.Ordinal);
 
     /// <summary>
     /// Follows the links backwards, past unlabelled steps, to the nearest step with a cause. Returns the index of its

@@ -49,6 +49,9 @@ internal sealed partial class CauseNames(SimulatedWorld world)
         });
     }
 
+    /// <summary>Names the kind of a cause. A cause of a user's design has none, and serves as an example.</summary>
+    public string DescribeKind(Cause cause) => CauseKind.Find(cause)?.Noun ?? $"steps such as '{Describe(cause)}'";
+
     /// <summary>
     /// Describes the change with which the episode is run again to test a suspected bottleneck. A single resource, such
     /// as one device's processor, is sped up to the median speed of all such resources. A whole kind of resource is

@@ -86,7 +86,7 @@ internal sealed record DataSource(string Name, DigitData Images)
     /// <summary>
     /// Returns the name that the scenario gives the data set. If that is "none", derives a name from the path.
     /// </summary>
-    private static string ChooseName(ResolvedScenario scenario, string directory)
+    internal static string ChooseName(ResolvedScenario scenario, string directory)
     {
         var given = scenario.Settings.World.Learning.DataName;
         if (given != "none")

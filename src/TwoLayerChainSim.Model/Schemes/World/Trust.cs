@@ -14,7 +14,7 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
 
     public static Trust Server { get; } = new("the server", IncludesSingleNode: true);
 
-    public static Trust EveryMecNode { get; } = new("every MEC node", IncludesSingleNode: true);
+    public static Trust EveryMecNode { get; } = new("every site", IncludesSingleNode: true);
 
     public static Trust MiningMajority { get; } = new("most mining power", IncludesSingleNode: false);
 

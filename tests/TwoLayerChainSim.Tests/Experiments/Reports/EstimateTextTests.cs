@@ -19,6 +19,15 @@ public class EstimateTextTests
         Assert.Equal(expected, EstimateText.Format(new Estimate(5, mean, half, mean - half, mean + half)));
     }
 
+    [Theory]
+    [InlineData(2995, "s", "3000 s")]
+    [InlineData(22643, "GB", "22600 GB")]
+    [InlineData(138, "GB", "138 GB")]
+    [InlineData(0, "s", "0 s")]
+    [InlineData(1234, "1", "1234")]
+    public void A_quantity_has_at_most_three_significant_digits(double value, string unit, string expected) =>
+        Assert.Equal(expected, EstimateText.WithUnit(value, unit, digits: 2));
+
     [Fact]
     public void A_mean_without_interval_says_why()
     {

@@ -27,7 +27,7 @@ public class NarrationTests
 
         var narration = Narration.Create(Record(2, settings));
 
-        var accepted = narration.Lines.Select(line => Regex.Match(line.Text, @"agrees on its block: (\d+) of"))
+        var accepted = narration.Lines.Select(line => Regex.Match(line.Text, @"agree on a block: (\d+) of"))
             .Where(match => match.Success)
             .Sum(match => int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture));
         var excluded = narration.Marks.Where(mark => mark.Kind == MarkKind.Excluded).DistinctBy(mark => mark.Node);
@@ -53,7 +53,7 @@ public class NarrationTests
 
     [Theory]
     [InlineData("failed the update check in episode 1", "attacks.detected-first=1")]
-    [InlineData("was falsely reported by MEC node", "attacks.malicious-fraction=0", "attacks.lying-mec-nodes=true")]
+    [InlineData("was falsely reported by site", "attacks.malicious-fraction=0", "attacks.lying-mec-nodes=true")]
     [InlineData(
         "was blamed for a stalled vote in episode 1", "attacks.malicious-votes=true", "attacks.detected-first=0",
         "attacks.placement=half-cells")]

@@ -9,8 +9,8 @@ public class ReportLimitationsTests
 {
     [Fact]
     public void Reference_data_for_only_some_schemes_is_a_limitation() => Assert.Equal(
-        "Not like for like: clean reference data check the updates of Two-layer (check: reference), but not those of "
-            + "FLchain (check: none), BlockFL (PoW) (check: none). Much of a gap can come from the check.",
+        "Not like for like: clean reference data check the updates of Two-layer, but not those of "
+            + "FLchain and BlockFL (PoW). Much of a gap can come from the check.",
         Assert.Single(Of(SchemeRuns.Training, "compare.defence=own")));
 
     [Fact]
@@ -20,7 +20,7 @@ public class ReportLimitationsTests
             SchemeRuns.Scenario(SchemeRuns.Training, "scheme=flchain", $"aggregation.rule={rule}")).PlanRuns());
 
         Assert.Contains(
-            "of FLchain (check: none, rule: fltrust), but not those of FLchain (check: none).",
+            "of FLchain in some runs, but not those of FLchain in the others.",
             Assert.Single(ReportLimitations.DescribeUnequalChecks(runs, Legend.OfSchemes)),
             StringComparison.Ordinal);
     }

@@ -56,7 +56,7 @@ public class SetupTests
     }
 
     [Theory]
-    [InlineData("Vanilla (ideal): this scheme ignores attacks", "scheme=vanilla-ideal")]
+    [InlineData("Vanilla (ideal): this design ignores attacks", "scheme=vanilla-ideal")]
     [InlineData("attacks.malicious-fraction 0.02 rounds to no device", "attacks.malicious-fraction=0.02")]
     [InlineData("rounds to no device", "attacks.malicious-fraction=0.02", TimingOnly)]
     [InlineData("attacks.strike-reputation", "scheme=two-layer", "attacks.strike-reputation=1")]

@@ -44,11 +44,11 @@ public class VocabularyTests
     }
 
     [Fact]
-    public void A_study_with_any_radio_keeps_its_words()
+    public void A_study_with_any_radio_keeps_its_devices_and_cells()
     {
         var mixed = Vocabulary.Choose(
             [SchemeRuns.Scenario("network.wired-rate=1 Gbit/s").Settings, SchemeRuns.Scenario().Settings]);
 
-        Assert.Equal("Devices per MEC node", mixed.Reword("Devices per MEC node"));
+        Assert.Equal("Devices in the cell of site 2", mixed.Reword("Devices in the cell of MEC node 2"));
     }
 }

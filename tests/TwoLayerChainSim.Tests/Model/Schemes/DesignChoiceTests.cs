@@ -119,12 +119,12 @@ public class DesignChoiceTests
 
     [Theory]
     [InlineData("2/3 of each chain", "scheme=two-layer")]
-    [InlineData("every MEC node", "scheme=two-layer", "two-layer.certificate-check=false")]
+    [InlineData("every site", "scheme=two-layer", "two-layer.certificate-check=false")]
     [InlineData("every leader", "scheme=two-layer", "gmuc.consensus=raft")]
-    [InlineData("2/3 of MEC nodes", "scheme=flchain")]
-    [InlineData("2/3 of MEC nodes", "scheme=flchain", AtEdge)]
-    [InlineData("2/3 of MEC nodes", "scheme=flchain", AtEdge, "flchain.mode=asynchronous")]
-    [InlineData("every MEC node", "scheme=blockfl-bft", "blockfl.download=model")]
+    [InlineData("2/3 of sites", "scheme=flchain")]
+    [InlineData("2/3 of sites", "scheme=flchain", AtEdge)]
+    [InlineData("2/3 of sites", "scheme=flchain", AtEdge, "flchain.mode=asynchronous")]
+    [InlineData("every site", "scheme=blockfl-bft", "blockfl.download=model")]
     [InlineData("the server", "scheme=vanilla-plain")]
     public void Trust_follows_the_choices(string parties, params string[] settings)
     {

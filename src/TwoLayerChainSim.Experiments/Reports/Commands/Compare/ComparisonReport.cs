@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using static TwoLayerChainSim.Experiments.Reports.ReportContent;
 
@@ -84,7 +85,10 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         }
 
         var first = new ReportContent([], scores with { FigureId = ComparisonFigures.Accuracy.Id });
-        return Join(first, Describe(results.RankTasks(StudyKind.Accuracy))).AsSection(AccuracyQuestion);
+        var question = results.Shares.FirstOrDefault(share => share.Result == result).Percent is { } percent
+            ? $"How well does the model learn with {percent} attackers?"
+            : AccuracyQuestion;
+        return Join(first, Describe(results.RankTasks(StudyKind.Accuracy))).AsSection(question);
     }
 
     private ReportContent BuildMalfunctions(StudyResult result) => result.Points is [] ? Empty
@@ -118,10 +122,12 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var reason = TryBuild(
             "why the slowest design is slow",
             () => FromDetails("delay-reason", kind == StudyKind.Delay ? explainGap(rankings) : []));
+        var scenario = results.Plan.Scenario;
+        var isAsked = !results.Settings.IsPlain || scenario.IsChosen(scenario[CompareSettings.SizesKey]);
         var answer = new StudyAnswer(verdict.Describe())
         {
             IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
-                && (verdict.IsCity || !results.Settings.IsPlain) && !result.Points.Contains(own.Point)
+                && (verdict.IsCity || isAsked) && !result.Points.Contains(own.Point)
                 && result.Points.Any(point => point.Size != own.Point.Size),
             Findings = mayLead || !result.Points.Contains(own.Point) ? []
                 : [.. new TimingNotes(results, own.Point).List()],

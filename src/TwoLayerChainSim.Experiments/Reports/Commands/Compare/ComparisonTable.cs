@@ -71,7 +71,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     {
         foreach (var (percent, result) in results.Shares)
         {
-            yield return ($"{percent} attack", id => Format(result.Points[0].FindMean(id, Metrics.Accuracy), "1"));
+            yield return ($"{percent} attackers", id => Format(result.Points[0].FindMean(id, Metrics.Accuracy), "1"));
         }
     }
 

@@ -22,7 +22,7 @@ internal static class DelayReason
             .ToArray();
         var cause = steps[0].Cause;
 
-        var name = CauseKind.Find(cause)?.Noun ?? $"steps such as '{slow.Names.Describe(cause)}'";
+        var name = slow.Names.DescribeKind(cause);
         var stepTime = new SimDuration(steps.Sum(step => step.Time.Nanoseconds));
         var total = slow.Episode.Delay.Total;
         var reason = $"{name} ({Format(stepTime)} of a {Format(total)} median episode)";

@@ -34,7 +34,8 @@ internal sealed class DelayVerdict
             .. from point in points
                where rivals.All(point.Has) // An interrupted study may lack some.
                let world = point.Settings.World
-               select (IsCity ? world.MecNodes : world.DevicesPerMec, point.Rank(Metrics.Delay, rivals)),
+               let size = IsCity ? world.MecNodes : results.Settings.IsPlain ? world.DeviceCount : world.DevicesPerMec
+               select (size, point.Rank(Metrics.Delay, rivals)),
         ];
     }
 
@@ -135,8 +136,10 @@ internal sealed class DelayVerdict
 
     private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
 
-    private string DescribeSizes(IEnumerable<int> sizes) =>
-        IsCity ? Phrases.Count(sizes, "site") : $"{Phrases.Count(sizes, "device")} per site";
+    /// <remarks>A plain comparison counts all devices, as <c>--devices</c> and its figure do.</remarks>
+    private string DescribeSizes(IEnumerable<int> sizes) => IsCity
+        ? Phrases.Count(sizes, "site")
+        : Phrases.Count(sizes, "device") + (_results.Settings.IsPlain ? "" : " per site");
 
     /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
     private string? DescribeOnlyChain()
@@ -191,7 +194,7 @@ internal sealed class DelayVerdict
         var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
             < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
         return stage == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
-            ? "each cell sends one certified mean"
+            ? "each site sends one certified mean"
             : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Stage}'";
     }
 

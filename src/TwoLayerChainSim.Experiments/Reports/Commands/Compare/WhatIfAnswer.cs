@@ -71,9 +71,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
         var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
+        var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
         return StudyFinding.From(
             StudyAnswer.PublicNetworkId, matters ? Importance.Caveat : Importance.Detail,
-            means is "" ? "" : $"In {PublicNetwork.Words}, the answer {(matters ? "changes" : "holds")}: {means}.");
+            means is "" ? "" : $"In {PublicNetwork.Words}, {outcome}: {means}.");
     }
 
     private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)

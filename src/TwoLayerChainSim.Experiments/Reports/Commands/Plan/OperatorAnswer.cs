@@ -105,7 +105,8 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
     /// <summary>The table of the short answer, with one row for each of the <see cref="Options"/>.</summary>
     public ResultTable OptionTable => ResultTable.Of(
         "options",
-        $"Episodes with {Names(chosen)}" + (OutageWords is null ? "" : $"; each change is tested with {OutageWords}"),
+        $"Episodes with {Names(chosen)}{Verdict.Voters}"
+            + (OutageWords is null ? "" : $"; each change is tested with {OutageWords}"),
         [
             new("option", option => option.Label),
             new("95 % within", option => $"{Number(_deadline.Measure(option.Samples))} s"),

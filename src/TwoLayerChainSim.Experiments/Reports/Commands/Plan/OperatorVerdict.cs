@@ -19,6 +19,11 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
 
     public string Text => $"{DescribeDesign()}{AllVoting} {DescribeOtherChain()}".TrimEnd();
 
+    /// <summary>The words on the voters that follow the name of a configuration; empty if all vote.</summary>
+    public string Voters => PlanVariation.FindFewerVoters(study.ScenarioOf(chosen)) is { } voters
+        ? $" and {Phrases.Count([voters], "voter")} per site"
+        : string.Empty;
+
     /// <summary>Empty until the search has ended with an answer.</summary>
     private string AllVoting =>
         state is { Best: not null, Varied: not null } ? new PlanSetup(study, state).AllVoting : string.Empty;
@@ -45,9 +50,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
     /// <summary>The design and its configuration, such as "two-layer with 2 shards of 6 validators".</summary>
     private string Option =>
         (IsDesignVaried || chosen.SoleDesign is not null ? FullName(chosen) : $"{_design.Name} with {FullName(chosen)}")
-        + (PlanVariation.FindFewerVoters(study.ScenarioOf(chosen)) is { } voters
-            ? $" and {Phrases.Count([voters], "voter")} per site"
-            : string.Empty);
+        + Voters;
 
     /// <summary>The deadline as the user wrote it, and in seconds too if it has another unit.</summary>
     private string Deadline

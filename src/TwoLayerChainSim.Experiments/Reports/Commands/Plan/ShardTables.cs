@@ -11,13 +11,13 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
     /// <summary>The columns on safety that shards.csv and plan.csv share.</summary>
     public static Column<PlanCandidate>[] SafetyColumns { get; } =
     [
-        new("compromised_sites", "integer", "The Byzantine MEC nodes that the risk assumes.",
+        new("compromised_sites", "integer", "The compromised sites that the risk assumes.",
             row => row.Safety?.Compromised),
         new("capture_risk", "number", "Probability that they and any plan.outages, at random, break some chain.",
             row => row.Safety?.Risk.Probability),
         new("capture_risk_kind", "string", "exact, or upper-bound if too many chains overlap.",
             row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
-        new("sites_to_break_one", "integer", "The fewest chosen MEC nodes that break a chain.",
+        new("sites_to_break_one", "integer", "The fewest chosen sites that break a chain.",
             row => row.Safety?.Capture.NodesToBreakOne),
     ];
 

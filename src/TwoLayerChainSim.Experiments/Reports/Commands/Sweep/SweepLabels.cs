@@ -25,7 +25,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         ? $"{_nouns.Device}s"
         : PlainNames.NameKey(axis)
             .Replace(Vocabulary.Mobile.Device, _nouns.Device, StringComparison.Ordinal)
-            .Replace("site", _nouns.Node == Vocabulary.Mobile.Node ? "site" : _nouns.Node, StringComparison.Ordinal);
+            .Replace(Vocabulary.Mobile.Node, _nouns.Node, StringComparison.Ordinal);
 
     /// <summary>Returns a run's value on an axis, such as "1 Gbit/s" or a design's label.</summary>
     public string FormatValue(RunKey run, string axis)

@@ -377,7 +377,7 @@ internal sealed class SweepReport(
             return string.Join(", ", axes.Skip(1).Select(axis => describe(runs[0].Key, axis)));
         }
 
-        return axes[0] == Scheme ? "every scheme" : DescribeValue(Scheme, runs[0].Key.Scheme);
+        return axes[0] == Scheme ? "every design" : DescribeValue(Scheme, runs[0].Key.Scheme);
     }
 
     private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Label(place) : place;

@@ -35,11 +35,13 @@ internal static class SchemeStyle
         ("shard-closed-form", new("Shard, closed form", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
         ("shard-bound", new("Shard, bound", PlotStyle.Blue, "1.5 2.5", Marker.Square, IsOpen: true)),
         ("shard-captured", new("Shard, captured", PlotStyle.Purple, "9 2", Marker.Diamond, IsOpen: false)),
-        ("gmuc", new("Whole GMUC", PlotStyle.Vermillion, "5 2.5", Marker.Triangle, IsOpen: false)),
+        ("gmuc", new("All sites", PlotStyle.Vermillion, "5 2.5", Marker.Triangle, IsOpen: false)),
         ("gmuc-closed-form",
-            new("GMUC, closed form", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
-        ("gmuc-bound", new("GMUC, bound", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
-        ("gmuc-captured", new("GMUC, captured", PlotStyle.Green, "6 2 1.5 2", Marker.Diamond, IsOpen: true)),
+            new("All sites, closed form", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
+        ("gmuc-bound",
+            new("All sites, bound", PlotStyle.Vermillion, "1.5 1.5", Marker.TriangleDown, IsOpen: true)),
+        ("gmuc-captured",
+            new("All sites, captured", PlotStyle.Green, "6 2 1.5 2", Marker.Diamond, IsOpen: true)),
         .. IncentiveCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
     ];
 

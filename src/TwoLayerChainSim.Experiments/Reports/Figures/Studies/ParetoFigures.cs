@@ -129,7 +129,7 @@ internal static class ParetoFigures
             // These three axes describe the figure's table, not the plots: a column per quantity, a row per design.
             X = new("quantity", "Quantity", "1") { Names = [.. axes.Select(axis => axis.TitleWithUnit)] },
             Y = new("mean", "Mean", "1"),
-            CurveAxis = new("point", "Scheme, incentive", "1"),
+            CurveAxis = new("point", "Design, incentive", "1"),
             Quantities = [.. axes],
             Curves =
             [

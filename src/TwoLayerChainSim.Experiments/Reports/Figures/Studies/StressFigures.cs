@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class StressFigures
 {
-    private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Byzantine MEC nodes", "1");
+    private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Compromised sites", "1");
     private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
 
     private static readonly FigureAxis Failure = FigureAxis.Of(TrialMetrics.FailureProbability, "Failure probability");
@@ -43,12 +43,12 @@ internal static class StressFigures
         select new Figure
         {
             Id = $"failure-{misbehaviour.Key}",
-            Title = $"Failure of consensus when Byzantine MEC nodes {GetVerbPhrase(misbehaviour.Key)}",
+            Title = $"Failure of consensus when compromised sites {GetVerbPhrase(misbehaviour.Key)}",
             Description =
-                "Share of simulated committees without progress, captured or diverged, against the Byzantine "
-                    + "ones among all MEC nodes: for a shard drawn at random and for all MEC nodes in one committee. "
+                "Share of simulated committees without progress, captured or diverged, against the compromised "
+                    + "ones among all sites: for a shard drawn at random and for all sites in one committee. "
                     + "Bands are exact 95 % intervals. "
-                    + "Open markers with dots: hypergeometric probability that enough members are Byzantine"
+                    + "Open markers with dots: hypergeometric probability that enough members are compromised"
                     + (IsBound(misbehaviour.Key) ? ", an upper bound here, since only a leader can equivocate." : "."),
             X = ByzantineNodes,
             Y = Failure,
@@ -95,7 +95,7 @@ internal static class StressFigures
     /// Builds the figure of accuracy against the percentage of malicious devices; none without results.
     /// </summary>
     /// <remarks>
-    /// The figure needs one fixed number of malfunctioning MEC nodes. It uses the number that has results for the most
+    /// The figure needs one fixed number of malfunctioning sites. It uses the number that has results for the most
     /// schemes.
     /// </remarks>
     internal static IEnumerable<Figure> BuildAccuracyCurves(StressResults results) => results.Accuracies
@@ -107,7 +107,7 @@ internal static class StressFigures
             Title = "Accuracy by malicious devices",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against the "
-                    + $"malicious devices, with {rowsAtCount.Key} malfunctioning MEC nodes in each episode. Bands are "
+                    + $"malicious devices, with {rowsAtCount.Key} malfunctioning sites in each episode. Bands are "
                     + "95 % confidence intervals of the mean over replications.",
             X = MaliciousDevices,
             Y = Accuracy,
@@ -156,7 +156,7 @@ internal static class StressFigures
         });
 
     /// <summary>
-    /// Builds the accuracy heat map of the first scheme that ran with several numbers of malfunctioning MEC nodes; none
+    /// Builds the accuracy heat map of the first scheme that ran with several numbers of malfunctioning sites; none
     /// if there is no such scheme.
     /// </summary>
     internal static IEnumerable<Figure> BuildAccuracyMap(StressResults results) => results.Accuracies
@@ -165,13 +165,13 @@ internal static class StressFigures
         .Select(scheme => new Figure
         {
             Id = "map-accuracy",
-            Title = $"Accuracy of {results.Legend.Label(scheme.Key)} by malicious devices and malfunctioning MEC nodes",
+            Title = $"Accuracy of {results.Legend.Label(scheme.Key)} by malicious devices and malfunctioning sites",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, mean over "
-                    + "replications. The malfunctioning MEC nodes are drawn anew in each episode among all. Darker is "
+                    + "replications. The malfunctioning sites are drawn anew in each episode among all. Darker is "
                     + "worse.",
             Form = FigureForm.Cells, // a heat map
-            X = ByzantineNodes with { Title = "Malfunctioning MEC nodes" },
+            X = ByzantineNodes with { Title = "Malfunctioning sites" },
             CurveAxis = MaliciousDevices,
             Y = Accuracy with { IsBetterMore = true },
             Curves =
@@ -192,10 +192,10 @@ internal static class StressFigures
         {
             Id = "map-failure",
             Title =
-                $"Failure of some committee of an episode when Byzantine validators {GetVerbPhrase(misbehaviour.Key)}",
+                $"Failure of some committee of an episode when malicious voters {GetVerbPhrase(misbehaviour.Key)}",
             Description =
-                "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its MEC "
-                    + "nodes came to no decision, was captured or diverged. Malicious devices are validators of their "
+                "Share of simulated episodes in which the shard, drawn at random, or a local chain of one of its "
+                    + "sites came to no decision, was captured or diverged. Malicious devices are voters of their "
                     + "local chains. Darker is worse.",
             Form = FigureForm.Cells, // a heat map
             X = ByzantineNodes,
