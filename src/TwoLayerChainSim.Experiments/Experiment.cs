@@ -15,7 +15,7 @@ internal abstract class Experiment(ResolvedScenario scenario)
     /// <summary>The runs that are known in advance. For a search, they cover the points that it describes.</summary>
     public abstract IReadOnlyList<PlannedRun> Runs { get; }
 
-    public Legend Legend { get; } = new(scenario.Settings.Compare.Variants);
+    public virtual Legend Legend { get; } = new(scenario.Settings.Compare.Variants);
 
     /// <summary>The start of the title of a question without a file.</summary>
     public virtual string Topic => "A study";

@@ -13,6 +13,11 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
+    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants)
+    {
+        SoleLabel = Legend.OfSchemes.Label(DesignNames.Identify(Scenario)),
+    };
+
     public override bool ExpectsVerdicts => true;
 
     public override bool WantsDevices => Scenario.Settings.DeviceTable != DeviceTable.Never;
@@ -26,8 +31,8 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             FaultTimeline.Lost,
         ]);
         return new StudyAnalysis((table, summary) => ComparisonReport
-            .BuildCurves(table, summary, ComparisonFigures.Accuracy)
-            .Conclude(() => RunAnswer.Build(table, Scenario, means)))
+            .BuildCurves(table, summary, Legend, ComparisonFigures.Accuracy)
+            .Conclude(() => RunAnswer.Build(table, Scenario, means, Legend.SoleLabel!)))
         {
             Means = means,
             HasPlayer = true,

@@ -35,7 +35,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var verdict = answer.GetProperty("verdict").GetString();
         Assert.StartsWith(
-            "Among blockchains that record every update, Two-layer is the fastest from 6 sites on, because each cell "
+            "Among blockchains that record every update, Two-layer is the fastest from 6 sites on, because each site "
             + "sends one certified mean: ",
             verdict, StringComparison.Ordinal);
         Assert.Contains("With 1 site, FLchain is", verdict, StringComparison.Ordinal);
@@ -65,7 +65,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "--variant", "Mixed: scheme=two-layer, aggregation.mixing=nearest-neighbours");
 
         Assert.Matches(
-            "^Means is the fastest [^,]+, because each cell sends one certified mean",
+            "^Means is the fastest [^,]+, because each site sends one certified mean",
             answer.GetProperty("verdict").GetString());
     }
 
@@ -106,7 +106,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("collection.sample=0.5", "Other aggregates only")]
     [InlineData(
         "aggregation.at-edge=true, flchain.consensus=raft",
-        "Other must trust every leader. FLchain trusts 2/3 of MEC nodes for its ledger, "
+        "Other must trust every leader. FLchain trusts 2/3 of sites for its ledger, "
             + "but every site for its model.")]
     public void A_winner_on_unequal_terms_gets_a_caveat(string change, string expected)
     {

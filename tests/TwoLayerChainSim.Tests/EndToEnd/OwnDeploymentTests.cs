@@ -63,7 +63,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(3, result.ExitCode);
         Assert.Matches("^[^!]*! Not as expected: [^!]*stopped making progress[^!]* of Alpha[^!]*! No guarantee", text);
-        Assert.Contains("Alpha (check: reference), but not those of Beta", text);
+        Assert.Contains("Alpha, but not those of Beta", text);
     }
 
     [Fact]

@@ -105,7 +105,7 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var page = File.ReadAllText(path);
         Assert.Matches(@"Device \d+ \(an attacker\) is excluded\. It failed the update check in episode 2", page);
-        Assert.Matches(@"MEC node (\d) is malfunctioning(?s:.*)Shard \d refetches the block of cell \1", page);
+        Assert.Matches(@"Site (\d) is malfunctioning(?s:.*)Shard \d refetches the block of site \1", page);
         var chains = Assert.Single(Episodes(page))["chains"]!.AsArray();
         Assert.Equal(
             ["[0,1,2,3]", "[4,5,6,7]"],

@@ -28,6 +28,25 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("assumes 4 voters", Ask($"plan {Flags} --voters 4 --quick").Text);
     }
 
+    [Theory]
+    [InlineData("flchain-tuned", "FLchain tuned", "Two-layer tuned")]
+    [InlineData("flchain-hardened", "FLchain hardened", "Two-layer hardened")]
+    public void A_recommended_design_keeps_its_name_and_says_what_it_leaves_out(string id, string name, string rival)
+    {
+        var (plan, folder) = Ask($"plan --sites 4 --devices 16 --compromised 1 --designs {id}");
+        var file = $"{folder}/recommended.yaml";
+
+        Assert.Contains("The risk is that of the ledger.", plan);
+        Assert.Contains("--compromised 1", File.ReadAllText(file));
+        Assert.DoesNotContain("lmuc-committee", File.ReadAllText(file));
+        Assert.Matches($"─ {name} [0-9].* {rival} [0-9]|─ {rival} [0-9].* {name} [0-9]", Ask("compare", file).Text);
+    }
+
+    [Fact]
+    public void A_failed_variant_has_one_name_in_run() => Assert.Matches(
+        "^FLchain tuned learned nothing[^.]*\\. An episode of FLchain tuned",
+        Ask($"run --sites 4 --devices 16 --attackers 8 --compromised 1 --designs flchain-tuned {Trained}").Text);
+
     [Fact]
     public void A_plan_with_attackers_times_as_many_episodes_as_run() => Assert.Contains(
         "\nepisodes: 8\n",

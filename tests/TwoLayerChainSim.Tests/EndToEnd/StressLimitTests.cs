@@ -48,7 +48,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("1", "FLchain hardened survives 1 malicious device with 1 compromised site.")]
     [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
     public void Given_attackers_replace_the_search(string sites, string verdict) =>
-        Assert.StartsWith(verdict, Stress([.. Trained, "--compromised", sites]).Text);
+        Assert.Matches($"^{verdict}.* the sites help them", Stress([.. Trained, "--compromised", sites]).Text);
 
     [Fact]
     public void Parts_and_the_stored_scenario_give_the_same_results()

@@ -23,8 +23,8 @@ public class StressTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
             @"A shard of 4 fails with probability 0\.\d{3} \(95 % CI .*, closed form 0\.333\) "
-                + @"at b = 3 of 10 MEC nodes that stay\s+"
-                + @"silent .*although the\s+GMUC tolerates 3: it failed in none of 10 trials\.",
+                + @"with 3 of 10 sites that stay\s+"
+                + @"silent .*although all\s+sites tolerate 3: they failed in none of 10 trials\.",
             result.Out.ReplaceLineEndings(" "));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         string[] figures =

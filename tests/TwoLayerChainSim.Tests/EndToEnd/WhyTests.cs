@@ -30,12 +30,12 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("public-5g", @"largest part, [0-9.]+ s in [0-9]+ steps, went to transfers from sites to devices")]
-    [InlineData("metro-5g", @"Its longest step \([0-9.]+ s\): device [0-9]+ trained")]
-    public void The_verdict_names_a_single_step_only_if_it_dominates_its_kind(string environment, string pattern)
+    [InlineData("80", @"largest part, [0-9.]+ s in [0-9]+ steps, went to transfers from sites to devices")]
+    [InlineData("8", @"Its longest step \([0-9.]+ s\): device [0-9]+ trained")]
+    public void The_verdict_names_a_single_step_only_if_it_dominates_its_kind(string devices, string pattern)
     {
         var result = InProcessCli.RunAsTyped(
-            ["why", "--devices", "80", "--model-size", "5MB", "--episode", "1", "--environment", environment]);
+            ["why", "--devices", devices, "--model-size", "5MB", "--episode", "1", "--environment", "public-5g"]);
 
         Assert.Matches(pattern, result.Out.ReplaceLineEndings(" "));
     }

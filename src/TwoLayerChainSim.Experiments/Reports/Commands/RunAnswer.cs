@@ -11,9 +11,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class RunAnswer
 {
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(MetricTable table, ResolvedScenario scenario, RunMeans means)
+    public static StudyAnswer? Build(MetricTable table, ResolvedScenario scenario, RunMeans means, string label)
     {
-        var (settings, label) = (scenario.Settings, Legend.OfSchemes.Label(DesignNames.Identify(scenario)));
+        var settings = scenario.Settings;
         var delays = GetValues(table, Metrics.Delay);
         if (delays.Length == 0)
         {

@@ -70,7 +70,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
                 narration.Mark(Episode.StartedAt, node, kind, reason);
             }
 
-            var nodes = NodeWords.List("site", group);
+            var nodes = Phrases.Capitalise(NodeWords.List("site", group));
             var text = group.Count() == 1
                 ? $"{nodes} is {state}: it {reason}."
                 : $"{nodes} are {state}: each {reason}.";

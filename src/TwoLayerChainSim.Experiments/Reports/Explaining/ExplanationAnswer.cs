@@ -43,12 +43,12 @@ internal static class ExplanationAnswer
         return new StudyAnswer(verdict, table).With(caveat).Complete([.. points], tables: []);
     }
 
-    /// <summary>Names the kind of step that takes the most time, or its one step that takes most of that.</summary>
-    private static string DescribeMainSteps(IEnumerable<PathSegment> segments, CauseNames names)
+    /// <summary>Names the kind of step that takes the most time, or the longest step if it is most of that.</summary>
+    private static string DescribeMainSteps(ImmutableArray<PathSegment> segments, CauseNames names)
     {
         var (kind, seconds, steps) = ExplanationText.FindMainKind(segments, names);
-        var longest = steps.MaxBy(segment => segment.Time)!;
-        return 2 * longest.Time.TotalSeconds > seconds
+        var longest = segments.MaxBy(segment => segment.Time)!;
+        return steps.Contains(longest) && 2 * longest.Time.TotalSeconds > seconds
             ? $"Its longest step ({FormatSeconds(longest.Time.TotalSeconds)}): "
                 + $"{ExplanationText.DescribeSegment(longest, names)}."
             : $"The largest part, {FormatSeconds(seconds)} in {steps.Length} steps, went to {kind}.";

@@ -35,11 +35,10 @@ internal sealed class LimitAnswer(
             + "Each site that attacks the model has a malicious device of its own.";
         var definitions = new StudyAnswer(meaning, all) { Question = "What counts as broken?" }.With(
             StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
+        var help = plan.Given is { Devices: > 0, Sites: > 0 } ? "In the column 'Devices', the sites help them." : null;
         var answer = new StudyAnswer(Conclude(), BuildTable())
         {
-            Explanation = plan.Given is { Devices: > 0, Sites: > 0 }
-                ? ["In the column 'Devices', the compromised sites help them."]
-                : [.. Designs.Select(DescribeLedgerBreak).OfType<string>()],
+            Explanation = [.. Designs.Select(DescribeLedgerBreak).Append(help).OfType<string>()],
             IsTableWhole = true,
             Findings = [.. StudyFinding.From(Id, Importance.Caveat, caveats)],
             Sections = [definitions],
@@ -123,7 +122,7 @@ internal sealed class LimitAnswer(
     private string? DescribeLedgerBreak(string design) =>
         Find(design, ofSites: false) is { Question.IsOfModel: false, Count: not null }
         && Find(design, one => one.Kind == LimitKind.DevicesModel) is { Held: > 0 } model
-            ? $"The model of {legend.Label(design)} holds against {CountAttackers([model.Held], areSites: false)}."
+            ? $"In {legend.Label(design)}, the devices first break a ledger; its model holds against {model.Held}."
             : null;
 
     private ResultTable BuildTable()

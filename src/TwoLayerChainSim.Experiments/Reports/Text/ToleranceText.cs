@@ -38,10 +38,11 @@ internal static class ToleranceText
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
     public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings) => StudyFinding.From(
         "model-safety", Importance.Caveat,
-        settings is { SurvivesBadSite: false, World.Attacks.MaliciousMecNodes: 0 }
-            ? "The risk is that of the ledger. One compromised site can ruin the model, unless aggregation.rule is "
-                + "robust, such as median."
-            : "");
+        settings.World.Attacks.MaliciousMecNodes > 0 ? ""
+        : settings.SurvivesBadSite == false
+            ? "The risk is that of the ledger. One compromised site can ruin this design's model; try "
+                + "--designs flchain-hardened."
+        : "The risk is that of the ledger. The command stress also attacks the model.");
 
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
     {

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -17,15 +18,15 @@ internal static class RecommendedScenario
     public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
-        var (world, scheme) = (planned.Settings.World, planned.Settings.Scheme);
-        var rival = scheme == TwoLayerScheme.Entry.Name ? FlChainScheme.Entry.Name : TwoLayerScheme.Entry.Name;
+        var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
+        var hasVoters = SchemeCatalog.Find(planned.Settings.Scheme).Reads(Flag.Voters.Key);
         var runs = study.SurveysShards
             ? new ShardSurvey(study, state.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, ShardSurvey.MaxRuns);
         ScenarioOverride[] changes =
         [
             new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),
-            new(Flag.Designs.Key, $"[{scheme}, {rival}]"), Flag.AsPublished.Set("own"),
+            new(Flag.Designs.Key, $"[{design}, {ChooseRival(design)}]"), Flag.AsPublished.Set("own"),
             .. world.Load is { Tasks: > 0 } load && load.TaskCells == world.MecNodes
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
                 : Array.Empty<ScenarioOverride>(),
@@ -35,6 +36,7 @@ internal static class RecommendedScenario
         var wanted = planned.Changed(changes).Values
             .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
                 || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
+            .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(FileName) }).ToArray();
         var layers = ScenarioReader.OpenText("{}", FileName, ".", [], new DiagnosticList());
         layers.Set(wanted.Where(one => AlwaysWritten.Contains(one.Key.Path)));
@@ -47,9 +49,21 @@ internal static class RecommendedScenario
             layers.Set([missing]);
         }
 
-        var values = layers.Draft.Values;
-        PortableScenario.Write(
-            folder, FileName, "The advice of plan, for run, compare, why, stress and explore.", values,
-            ScenarioTemplate.GetComment);
+        var headline = "The advice of plan, for run, compare, why, stress and explore.";
+        if (study.HasAttackers && world.Attacks.MaliciousMecNodes == 0)
+        {
+            var sites = CompromisedSites.Count(planned.Settings);
+            headline += $"\n# No site attacks here, because plan only computed the risk. Add --compromised {sites}.";
+        }
+
+        PortableScenario.Write(folder, FileName, headline, layers.Draft.Values, ScenarioTemplate.GetComment);
+    }
+
+    /// <summary>Returns the other chain in the same form, such as tuned, because it inherits the file's keys.</summary>
+    private static string ChooseRival(string design)
+    {
+        var (twoLayer, flChain) = (TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name);
+        var other = design.StartsWith(twoLayer, StringComparison.Ordinal) ? flChain : twoLayer;
+        return DesignNames.FindVariant($"{other}-{design.Split('-')[^1]}")?.Id ?? other;
     }
 }

@@ -91,7 +91,8 @@ internal static class SampleExperiment
     }
 
     public static ReportContent BuildContent(MetricTable table, IReadOnlyList<SummaryRow> summary) =>
-        ComparisonReport.BuildCurves(table, summary, ComparisonFigures.Accuracy, ComparisonFigures.Delay);
+        ComparisonReport.BuildCurves(
+            table, summary, Legend.OfSchemes, ComparisonFigures.Accuracy, ComparisonFigures.Delay);
 
     public static Figure[] DrawCurves(IReadOnlyList<SummaryRow> summary) =>
         [.. ComparisonFigures.Accuracy.Draw(summary), .. ComparisonFigures.Delay.Draw(summary)];

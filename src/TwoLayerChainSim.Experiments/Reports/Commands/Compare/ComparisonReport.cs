@@ -14,13 +14,12 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
 
     /// <summary>Builds the curves, rankings and scores of a single study, without a verdict.</summary>
     public static ReportContent BuildCurves(
-        MetricTable table, IReadOnlyList<SummaryRow> summary, params CurveLabels[] curves)
+        MetricTable table, IReadOnlyList<SummaryRow> summary, Legend legend, params CurveLabels[] curves)
     {
-        var legend = Legend.OfSchemes;
         var rankings = curves.SelectMany(labels => CurveRanking.RankTasks(labels, table, summary, legend));
         var learning = Join(
-            TryBuild("the curves of the designs", () =>
-                new ReportContent([.. curves.SelectMany(labels => labels.Draw(summary))], StudyAnswer.None)),
+            TryBuild("the curves of the designs", () => new ReportContent(
+                [.. curves.SelectMany(labels => labels.Draw(summary)).Select(legend.Apply)], StudyAnswer.None)),
             TryBuild("the ranking of the designs", () => Describe([.. rankings])),
             TryBuild("the time to an accuracy", () => BuildScores(SchemeScores.Compute(table, legend), legend)));
         return Join(

@@ -100,17 +100,17 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
                 ? "More shards are no faster."
             : !more.All(_survey.IsMeasured) ? $"More shards save {saving}, or are not safe."
             : $"More shards save {saving}.";
-        return best == _survey.Rows[0] ? $"{gain} {DescribeBottleneck(best)}" : gain;
+        return best == _survey.Rows[0] ? $"{gain} {DescribeLongestStage(best)}" : gain;
     }
 
-    private static string DescribeBottleneck(PlanCandidate candidate)
+    private static string DescribeLongestStage(PlanCandidate candidate)
     {
         var (stage, seconds) = candidate.LongestStage;
         var share = seconds / candidate.Samples.Average(run => run.MeanSeconds);
         var resource = candidate.Busiest is { Share: >= BusyShare } busy
             ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
             : string.Empty;
-        return $"The bottleneck is the stage '{stage.ToLowerInvariant()}' ({Percent(share)} of an episode){resource}.";
+        return $"The longest stage is '{Phrases.Capitalise(stage)}' ({Percent(share)} of an episode){resource}.";
     }
 
     private string DescribeDoubt() => _survey switch

@@ -16,6 +16,9 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     public bool HasVariants => !variants.IsEmpty;
 
+    /// <summary>The label of a study's only design, which may be a variant under its scheme's id; else null.</summary>
+    public string? SoleLabel { get; init; }
+
     /// <summary>
     /// A list with one table, which gives each variant's id, name and settings; an empty list without variants.
     /// </summary>
@@ -39,7 +42,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         var index = IndexOf(id);
         if (index < 0)
         {
-            return SchemeStyle.Get(id);
+            return SoleLabel is null ? SchemeStyle.Get(id) : SchemeStyle.Get(id) with { Label = SoleLabel };
         }
 
         // There are five colours, five dash patterns and five markers, so the colours repeat after five variants. In
@@ -66,7 +69,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     public int Rank(string id) => variants.IsEmpty ? SchemeStyle.Rank(id) : IndexOf(id);
 
     /// <summary>Returns the figure with its curves in the styles and the order of the variants.</summary>
-    public Figure Apply(Figure figure) => variants.IsEmpty ? figure : figure with
+    public Figure Apply(Figure figure) => variants.IsEmpty && SoleLabel is null ? figure : figure with
     {
         Curves =
         [
