@@ -13,14 +13,13 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
-    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants)
-    {
-        SoleLabel = Legend.OfSchemes.Label(DesignNames.Identify(Scenario)),
-    };
+    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants) { SoleLabel = Label };
 
     public override bool ExpectsVerdicts => true;
 
     public override bool WantsDevices => Scenario.Settings.DeviceTable != DeviceTable.Never;
+
+    private string Label => Legend.OfSchemes.Label(DesignNames.Identify(Scenario));
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
@@ -30,9 +29,12 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             .. Metrics.Shown, .. Metrics.ShownOfIncentives, .. schemeMetrics, .. Metrics.SetUp, .. LoadMetrics.All,
             FaultTimeline.Lost,
         ]);
+
+        // The file's variants do not run, although one may have the id of the scheme.
+        var legend = new Legend([]) { SoleLabel = Label };
         return new StudyAnalysis((table, summary) => ComparisonReport
-            .BuildCurves(table, summary, Legend, ComparisonFigures.Accuracy)
-            .Conclude(() => RunAnswer.Build(table, Scenario, means, Legend.SoleLabel!)))
+            .BuildCurves(table, summary, legend, ComparisonFigures.Accuracy)
+            .Conclude(() => RunAnswer.Build(table, Scenario, means, Label)))
         {
             Means = means,
             HasPlayer = true,

@@ -152,7 +152,7 @@ internal static class AttackSuite
             Question = SuiteQuestion.Chain,
         }.AddPlaced("together"),
         .. new SuiteAttack(
-            "mec-nodes", "Compromised sites", "Sites lie, poison the reference and vote for poisoned blocks", Collude)
+            "mec-nodes", "Sites", "Sites lie, poison the reference and vote for poisoned blocks", Collude)
         {
             Question = SuiteQuestion.Chain,
             UsesDevices = false,

@@ -72,7 +72,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(["a", "b", "c", "d"], panels.Select(panel => panel.Key));
         Assert.Equal(["8", "20"], panels["d"].Select(row => row["x"]).Distinct());
         Assert.Matches("With 40 % attackers.* reaches .*4 sites × 5 devices", text);
-        Assert.Matches("at 4 sites\\? .* with 20 devices", text);
+        Assert.Matches("with 20 devices.* Per episode with", text);
         var page = File.ReadAllText($"{folder}/report.html");
         Assert.Contains("learn with 0 % attackers?", page);
         Assert.Contains("recognised if 40 % attack?", page);

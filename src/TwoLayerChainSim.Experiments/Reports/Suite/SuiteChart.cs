@@ -36,7 +36,8 @@ internal sealed class SuiteChart(SuitePlan suite, ImmutableArray<BreakingPoint> 
         MatrixRow BuildRow(string design, SuiteSection section)
         {
             var cases = section.Attacks.Select(attack => new SuiteCase(design, section.Partition, attack));
-            return new MatrixRow(legend.Label(design), [.. cases.Select(one => BuildCell(pointsByCase[one]))]);
+            return new MatrixRow(
+                SchemeStyle.Display(legend.Label(design)), [.. cases.Select(one => BuildCell(pointsByCase[one]))]);
         }
 
         var blocks = SuiteSection.List(suite).Select(section => new MatrixBlock(

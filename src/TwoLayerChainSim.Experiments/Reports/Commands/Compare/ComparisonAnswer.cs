@@ -29,7 +29,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         return new StudyAnswer(verdict, new ComparisonTable(results, delays).Build())
         {
             FigureId = figureId,
-            Explanation = [.. tolerance],
+            Explanation = [.. DescribeListedSizes(delays), .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
             [
@@ -39,6 +39,16 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. new TimingNotes(results, delays.Point).List(),
             ],
         };
+    }
+
+    /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>
+    private string[] DescribeListedSizes(DelayVerdict own)
+    {
+        var scenario = results.Plan.Scenario;
+        return results.Settings.IsPlain && scenario.IsChosen(scenario[CompareSettings.SizesKey])
+            && results.Find(StudyKind.Delay) is { Points: [_, _, ..] points } && !points.Contains(own.Point)
+            ? [new DelayVerdict(results, StudyKind.Delay, points).Describe()]
+            : [];
     }
 
     /// <summary>

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using static TwoLayerChainSim.Experiments.Reports.ReportContent;
 
@@ -121,12 +120,10 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var reason = TryBuild(
             "why the slowest design is slow",
             () => FromDetails("delay-reason", kind == StudyKind.Delay ? explainGap(rankings) : []));
-        var scenario = results.Plan.Scenario;
-        var isAsked = !results.Settings.IsPlain || scenario.IsChosen(scenario[CompareSettings.SizesKey]);
         var answer = new StudyAnswer(verdict.Describe())
         {
             IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
-                && (verdict.IsCity || isAsked) && !result.Points.Contains(own.Point)
+                && (verdict.IsCity || !results.Settings.IsPlain) && !result.Points.Contains(own.Point)
                 && result.Points.Any(point => point.Size != own.Point.Size),
             Findings = mayLead || !result.Points.Contains(own.Point) ? []
                 : [.. new TimingNotes(results, own.Point).List()],
