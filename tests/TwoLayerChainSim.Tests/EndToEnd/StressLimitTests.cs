@@ -47,8 +47,13 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("1", "FLchain hardened survives 1 malicious device with 1 compromised site.")]
     [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
-    public void Given_attackers_replace_the_search(string sites, string verdict) =>
-        Assert.Matches($"^{verdict}.* the sites help them", Stress([.. Trained, "--compromised", sites]).Text);
+    public void Given_attackers_replace_the_search(string sites, string verdict)
+    {
+        var text = Stress([.. Trained, "--compromised", sites]).Text;
+
+        Assert.StartsWith(verdict, text);
+        Assert.Contains("the sites help them", text);
+    }
 
     [Fact]
     public void Parts_and_the_stored_scenario_give_the_same_results()

@@ -181,9 +181,12 @@ internal static class ExplanationText
         var longest = segments
             .GroupBy(segment => segment.Cause, segment => segment.Time.TotalSeconds)
             .MaxBy(durations => durations.Sum())!;
+        if (longest.Count() > 1 && 2 * longest.Sum() > segments.Sum(segment => segment.Time.TotalSeconds))
+        {
+            return $", mostly: {names.Describe(longest.Key)}";
+        }
+
         var (kind, seconds, _) = FindMainKind(segments, names);
-        return longest.Count() > 1 && 2 * longest.Sum() > segments.Sum(segment => segment.Time.TotalSeconds)
-            ? $", mostly: {names.Describe(longest.Key)}"
-            : FormattableString.Invariant($", with {seconds:0.000} s of {kind}");
+        return FormattableString.Invariant($", with {seconds:0.000} s of {kind}");
     }
 }

@@ -36,13 +36,15 @@ internal static class ToleranceText
         : string.Empty;
 
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
-    public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings) => StudyFinding.From(
-        "model-safety", Importance.Caveat,
-        settings.World.Attacks.MaliciousMecNodes > 0 ? ""
-        : settings.SurvivesBadSite == false
-            ? "The risk is that of the ledger. One compromised site can ruin this design's model; try "
-                + "--designs flchain-hardened."
-        : "The risk is that of the ledger. The command stress also attacks the model.");
+    public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings)
+    {
+        var advice = settings.SurvivesBadSite == false
+            ? "One compromised site can ruin this design's model; try --designs flchain-hardened."
+            : "The command stress also attacks the model.";
+        return StudyFinding.From(
+            "model-safety", Importance.Caveat,
+            settings.World.Attacks.MaliciousMecNodes == 0 ? $"The risk is that of the ledger. {advice}" : "");
+    }
 
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
     {

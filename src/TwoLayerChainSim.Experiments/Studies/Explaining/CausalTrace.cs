@@ -20,6 +20,10 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
     /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>
     public const int MaxSpans = 300_000;
 
+    /// <summary>The wanted nodes in the words of the causes. Answers call a MEC node a site.</summary>
+    private readonly string[] _wanted =
+        [.. wanted.Select(node => node.Replace("site ", "MEC node ", StringComparison.Ordinal))];
+
     private readonly List<TraceSpan> _spans = [];
     private readonly Dictionary<CausalStep, int> _spanIndexes = [];
 
@@ -42,7 +46,7 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         }
 
         var words = names.Describe(cause);
-        if (wanted.Count > 0 && !wanted.Any(node => MentionsNode(words, node)))
+        if (_wanted.Length > 0 && !_wanted.Any(node => MentionsNode(words, node)))
         {
             return;
         }
@@ -67,9 +71,8 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
     }
 
     /// <summary>Returns whether a description names a node. <c>device 1</c> does not match <c>device 12</c>.</summary>
-    /// <remarks>Answers call a MEC node a site.</remarks>
-    private static bool MentionsNode(string words, string node) => $"{words} "
-        .Contains($"{node.Replace("site ", "MEC node ", StringComparison.Ordinal)} ", StringComparison.Ordinal);
+    private static bool MentionsNode(string words, string node) =>
+        $"{words} ".Contains($"{node} ", StringComparison.Ordinal);
 
     /// <summary>
     /// Follows the links backwards, past unlabelled steps, to the nearest step with a cause. Returns the index of its

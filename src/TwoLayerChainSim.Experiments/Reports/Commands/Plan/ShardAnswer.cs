@@ -110,7 +110,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         var resource = candidate.Busiest is { Share: >= BusyShare } busy
             ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
             : string.Empty;
-        return $"The longest stage is '{Phrases.Capitalise(stage)}' ({Percent(share)} of an episode){resource}.";
+        return $"The longest stage is '{stage}' ({Percent(share)} of an episode){resource}.";
     }
 
     private string DescribeDoubt() => _survey switch
