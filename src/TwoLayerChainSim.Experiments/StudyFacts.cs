@@ -84,7 +84,7 @@ internal static class StudyFacts
 
         if (settings.World.MecNodes < SmallestTolerantCommittee)
         {
-            yield return "A committee of fewer than 4 sites tolerates no compromised site.";
+            yield return "A BFT committee of fewer than 4 sites tolerates no compromised site.";
         }
     }
 }

@@ -42,6 +42,23 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches($"─ {name} [0-9].* {rival} [0-9]|─ {rival} [0-9].* {name} [0-9]", Ask("compare", file).Text);
     }
 
+    [Theory]
+    [InlineData("two-layer-tuned")]
+    [InlineData("two-layer-hardened")]
+    public void Compare_does_not_warn_of_a_key_that_a_recommended_variant_repeats(string id)
+    {
+        var folder = Ask($"plan --sites 4 --devices 24 --designs {id}").Folder;
+
+        var result = InProcessCli.RunAsTyped(["compare", $"{folder}/recommended.yaml", "--dry-run"]);
+
+        Assert.Equal(0, result.ExitCode);
+        Assert.DoesNotContain("has no effect", result.Error);
+    }
+
+    [Fact]
+    public void Stress_explains_the_column_of_devices_only_if_there_is_one() => Assert.DoesNotContain(
+        "'Devices'", Ask($"stress --sites 5 --devices 10 --designs flchain --compromised 1 {Timed}").Text);
+
     [Fact]
     public void A_failed_variant_has_one_name_in_run() => Assert.Matches(
         "^FLchain tuned learned nothing[^.]*\\. An episode of FLchain tuned",

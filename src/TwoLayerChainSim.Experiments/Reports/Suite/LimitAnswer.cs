@@ -35,7 +35,9 @@ internal sealed class LimitAnswer(
             + "Each site that attacks the model has a malicious device of its own.";
         var definitions = new StudyAnswer(meaning, all) { Question = "What counts as broken?" }.With(
             StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
-        var help = plan.Given is { Devices: > 0, Sites: > 0 } ? "In the column 'Devices', the sites help them." : null;
+        var help = plan.Given.Sites > 0 && plan.Questions.Any(one => !one.IsOfSites)
+            ? "In the column 'Devices', the sites help them."
+            : null;
         var answer = new StudyAnswer(Conclude(), BuildTable())
         {
             Explanation = [.. Designs.Select(DescribeLedgerBreak).Append(help).OfType<string>()],

@@ -41,6 +41,9 @@ internal sealed partial record Vocabulary(string Device, string Node)
     /// <summary>The pattern of the terms to replace and of the user's texts to keep; null to change nothing.</summary>
     private Regex? Terms { get; init; }
 
+    /// <summary>The terms that <see cref="Terms"/> finds, each with its replacement.</summary>
+    private (string Term, string Replacement)[] Replacements { get; init; } = [];
+
     /// <summary>Chooses the nouns that the field uses for the simulated system.</summary>
     /// <param name="quotations">Texts of the user that must stay as they are, besides the scenario's names.</param>
     public static Vocabulary Choose(
@@ -51,9 +54,11 @@ internal sealed partial record Vocabulary(string Device, string Node)
             && points.All(point => point.Environment != EnvironmentCatalog.CrossSiloName);
         var nouns = hasContract ? Contract : isWired ? CrossSilo : Mobile;
         var kept = points.SelectMany(ListOwnTexts).Concat(quotations ?? []);
-        return isWired
-            ? nouns with { Terms = CreatePattern(WiredTerms.Select(term => term.Mobile), kept) }
-            : nouns with { Terms = CreatePattern([MecNode], kept) };
+        (string Term, string)[] replacements = isWired
+            ? [.. WiredTerms.Select(term => (term.Mobile, nouns.InsertNouns(term.Wired)))]
+            : [(MecNode, Mobile.Node)];
+        var terms = CreatePattern(replacements.Select(one => one.Term), kept);
+        return nouns with { Terms = terms, Replacements = replacements };
     }
 
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>
@@ -117,6 +122,10 @@ internal sealed partial record Vocabulary(string Device, string Node)
             RegexOptions.CultureInvariant);
     }
 
+    private string InsertNouns(string wired) => wired
+        .Replace(CrossSilo.Node, Node, StringComparison.Ordinal)
+        .Replace(CrossSilo.Device, Device, StringComparison.Ordinal);
+
     private string Replace(Match match)
     {
         if (match.Groups["term"] is not { Success: true, Value: var found })
@@ -124,17 +133,15 @@ internal sealed partial record Vocabulary(string Device, string Node)
             return match.Value;
         }
 
-        var (mobile, wired) = WiredTerms.First(term => term.Mobile.Equals(found, StringComparison.OrdinalIgnoreCase));
-        wired = wired.Replace(CrossSilo.Node, Node, StringComparison.Ordinal)
-            .Replace(CrossSilo.Device, Device, StringComparison.Ordinal);
+        var (term, replacement) = Replacements.First(one => one.Term.Equals(found, StringComparison.OrdinalIgnoreCase));
 
         // An abbreviation has a capital anywhere, so only its place shows whether it opens a sentence or a
         // title. A text that begins with a numbered node is neither, but a step of an episode.
         var before = match.Result("$`").TrimEnd();
         var isNumbered = match.Result("$'") is [' ', >= '0' and <= '9', ..];
         var isOpening = before.EndsWith('.') || (before.Length == 0 && !isNumbered);
-        var hasCapital = char.IsUpper(mobile[0]) ? isOpening : char.IsUpper(found[0]);
-        return (hasCapital ? Phrases.Capitalise(wired) : wired) + match.Groups["plural"].Value;
+        var hasCapital = char.IsUpper(term[0]) ? isOpening : char.IsUpper(found[0]);
+        return (hasCapital ? Phrases.Capitalise(replacement) : replacement) + match.Groups["plural"].Value;
     }
 
     [GeneratedRegex(@"<(script|style|pre)\b.*?</\1>|(?<text>(?<=>)[^<]+|(?<=aria-label="")[^""]+)",

@@ -45,11 +45,16 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     public bool HasDelayCurves { get; init; }
 
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
+    /// <remarks>A variant that repeats the user's value has that value too.</remarks>
     private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
         from point in points
-        from value in point.Values
+        from own in point.Values
+        let given = scenario[own.Key.Path]
+        let value = own.Origin != given.Origin && scenario.IsChosen(given) && own.Value.Yaml == given.Value.Yaml
+            ? given
+            : own
         where scenario.IsChosen(value) && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
-            && (value.Origin == scenario[value.Key.Path].Origin || point.IsVaried(value.Key.Path))
+            && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>

@@ -44,6 +44,12 @@ public class VocabularyTests
     }
 
     [Fact]
+    public void A_contract_on_a_mobile_network_has_sites() => Assert.Equal(
+        "device 1 sent to site 2",
+        Vocabulary.Choose([SchemeRuns.Scenario("scheme=smart-contract").Settings])
+            .Reword("device 1 sent to MEC node 2"));
+
+    [Fact]
     public void A_study_with_any_radio_keeps_its_devices_and_cells()
     {
         var mixed = Vocabulary.Choose(
