@@ -4,72 +4,62 @@ items:
     href: ../README.md
   - name: All pages
     href: README.md
+  - href: install.md
   - name: Tutorial
     href: tutorial.md
-  - name: How-to
+  - href: recipes.md
+  - name: Guides
     items:
-      - href: install.md
-      - name: Compare
-      - href: choose.md
-      - href: explore.md
-      - href: compare.md
-      - href: map.md
-      - href: assumptions.md
-      - href: why.md
-      - href: results.md
-      - name: Plan
-      - href: planning.md
-      - href: hospitals.md
-      - href: calibrate.md
-      - name: Stress and check
-      - href: stress.md
-      - href: faults.md
-      - href: swarm.md
-      - href: papers.md
-      - href: cluster.md
-      - name: Extend
-      - href: data-sets.md
-      - href: write-your-own.md
-      - href: write-your-own-rules.md
-      - href: flower.md
-      - href: write-your-own-csharp.md
-      - href: write-your-own-consensus.md
+      - href: guides/compare.md
+      - href: guides/plan.md
+      - href: guides/stress.md
+      - href: guides/explore.md
+      - href: guides/why.md
+      - href: guides/assumptions.md
+      - href: guides/results.md
+      - href: guides/hospitals.md
+      - href: guides/calibrate.md
+      - href: guides/cluster.md
+  - name: Extending
+    items:
+      - href: extending/python.md
+      - href: extending/device-rules.md
+      - href: extending/flower.md
+      - href: extending/csharp.md
+      - href: extending/consensus.md
       - href: ../CONTRIBUTING.md
-  - name: Explanation
+  - name: Model
     items:
+      - href: model/overview.md
+      - href: model/devices.md
+      - href: model/chains.md
+      - href: model/attacks.md
+      - href: model/privacy.md
+      - href: model/incentives.md
       - name: Designs
-      - href: designs.md
+      - href: model/designs.md
       - name: Two-layer
-        href: schemes/two-layer.md
+        href: model/designs/two-layer.md
       - name: FLchain
-        href: schemes/flchain.md
+        href: model/designs/flchain.md
       - name: BlockFL
-        href: schemes/blockfl.md
+        href: model/designs/blockfl.md
       - name: BLADE-FL
-        href: schemes/blade-fl.md
+        href: model/designs/blade-fl.md
       - name: Crowdsensing
-        href: schemes/crowdsensing.md
+        href: model/designs/crowdsensing.md
       - name: Smart contract
-        href: schemes/smart-contract.md
+        href: model/designs/smart-contract.md
       - name: Central server
-        href: schemes/vanilla.md
-      - name: Model
-      - href: model.md
-      - href: collection.md
-      - href: mobility.md
-      - href: attacks.md
-      - href: privacy.md
-      - href: incentives.md
-      - href: chain-capacity.md
-      - href: dag.md
-      - name: Findings
-      - href: findings/compare.md
-      - href: findings/plan.md
-      - href: findings/stress.md
-      - name: The simulator
-      - href: validation.md
-      - href: benchmarks.md
-      - href: architecture.md
+        href: model/designs/central-server.md
+  - name: Evidence
+    items:
+      - href: evidence/findings/compare.md
+      - href: evidence/findings/plan.md
+      - href: evidence/findings/stress.md
+      - href: evidence/validation.md
+      - href: reproduce.md
+      - href: evidence/speed.md
   - name: Reference
     items:
       - href: reference/commands.md
@@ -77,9 +67,9 @@ items:
       - href: ../topologies/README.md
       - href: reference/metrics.md
       - href: reference/result-files.md
-      - href: input-files.md
+      - href: reference/input-files.md
       - href: games.md
       - href: reference/csharp.md
-      - href: program-protocol.md
-      - href: reproduce.md
+      - href: reference/program-protocol.md
+      - href: reference/architecture.md
       - href: ../CHANGELOG.md

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Eight hospitals train ResNet-50 on their own GPUs. docs/hospitals.md shows how to adapt the scenario.
+# Eight hospitals train ResNet-50 on their own GPUs. docs/guides/hospitals.md shows how to adapt the scenario.
 #   twolayerchain compare hospitals
 name: hospitals
 description: What does a permissioned chain add to a round of eight hospitals, and how many validators does it need?

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=scenario.schema.json
 # Which design is fastest: devices per MEC node against MEC nodes, where 6 tasks share the MEC nodes. For the command map;
-# docs/findings/compare.md says what came out. Other keys have the defaults of README.md in this folder.
+# docs/evidence/findings/compare.md says what came out. Other keys have the defaults of README.md in this folder.
 name: map-cells
 description: Which design is fastest, by devices per MEC node and MEC nodes
 environment: feng2022

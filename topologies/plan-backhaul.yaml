@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# How many shards do 6 tasks need whose links between MEC nodes are slow? See docs/planning.md.
+# How many shards do 6 tasks need whose links between MEC nodes are slow? See docs/guides/plan.md.
 #   twolayerchain plan topologies/plan-backhaul.yaml
 name: plan-backhaul
 description: Minimum number of shards for 6 tasks on 12 MEC nodes with slow links

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# How many shards do 5,000 devices need, so that 80 % of the episodes take at most 7 s? See docs/planning.md.
+# How many shards do 5,000 devices need, so that 80 % of the episodes take at most 7 s? See docs/guides/plan.md.
 #   twolayerchain plan topologies/plan-devices.yaml
 name: plan-devices
 description: Minimum number of shards for 5,000 devices

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# How many shards do 6 tasks on 12 MEC nodes need, so that 90 % of their episodes take at most 4 s? See docs/planning.md.
+# How many shards do 6 tasks on 12 MEC nodes need, so that 90 % of their episodes take at most 4 s? See docs/guides/plan.md.
 #   twolayerchain plan topologies/plan-shards.yaml
 name: plan-shards
 description: Minimum number of shards for 6 tasks on 12 MEC nodes

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=scenario.schema.json
 # How many shards, of how many MEC nodes, for how many tasks? 12 tasks on 24 MEC nodes that they share: a node has one port, one
-# processor and one store for all that it does, and a chain decides on one block at a time. Delays only; see docs/schemes/two-layer.md.
+# processor and one store for all that it does, and a chain decides on one block at a time. Delays only; see docs/model/designs/two-layer.md.
 #   twolayerchain sweep topologies/shared-chains.yaml --set gmuc.chains=area --axis gmuc.shards=1,2,3,4,6,8,12 --metric load_delay
 name: shared-chains
 description: Delay and throughput of 12 tasks that share 24 MEC nodes

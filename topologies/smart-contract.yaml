@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 # The evaluation section of a typical paper: a contract with IPFS beside FedAvg, against the number of clients.
 #   twolayerchain sweep smart-contract
-# docs/schemes/smart-contract.md shows how to adapt it; README.md in this folder has all keys.
+# docs/model/designs/smart-contract.md shows how to adapt it; README.md in this folder has all keys.
 name: smart-contract
 description: Accuracy, round time, traffic, ledger size and gas of a smart contract with IPFS, beside FedAvg
 environment: feng2022

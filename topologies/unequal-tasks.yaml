@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Three tasks with models of 100 kB, 5 MB and 50 MB share 12 sites. See docs/planning.md.
+# Three tasks with models of 100 kB, 5 MB and 50 MB share 12 sites. See docs/guides/plan.md.
 #   twolayerchain plan unequal-tasks
 name: unequal-tasks
 description: Does a large task hold up a small one?

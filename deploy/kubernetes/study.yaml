@@ -1,4 +1,4 @@
-# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. docs/cluster.md has
+# A study as an indexed job: each pod does one of 20 shares, into a volume that all pods write to. docs/guides/cluster.md has
 # the commands that create the image, the ConfigMap and the volume, and that collect the results.
 apiVersion: batch/v1
 kind: Job

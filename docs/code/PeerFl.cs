@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes;
 internal sealed class PeerFl(SimulatedWorld world, FederatedTask task) : IScheme
 {
     public static SchemeEntry Entry { get; } = new(
-        "peer-fl", "MEC nodes that all aggregate, without server or chain", "docs/write-your-own-csharp.md",
+        "peer-fl", "MEC nodes that all aggregate, without server or chain", "docs/extending/csharp.md",
         context => context.Tasks.Select(task => new PeerFl(context.World, task)))
     {
         Style = new PlotStyle("Peers", PlotStyle.Purple, "3 2", Marker.Diamond, IsOpen: true),

@@ -1,5 +1,5 @@
 # The system of measured.csv: clients put whole model updates on a Hyperledger Fabric test network, whose chaincode
-# averages them. docs/validation.md has the errors of the fit.
+# averages them. docs/evidence/validation.md has the errors of the fit.
 name: fabric-models
 description: A round of federated learning with the models on Hyperledger Fabric
 scheme: flchain

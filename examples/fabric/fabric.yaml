@@ -1,4 +1,4 @@
-# The Hyperledger Fabric network of measured.csv: one endorser under a fixed-rate load. See docs/chain-capacity.md.
+# The Hyperledger Fabric network of measured.csv: one endorser under a fixed-rate load. See docs/model/chains.md.
 name: fabric
 description: Transaction latency of Hyperledger Fabric's block cutter
 scheme: flchain               # one chain among the MEC nodes

@@ -1,4 +1,4 @@
-# Cars between ten sites that stand 500 m apart along a road; see docs/mobility.md.
+# Cars between ten sites that stand 500 m apart along a road; see docs/model/devices.md.
 name: road
 description: Delay against the speed of cars on a road
 environment: public-5g

@@ -1,5 +1,5 @@
 # The testbed of measured.csv: anvil 1.7.1 (an Ethereum node) and kubo 0.40.1 (IPFS) on one host.
-# `twolayerchain reproduce real/smart-contract` sets the sizes and the chain of each row; see docs/validation.md.
+# `twolayerchain reproduce real/smart-contract` sets the sizes and the chain of each row; see docs/evidence/validation.md.
 name: contract-testbed
 description: A contract on a local Ethereum node, with IPFS as its store
 scheme: smart-contract

@@ -1,7 +1,7 @@
 """Plays the rounds of one federation as the simulator requests them. Does not import Flower.
 
 The simulator starts one process for each run, so client state, strategy state and module variables last exactly one
-run. docs/program-protocol.md describes the frames.
+run. docs/reference/program-protocol.md describes the frames.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 The simulator sends requests on standard input and reads answers from standard output. Both are frames: one byte for
 the kind, the body's length as an unsigned 32-bit number, and the body. All numbers are little-endian, and an answer
-has the kind of its request. docs/program-protocol.md lists the kinds.
+has the kind of its request. docs/reference/program-protocol.md lists the kinds.
 
 Importing this module in a program that the simulator started takes over both streams.
 """

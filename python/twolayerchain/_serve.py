@@ -1,4 +1,7 @@
-"""Answers the simulator's requests to train, score and aggregate. docs/program-protocol.md describes the frames."""
+"""Answers the simulator's requests to train, score and aggregate.
+
+docs/reference/program-protocol.md describes the frames.
+"""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ internal static class StudyFacts
     /// <summary>A BFT committee needs 3f + 1 members to tolerate f Byzantine members.</summary>
     private const int SmallestTolerantCommittee = 4;
 
-    /// <summary>The limitations of the model, each with the runs that it concerns. docs/model.md has all.</summary>
+    /// <summary>The limitations of the model, each with the runs that it concerns (docs/model/overview.md).</summary>
     private static readonly (Predicate<ScenarioSettings> Concerns, string Text)[] Limitations =
     [
         (run => run.World.IsWired, "Links carry their full rate, without the overhead and slow start of TCP."),

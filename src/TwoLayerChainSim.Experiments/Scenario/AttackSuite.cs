@@ -189,5 +189,8 @@ internal static class AttackSuite
 internal sealed class SuiteAttackSettingAttribute(string meaning, string source) : SettingAttribute(meaning, source)
 {
     public override ImmutableArray<KeyChoice> Choices { get; } =
-        [.. AttackSuite.Attacks.Select(attack => new KeyChoice(attack.Name, attack.Meaning, "[P] docs/stress.md"))];
+    [
+        .. AttackSuite.Attacks.Select(
+            attack => new KeyChoice(attack.Name, attack.Meaning, "[P] docs/guides/stress.md")),
+    ];
 }

@@ -52,12 +52,12 @@ public class DocumentationTests
     [Fact]
     public void Each_documented_step_of_a_run_is_in_the_linked_file()
     {
-        var section = Read("docs/architecture.md").Split("\n## ")
+        var section = Read("docs/reference/architecture.md").Split("\n## ")
             .Single(text => text.StartsWith("The path of one run", StringComparison.Ordinal));
         var steps = Regex.Split(section, @"^\d+\. ", RegexOptions.Multiline)[1..];
         var missing =
             from step in steps
-            let file = Regex.Match(step, @"^\[`\w+`\]\(\.\./(src/[^)]+\.cs)\)").Groups[1].Value
+            let file = Regex.Match(step, @"^\[`\w+`\]\(\.\./\.\./(src/[^)]+\.cs)\)").Groups[1].Value
             let source = Read(file)
             from name in Regex.Matches(step, @"`([A-Z]\w+)`").Select(match => match.Groups[1].Value)
             where !source.Contains(name, StringComparison.Ordinal)
@@ -69,9 +69,9 @@ public class DocumentationTests
     [Fact]
     public void Every_scheme_has_a_page_and_is_listed_among_the_designs()
     {
-        var pages = string.Concat(Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "docs", "schemes")).Select(
+        var pages = string.Concat(Directory.EnumerateFiles(Path.Combine(SourceTree.Root, "docs/model/designs")).Select(
             page => File.ReadLines(page).First()));
-        var designs = Read("docs/designs.md");
+        var designs = Read("docs/model/designs.md");
         var missing = SchemeCatalog.Entries
             .Where(entry => !pages.Contains(entry.Name, StringComparison.Ordinal)
                 || !designs.Contains($"`{entry.Name}`", StringComparison.Ordinal))

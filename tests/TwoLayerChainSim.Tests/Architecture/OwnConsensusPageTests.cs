@@ -4,10 +4,10 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;
 
-/// <summary>The code of docs/write-your-own-consensus.md is compiled and run as it stands there.</summary>
+/// <summary>The code of docs/extending/consensus.md is compiled and run as it stands there.</summary>
 public class OwnConsensusPageTests
 {
-    private static readonly string[] Blocks = PageCode.Blocks("write-your-own-consensus.md");
+    private static readonly string[] Blocks = PageCode.Blocks("extending/consensus.md");
 
     [Fact]
     public void The_code_of_the_page_compiles_and_decides()

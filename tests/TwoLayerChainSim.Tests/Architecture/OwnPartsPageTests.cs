@@ -5,10 +5,10 @@ using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;
 
-/// <summary>The classes of docs/write-your-own-csharp.md compile and do what the page says.</summary>
+/// <summary>The classes of docs/extending/csharp.md compile and do what the page says.</summary>
 public class OwnPartsPageTests
 {
-    private static readonly string[] Blocks = PageCode.Blocks("write-your-own-csharp.md");
+    private static readonly string[] Blocks = PageCode.Blocks("extending/csharp.md");
 
     [Fact]
     public void The_page_shows_the_files_that_are_built_with_the_analyzers() => Assert.Equal(

@@ -50,7 +50,7 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [Fact]
     public void The_page_shows_the_answer_for_hospitals()
     {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "hospitals.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "hospitals.md"));
         var shown = page.Split("```text\n")[1].Split("```")[0];
 
         var answer = InProcessCli.RunAsTyped(["compare", "hospitals", "--output", scratch.NewFolder()]).Out;

@@ -97,7 +97,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_documented_question_matches_the_shipped_scenario()
     {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "planning.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "plan.md"));
         var question = page.Split("```yaml\n")[2].Split("```")[0];
 
         Assert.Contains(question, File.ReadAllText(Shards), StringComparison.Ordinal);
@@ -107,7 +107,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "Soak")]
     public void The_documented_output_matches_the_command() =>
         CommandPage.AssertIsTrue(
-            "planning.md", "--output", Path.Combine(study.NewFolder(), "results"), "--progress", "off");
+            "guides/plan.md", "--output", Path.Combine(study.NewFolder(), "results"), "--progress", "off");
 
     [Theory]
     [InlineData("  vary: ['gmuc.shards']", "plan.vary: found 'gmuc.shards'; allowed: key=a,b,c")]

@@ -40,7 +40,7 @@ public class SweepAnswerTests : ResultScratch
     [Trait("Category", "Soak")]
     public void The_page_shows_the_answer_for_the_contract()
     {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "schemes", "smart-contract.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/model/designs/smart-contract.md"));
         var shown = page.Split("```text\n")[1].Split("```")[0];
 
         var answer = InProcessCli.RunAsTyped(["sweep", "smart-contract", "--output", $"{Scratch}/contract"]).Out;

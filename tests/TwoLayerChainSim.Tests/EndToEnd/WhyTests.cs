@@ -117,5 +117,5 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static int Track(JsonElement one) => one.GetProperty("tid").GetInt32();
 
     [Fact]
-    public void The_page_shows_what_its_command_prints() => CommandPage.AssertIsTrue("why.md");
+    public void The_page_shows_what_its_command_prints() => CommandPage.AssertIsTrue("guides/why.md");
 }

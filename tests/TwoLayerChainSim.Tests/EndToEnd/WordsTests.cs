@@ -61,7 +61,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     /// <summary>Skips the commands that install or test; <see cref="ToolPackageTests"/> covers the tool.</summary>
     [Theory]
     [InlineData("README.md", 5)]
-    [InlineData("docs/compare.md", 3)]
+    [InlineData("docs/guides/compare.md", 3)]
     [Trait("Category", "Soak")]
     public void The_commands_of_a_page_work(string page, int least)
     {

@@ -18,11 +18,11 @@ internal static class ResultFileReference
         ("report.html", "the answer, figures, tables and episode player; works offline"),
         ("figures/", "each figure as SVG, PNG and pgfplots, with the CSV file that the LaTeX file reads"),
         ("config.yaml",
-            "the scenario that [gives these results again](../results.md); values that the command derives are "
+            "the scenario that [gives these results again](../guides/results.md); values that the command derives are "
             + "comments"),
         ("manifest.json", "the status, the failed runs and the hash of each file"),
         ("timing.json",
-            "when, where and on which [engine](../benchmarks.md#engines) the study ran; the only file that differs "
+            "when, where and on which [engine](../evidence/speed.md#engines) the study ran; the only file that differs "
             + "between repeats"),
         ("datapackage.json",
             "the meaning and unit of every metric and column (a Frictionless Data Package), except those of "
@@ -30,8 +30,8 @@ internal static class ResultFileReference
         ("metrics.csv", "one measured number per row; see [the metrics](metrics.md)"),
         ("summary.csv", "means and 95 % intervals, cut to what the metric can be"),
         ("verdicts.csv", "whether each ledger was safe and live; of `reproduce`, the verdict on each claim"),
-        ("devices.csv", "[each device in each episode](../incentives.md#see-every-device)"),
-        ("rules.log", "[what your rules printed](../write-your-own-rules.md#output-and-errors), if anything"),
+        ("devices.csv", "[each device in each episode](../model/incentives.md#see-every-device)"),
+        ("rules.log", "[what your rules printed](../extending/device-rules.md#output-and-errors), if anything"),
         ("scores.csv", "each design's accuracy and time to a target accuracy, if runs train"),
         ("variants.csv", "the keys that each named variant sets, if there are variants"),
         ("what-if.csv", "the means under each what-if, if there are what-ifs"),

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
-/// <summary>Attacks each statement of docs/designs.md on trust at its bound, and beyond it.</summary>
+/// <summary>Attacks each statement of docs/model/designs.md on trust at its bound, and beyond it.</summary>
 public class TrustTests
 {
     private const string Median = "aggregation.cell-rule=fedavg aggregation.rule=median";

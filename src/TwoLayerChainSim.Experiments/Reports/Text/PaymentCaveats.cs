@@ -24,7 +24,7 @@ internal static class PaymentCaveats
             yield return new StudyFinding(
                 CurrencyId, Importance.Caveat,
                 "Each incentive has its own currency, so do not compare or rank their tokens. The metric payment_ratio "
-                    + "can be compared; see docs/incentives.md.");
+                    + "can be compared; see docs/model/incentives.md.");
         }
     }
 

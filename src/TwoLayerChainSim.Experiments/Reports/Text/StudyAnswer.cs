@@ -132,7 +132,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         };
     }
 
-    /// <summary>Applies the rules that hold for every command (docs/results.md), and fills the missing parts.</summary>
+    /// <summary>Applies the rules of every command (docs/guides/results.md), and fills the missing parts.</summary>
     /// <param name="points">The points of the study's own deployment.</param>
     /// <param name="tables">The study's rounded tables, the most important first.</param>
     public StudyAnswer Complete(ImmutableArray<ObservedPoint> points, IEnumerable<ResultTable> tables)

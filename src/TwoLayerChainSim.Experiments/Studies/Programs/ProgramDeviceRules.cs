@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>A program's rules for the devices of one task. docs/program-protocol.md describes the frames.</summary>
+/// <summary>A program's rules for the devices of one task (docs/reference/program-protocol.md).</summary>
 internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
     : IReputationRule, ISelectionRule, IRewardRule
 {

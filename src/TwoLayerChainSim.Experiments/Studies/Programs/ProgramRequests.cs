@@ -8,7 +8,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
-/// <summary>The requests to a process of a learning program. docs/program-protocol.md describes their frames.</summary>
+/// <summary>The requests to a process of a learning program (docs/reference/program-protocol.md).</summary>
 /// <remarks>
 /// Each request first sends the data set and the model if the process does not hold them yet. Every method throws
 /// <see cref="ProgramException"/> if the process fails to answer.

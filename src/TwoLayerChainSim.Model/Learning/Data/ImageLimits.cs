@@ -11,7 +11,7 @@ internal static class ImageLimits
 
     /// <summary>The way out for data that the simulator does not read.</summary>
     public const string ProgramAdvice =
-        "load the data in a Python program and set learning.data: program (docs/write-your-own.md)";
+        "load the data in a Python program and set learning.data: program (docs/extending/python.md)";
 
     /// <summary>Largest expansion of a compressed file beyond <see cref="SmallContent"/>.</summary>
     private const int MaximumExpansion = 100;

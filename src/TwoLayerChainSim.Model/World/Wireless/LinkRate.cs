@@ -15,7 +15,7 @@ public enum RateModel
 /// <summary>The rate of an uplink, a downlink or a D2D link at a constant signal quality.</summary>
 internal static class LinkRate
 {
-    /// <summary>The peak of LTE in ns-3.37. The other constants are fitted; see docs/validation.md.</summary>
+    /// <summary>The peak of LTE in ns-3.37. The other constants are fitted; see docs/evidence/validation.md.</summary>
     private const double PeakBitsPerHertz = 3.7;
 
     private const double Efficiency = 0.55;

@@ -19,14 +19,14 @@ public class CalibrateTests : ResultScratch
     [Fact]
     public void The_documented_example_calibrates_and_detects_a_wrong_model()
     {
-        var results = CommandPage.AssertTranscriptIsTrue("calibrate.md", arguments => InProcessCli.RunAsTyped(
+        var results = CommandPage.AssertTranscriptIsTrue("guides/calibrate.md", arguments => InProcessCli.RunAsTyped(
         [
             .. arguments.Select(word => word.StartsWith("examples/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
                 : word.Replace("output/", Scratch + "/", StringComparison.Ordinal)),
         ]));
 
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "calibrate.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "calibrate.md"));
         Assert.Equal([0, 4, 0, 0], results.Select(result => result.ExitCode));
         Says("The errors have a pattern", results[1]);
         Assert.All(ResultFolderCheck.Problems($"{Scratch}/etcd"), problem =>

@@ -6,13 +6,13 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The fit of FLchain to a system with its models on Fabric, and what docs/validation.md says of it.</summary>
+/// <summary>The fit of FLchain to a system with its models on Fabric, and what validation.md says of it.</summary>
 [Trait("Category", "EndToEnd")]
 public class FabricModelsTests : ResultScratch
 {
     private static readonly string Example = Path.Combine(SourceTree.Root, "examples", "fabric-models");
     private static readonly string Manual =
-        File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "validation.md"));
+        File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "evidence", "validation.md"));
     private static readonly string[] Lines = File.ReadAllLines(Path.Combine(Example, "measured.csv"));
 
     [Fact]

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
-/// <summary>The verdict on a ledger (docs/model.md, "Verdicts").</summary>
+/// <summary>The verdict on a ledger (docs/model/overview.md, "Verdicts").</summary>
 public class ChainVerdictTests
 {
     private static readonly FinishedRun Honest = SchemeRuns.Run("flchain");

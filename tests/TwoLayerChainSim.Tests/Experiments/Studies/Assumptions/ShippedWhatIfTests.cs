@@ -18,7 +18,7 @@ public class ShippedWhatIfTests
     private const string RecordPath = "tests/TwoLayerChainSim.Tests/Data/feng2022-assumptions.csv";
 
     private const string Advice = "run 'twolayerchain compare feng2022 --assumptions --set learning.mode=timing-only', "
-        + $"copy its assumptions.csv to {RecordPath}, and update feng2022.yaml and docs/findings/compare.md";
+        + $"copy its assumptions.csv to {RecordPath}, and update feng2022.yaml and docs/evidence/findings/compare.md";
 
     private static readonly ResolvedScenario Scenario = ScenarioReader.ReadText(
         File.ReadAllText(Path.Combine(SourceTree.Root, "topologies", "feng2022.yaml")), "feng2022.yaml").Scenario!;
