@@ -84,20 +84,25 @@ internal abstract class Experiment(ResolvedScenario scenario)
 
     public abstract StudyAnalysis Analyse(StudyResults results);
 
+    /// <summary>Returns the estimate of a run's processor seconds within a study.</summary>
+    public static Func<PlannedRun, double> CreateTimeEstimator(IEnumerable<PlannedRun> study)
+    {
+        // About half of the training of each further design comes from the cache.
+        var designs = study.CountBy(run => run.TrainingGroup).ToDictionary();
+        return run => (run.Size with
+        {
+            TrainedSamples = run.Size.TrainedSamples * (1 + (1.0 / designs[run.TrainingGroup])) / 2,
+        }).Seconds;
+    }
+
     /// <param name="countCopies">Returns the number of runs for which a run stands; null for one.</param>
     protected ResultTable ListWork(
         IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null)
     {
         countCopies ??= _ => 1;
-
-        // About half of the training of each further design comes from the cache.
-        var designs = runs.CountBy(run => run.TrainingGroup).ToDictionary();
-        double EstimateSeconds(PlannedRun run) => countCopies(run) * (run.Size with
-        {
-            TrainedSamples = run.Size.TrainedSamples * (1 + (1.0 / designs[run.TrainingGroup])) / 2,
-        }).Seconds;
+        var estimateSeconds = CreateTimeEstimator(runs);
         double? SumWork(IEnumerable<PlannedRun> some) =>
-            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(EstimateSeconds);
+            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(run => countCopies(run) * estimateSeconds(run));
         var time = SumWork(runs) is { } seconds
             ? $"about {WorkEstimate.FormatTime(seconds)}"
             : WorkEstimate.UnknownTime;

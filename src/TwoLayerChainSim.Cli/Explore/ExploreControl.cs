@@ -24,20 +24,6 @@ internal sealed record ExploreControl(
     string Id, string Label, ControlKind Kind, string Key, string Initial,
     (string Value, string Text)[] Choices)
 {
-    /// <summary>The value that leaves a key to the scenario or its environment.</summary>
-    private const string Own = "own";
-
-    /// <summary>BlockFL is left out of the cities, because its bar would dwarf the others.</summary>
-    private const string City = "sites=16&devices=20&attackers=20%25&designs=two-layer,flchain,vanilla-plain";
-
-    /// <summary>The presets, as the values that differ from those of the base scenario.</summary>
-    public static (string Name, string Values)[] Presets { get; } =
-    [
-        ("The paper", "sites=3&devices=10&attackers=30%25&network=feng2022&check=own"),
-        ("Public 5G city", $"{City}&network=public-5g"),
-        ("City with multicast", $"{City}&network=metro-5g"),
-    ];
-
     /// <summary>The flag that takes the control's values; null if they are set as a key.</summary>
     public Flag? Flag => Flag.All.LastOrDefault(flag => flag.Key == Key && !flag.IsSwitch && flag != Flag.Devices);
 
@@ -46,7 +32,7 @@ internal sealed record ExploreControl(
             .All(one => Choices.Any(choice => choice.Value == one));
 
     /// <summary>Creates all controls, each with the scenario's value among its choices.</summary>
-    public static ExploreControl[] Create(ResolvedScenario scenario)
+    public static ExploreControl[] Create(ResolvedScenario scenario, ModelControls? model)
     {
         ExploreControl CreateSlider(
             string id, string label, string key, double[] steps, Func<double, string>? format = null)
@@ -70,8 +56,8 @@ internal sealed record ExploreControl(
         var designs = !compare.Variants.IsEmpty ? [] : compare.IsPlain ? compare.Designs : compare.DelaySchemes;
         string[] offered =
         [
-            TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, FlChainScheme.EdgeAveraging.Name,
-            BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
+            TwoLayerScheme.Entry.Name, "two-layer-tuned", FlChainScheme.Entry.Name, "flchain-tuned",
+            FlChainScheme.EdgeAveraging.Name, BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
         ];
         return
         [
@@ -88,12 +74,12 @@ internal sealed record ExploreControl(
             CreateSlider(
                 "rate", "Rate between sites", "backbone.rate", [1e7, 2e7, 5e7, 1e8, 2e8, 5e8, 1e9, 1e10],
                 rate => SettingText.Format("backbone.rate", rate)),
+            .. model is null ? [] : new[] { model.Size, model.Type },
             CreateList(
                 "network", "Network", ComparisonTerms.EnvironmentKey, ("public-5g", "Public 5G"),
                 ("metro-5g", "5G with multicast"), ("public-lte", "Public LTE"), ("rural-lte", "LTE with multicast"),
-                ("campus", "Campus"), ("wide-area", "Worldwide sites"), ("feng2022", "The paper's")),
-            new("model", "Model size", ControlKind.List, "learning.parameters", Own,
-                [(Own, "As given"), ("25k", "100 kB"), ("250k", "1 MB"), ("2.5M", "10 MB"), ("25M", "100 MB")]),
+                ("campus", "Campus"), ("wide-area", "Worldwide sites"), ("feng2022", "The paper's links"),
+                (ExplorePresets.PaperSetting, "The paper's setting")),
             CreateList(
                 "incentive", "Incentive", "incentive", ("none", "None"), ("stackelberg", "Stackelberg prices"),
                 ("contract", "Reputation contract"), ("combined", "Both")),
@@ -103,7 +89,10 @@ internal sealed record ExploreControl(
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
                 ControlKind.Boxes, CompareSettings.DesignsKey,
                 string.Join(',', offered.Union(designs).Intersect(designs)),
-                [.. offered.Union(designs).Select(name => (name, SchemeStyle.Display(SchemeStyle.Get(name).Label)))]),
+                [.. offered.Union(designs).Select(name => (name, GetLabel(name)))]),
         ];
     }
+
+    private static string GetLabel(string design) =>
+        DesignNames.FindVariant(design)?.Name ?? SchemeStyle.Display(SchemeStyle.Get(design).Label);
 }

@@ -21,11 +21,13 @@ internal sealed class ExploreForm
     ];
 
     private readonly Question _start;
+    private readonly ModelControls? _model;
 
     /// <exception cref="InputException">The question is invalid.</exception>
     public ExploreForm(Question question)
     {
-        StartValues = question.ToArguments() is [] ? "sites=8&devices=5&attackers=20%25" : string.Empty;
+        StartValues = question.ToArguments() is [] ? ExplorePresets.Opening : string.Empty;
+        Presets = question.File is null ? ExplorePresets.All : [];
         var given = Resolve(question, CommandTerms.Common);
         string[] untimed = given.Settings.Compare.DelayReplications == 0 ? ["compare.delay-replications"] : [];
         question = FurtherStudyKeys.Concat(untimed).Where(key => !given.HasDefault(key))
@@ -46,7 +48,8 @@ internal sealed class ExploreForm
             && given.HasDefault("compare.accuracy-schemes");
         _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
         Base = Resolve(_start, CommandTerms.Common);
-        Controls = ExploreControl.Create(Base);
+        _model = ModelControls.Create(Base);
+        Controls = ExploreControl.Create(Base, _model);
     }
 
     public ResolvedScenario Base { get; }
@@ -55,6 +58,9 @@ internal sealed class ExploreForm
 
     /// <summary>The values with which the page opens. Without a question, they fill all charts in seconds.</summary>
     public string StartValues { get; }
+
+    /// <summary>Empty for a scenario file, whose other keys could undo a preset's finding.</summary>
+    public (string Name, string Values)[] Presets { get; }
 
     /// <summary>Returns each control's value in a request; null if the request has anything else.</summary>
     public Dictionary<string, string>? ReadValues(NameValueCollection query)
@@ -111,6 +117,9 @@ internal sealed class ExploreForm
             {
                 (_, "") => throw new InputException(
                     [new(Severity.Error, ValueOrigin.Default, control.Key, "choose at least one")]),
+                ({ Id: ModelControls.SizeId or ModelControls.TypeId }, _) => question,
+                (_, ExplorePresets.PaperSetting) => ExplorePresets.PaperKeys.Aggregate(
+                    question.With(Flag.Environment, ComparisonTerms.PaperEnvironment), (asked, key) => asked.With(key)),
                 ({ Kind: ControlKind.Boxes }, var names) => (question.Sets(control.Key)
                     ? SetDesigns(question, names).With(new(Variant.Key, "{}"))
                     : question.With(Flag.Designs, names)) with { Variants = [] },
@@ -119,6 +128,11 @@ internal sealed class ExploreForm
             };
         }
 
-        return trains == Base.Trains ? question : question.With(new("learning.mode", trains ? "real" : "timing-only"));
+        if (trains != Base.Trains)
+        {
+            question = question.With(new("learning.mode", trains ? "real" : "timing-only"));
+        }
+
+        return _model?.Apply(question, Resolve(question, CommandTerms.Compare), values) ?? question;
     }
 }

@@ -38,7 +38,7 @@ internal sealed class ExploreJob(
         var question = _timing.Value.Question;
         var legend = new Legend(question.Scenario.Settings.Compare.Variants);
         PlannedRun[] runs = [.. _timing.Value.ListDesigns().Take(2)];
-        CheckWork(question, runs.Sum(run => run.Work));
+        CheckWork(question, EstimateSeconds(runs));
         if (EpisodePlayer.CountDevices(question.Scenario) > EpisodePlayer.MaximumDevices)
         {
             throw new InputException($"The player shows at most {EpisodePlayer.MaximumDevices} devices.");
@@ -56,6 +56,9 @@ internal sealed class ExploreJob(
         .ToString());
 
     private static PlannedQuestion Plan(ShownCommand question) => new(question, Comparison.Create(question.Scenario));
+
+    private static double EstimateSeconds(IReadOnlyList<PlannedRun> runs) =>
+        runs.Sum(Experiment.CreateTimeEstimator(runs));
 
     private static void CheckWork(ShownCommand question, double seconds)
     {
@@ -100,7 +103,7 @@ internal sealed class ExploreJob(
     {
         var (question, comparison) = planned;
         var experiment = new CompareExperiment(comparison) { DrawsOnlyDeployment = true };
-        CheckWork(question, experiment.Runs.Sum(run => run.Work));
+        CheckWork(question, EstimateSeconds(experiment.Runs));
         foreach (var content in StudyPreview.Run(experiment, settings, cache, this, cancellation))
         {
             show("answer", ExplorePage.WriteAnswer(content.Answer));
@@ -141,7 +144,7 @@ internal sealed class ExploreJob(
 
         var planned = Plan(question);
         PlannedRun[] missing = [.. planned.Comparison.Runs.Where(run => cache.Find(run) is null)];
-        var seconds = missing.Sum(run => run.Work);
+        var seconds = EstimateSeconds(missing);
         CheckWork(question, seconds);
         if (isWanted || (seconds / settings.Threads <= PromptSeconds && !missing.Any(run => run.Size.IsTimeUnknown)))
         {

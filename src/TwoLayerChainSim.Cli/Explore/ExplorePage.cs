@@ -28,7 +28,7 @@ internal static class ExplorePage
             .Add($"</head><body><form id=\"controls\" autocomplete=\"off\" data-start=\"{form.StartValues}\">")
             .Add($"<h1>TwoLayerChainSim</h1>")
             .Add($"<noscript>This page needs JavaScript.</noscript><div role=\"group\" aria-label=\"Presets\">");
-        foreach (var (name, values) in ExploreControl.Presets)
+        foreach (var (name, values) in form.Presets)
         {
             html.Add($"<button type=\"button\" data-preset=\"{values}\">{name}</button>");
         }

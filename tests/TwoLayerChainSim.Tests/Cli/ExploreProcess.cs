@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Text.Json.Nodes;
 
 namespace TwoLayerChainSim.Tests.Cli;
@@ -37,6 +38,11 @@ internal sealed class ExploreProcess : IDisposable
 
     public async Task<string> ReadFirstAsync(string id, string values) =>
         (await ReadAsync(values).FirstAsync(part => part.Id == id)).Html;
+
+    /// <summary>Returns the final HTML of each part, with its entities decoded.</summary>
+    public async Task<Dictionary<string, string>> ReadLastAsync(string values) =>
+        (await ReadAsync(values).ToListAsync()).GroupBy(part => part.Id)
+            .ToDictionary(parts => parts.Key, parts => WebUtility.HtmlDecode(parts.Last().Html));
 
     public void Dispose()
     {

@@ -263,7 +263,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
                 Small: {scheme: flchain, compression.bits: 8, backbone.rate: 10 Mbit/s}
             """);
         using var server = Start("mine.yaml");
-        var parts = await ReadLastAsync(server, "attackers=0%25&compromised=0");
+        var parts = await server.ReadLastAsync("attackers=0%25&compromised=0");
 
         var seconds = FindNumber(parts["answer"], @"takes ([\d.]+) s");
         Assert.Equal(seconds, FindNumber(parts["shards"], @"takes ([\d.]+) s"), tolerance: 0.02 * seconds);
@@ -285,7 +285,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
             faults: [{kind: slow-device, on: devices, fraction: 1, factor: 1000, from-episode: 13}]
             """);
         using var server = Start("late.yaml");
-        var parts = await ReadLastAsync(server, "shards=1");
+        var parts = await server.ReadLastAsync("shards=1");
 
         var seconds = FindNumber(parts["answer"], @"takes ([\d.]+) s");
         Assert.True(seconds > 4, $"{seconds}");
@@ -295,10 +295,6 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     public void Dispose() => _cli.Dispose();
 
     private static string Flatten(string text) => Regex.Replace(text, @"\s+", " ").Trim();
-
-    private static async Task<Dictionary<string, string>> ReadLastAsync(ExploreProcess server, string values) =>
-        (await server.ReadAsync(values).ToListAsync()).GroupBy(part => part.Id)
-            .ToDictionary(parts => parts.Key, parts => WebUtility.HtmlDecode(parts.Last().Html));
 
     private static double FindNumber(string html, string pattern) =>
         double.Parse(Regex.Match(html, pattern).Groups[1].Value, CultureInfo.InvariantCulture);

@@ -1,0 +1,40 @@
+namespace TwoLayerChainSim.Cli.Explore;
+
+/// <summary>The settings of the controls that each show one finding, as query strings.</summary>
+/// <remarks>They are far smaller than the README's city, so that their first answer takes a second or two.</remarks>
+internal static class ExplorePresets
+{
+    /// <summary>The choice of network that stands for <see cref="PaperKeys"/>.</summary>
+    public const string PaperSetting = "paper";
+
+    /// <summary>A value for every control, so that a preset does not depend on the command's options.</summary>
+    private static readonly (string Id, string Value)[] City =
+    [
+        ("sites", "12"), ("devices", "10"), ("shards", "1"), ("voters", "all"), ("attackers", "30%"),
+        ("compromised", "0"), ("rate", "200 Mbit/s"), ("network", "public-5g"), (ModelControls.SizeId, "1 MB"),
+        (ModelControls.TypeId, ModelControls.Dense), ("incentive", "none"), ("check", "same"),
+        ("designs", "two-layer,flchain,vanilla-plain"),
+    ];
+
+    /// <summary>The conditions of Fig. 5b of Feng et al., as in the scenario <c>overview</c>.</summary>
+    public static ScenarioOverride[] PaperKeys { get; } =
+        [new("delays", "stated"), new("flchain.transfer", "separate"), new("gmuc.shard-mec-nodes", "3")];
+
+    /// <summary>A city in which neither training nor one kind of link takes most of an episode.</summary>
+    public static string Opening { get; } = ChangeCity(("rate", "50 Mbit/s"), ("check", "own"));
+
+    public static (string Name, string Values)[] All { get; } =
+    [
+        ("The paper", ChangeCity(
+            ("devices", "5"), ("network", PaperSetting), ("check", "own"), ("rate", "1 Gbit/s"),
+            (ModelControls.SizeId, "100 kB"), ("designs", "two-layer,flchain"))),
+        ("Two-layer wins", ChangeCity(("devices", "15"), ("network", "metro-5g"))),
+        ("Two-layer loses", ChangeCity(("devices", "15"))),
+        ("One compromised site", ChangeCity(
+            ("sites", "8"), ("devices", "5"), ("attackers", "0%"), ("compromised", "1"),
+            ("designs", "two-layer,two-layer-tuned,flchain,flchain-tuned"))),
+    ];
+
+    private static string ChangeCity(params (string Id, string Value)[] changes) => string.Join(
+        '&', changes.UnionBy(City, one => one.Id).Select(one => $"{one.Id}={Uri.EscapeDataString(one.Value)}"));
+}

@@ -1,0 +1,92 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using System.Web;
+using TwoLayerChainSim.Cli.Explore;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
+
+/// <summary>What the presets and the controls of <c>explore</c> show.</summary>
+[Trait("Category", "EndToEnd")]
+public sealed class ExplorePresetTests : IDisposable
+{
+    private readonly CliRunner _cli = new();
+
+    [Theory]
+    [InlineData("The paper", "^Two-layer is the fastest: .* Two-layer is the most accurate")]
+    [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
+    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for Two-layer")]
+    [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* same accuracy, about 0\.8")]
+    public async Task A_preset_shows_its_finding_without_a_further_click(string name, string verdict)
+    {
+        using var server = Start();
+
+        var parts = await server.ReadLastAsync(ExplorePresets.All.Single(preset => preset.Name == name).Values);
+
+        Assert.Matches(verdict, Regex.Replace(parts["answer"], "<[^>]*>", "").Trim());
+        Assert.Contains("<svg", parts["shards"]);
+    }
+
+    [Fact]
+    public async Task The_sliders_change_the_delays_of_the_opening_scenario()
+    {
+        using var server = Start();
+        async Task<double> TimeAsync(string design, string control, string value)
+        {
+            var values = HttpUtility.ParseQueryString(ExplorePresets.Opening);
+            (values["designs"], values[control]) = (design, value);
+            var answer = await server.ReadFirstAsync("answer", values.ToString()!);
+            return double.Parse(Regex.Match(answer, @"takes ([\d.]+) s").Groups[1].Value, CultureInfo.InvariantCulture);
+        }
+
+        var twoLayer = await TimeAsync("two-layer", "shards", "1");
+        var flChain = await TimeAsync("flchain", "shards", "1");
+
+        Assert.InRange(await TimeAsync("two-layer", "voters", "3") / twoLayer, 0, 0.8);
+        Assert.InRange(await TimeAsync("two-layer", "network", "metro-5g") / twoLayer, 0, 0.8);
+        Assert.InRange(await TimeAsync("flchain", "shards", "3") / flChain, 0, 0.6);
+        Assert.InRange(await TimeAsync("flchain", "rate", "1 Gbit/s") / flChain, 0, 0.4);
+    }
+
+    [Theory]
+    [InlineData(null, "metro-5g")]
+    [InlineData(null, "feng2022")]
+    [InlineData("hospitals", "cross-silo")]
+    [InlineData("feng2022", "public-5g")]
+    public void A_larger_model_has_more_operations_in_any_network(string? file, string network)
+    {
+        var form = new ExploreForm(new Question { File = file });
+        var controls = form.Controls.ToDictionary(control => control.Id);
+        foreach (var (type, _) in controls[ModelControls.TypeId].Choices)
+        {
+            var models = controls[ModelControls.SizeId].Choices.Select(size => form.AskComparison(
+                    form.ReadValues(new() { ["network"] = network, ["type"] = type, ["model"] = size.Value })!, false)
+                .Scenario.Settings.World.Learning.SizeOfModel()).ToArray();
+
+            Assert.InRange(models.Length, 7, 8);
+            Assert.All(models.Zip(models.Skip(1)), pair => Assert.True(
+                pair.First.ParameterCount < pair.Second.ParameterCount
+                    && pair.First.OperationCount < pair.Second.OperationCount,
+                $"{type}: {pair}"));
+        }
+    }
+
+    [Fact]
+    public void A_preset_sets_every_control_and_is_not_offered_with_a_file()
+    {
+        var form = new ExploreForm(new Question());
+
+        Assert.All(form.Presets.Select(preset => preset.Values).Append(form.StartValues), values =>
+        {
+            var query = HttpUtility.ParseQueryString(values);
+            Assert.NotNull(form.ReadValues(query));
+            Assert.Equal(form.Controls.Length, query.Count);
+        });
+        Assert.Empty(new ExploreForm(new Question { File = "feng2022" }).Presets);
+    }
+
+    public void Dispose() => _cli.Dispose();
+
+    private ExploreProcess Start() => new(_cli.Start(["explore", "--threads", "2"]));
+}
