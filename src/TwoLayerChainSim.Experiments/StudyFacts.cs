@@ -19,7 +19,8 @@ internal static class StudyFacts
     private static readonly (Predicate<ScenarioSettings> Concerns, string Text)[] Limitations =
     [
         (run => run.World.IsWired, "Links carry their full rate, without the overhead and slow start of TCP."),
-        (_ => true, "Signatures and hashes cost no computing time beyond the processing time of consensus messages."),
+        (run => !run.World.CountsOverheads,
+            "Signatures and hashes cost no computing time beyond the processing time of consensus messages."),
         (run => run.World.Attacks.MalfunctioningMecNodes > 0,
             "A malfunctioning site spoils the updates and models that pass through it and withholds its votes."),
         (run => !run.Faults.IsEmpty, "Faults of links hit consensus messages only; all other transfers are reliable."),

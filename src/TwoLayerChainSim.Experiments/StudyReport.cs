@@ -137,7 +137,7 @@ internal sealed class StudyReport(
         }
 
         ReportContent AddDevices() => new DeviceReport(points, _ended, experiment.Legend).AddTo(
-            content.Answer.FigureId == CheatingAnswer.FigureId
+            content.Answer.CoversIncentives
                 ? content
                 : content with { Answer = OwnRuleVerdict.AddTo(content.Answer, points, table) });
         return analysis.ReportsDevices ? optional.TryBuild("reputations and payments", AddDevices, content) : content;

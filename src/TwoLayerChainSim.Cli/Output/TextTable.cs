@@ -54,7 +54,15 @@ internal static class TextTable
         }
 
         var count = SplitIntoBlocks(CreateColumns(table), table.KeyColumns, width).First().Count;
-        return table with { Columns = table.Columns[..count], Rows = [.. table.Rows.Select(row => row[..count])] };
+        var points = count - table.KeyColumns;
+        return table with
+        {
+            Title = points < table.PointColumns
+                ? $"{table.Title} (first {points} of {table.PointColumns} columns)"
+                : table.Title,
+            Columns = table.Columns[..count],
+            Rows = [.. table.Rows.Select(row => row[..count])],
+        };
     }
 
     private static TextColumn[] CreateColumns(ResultTable table) =>

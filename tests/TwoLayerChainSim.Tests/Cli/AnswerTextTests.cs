@@ -26,6 +26,17 @@ public class AnswerTextTests
         Assert.Contains($"Add --verbose for {5 - caveats} more caveats and the details.", lines);
     }
 
+    [Theory]
+    [InlineData(2, "Title")]
+    [InlineData(9, "Title (first 3 of 9 columns)")]
+    public void The_title_says_if_points_of_a_curve_are_cut(int points, string title)
+    {
+        var columns = Enumerable.Range(0, 10).Select(i => new Column<int>($"a-rather-wide-{i}", row => row));
+        var table = ResultTable.Of<int>("table", "Title", [.. columns], [1]) with { PointColumns = points };
+
+        Assert.Contains(title, AnswerText.Format(new StudyAnswer("verdict", table), report: null).Lines);
+    }
+
     [Fact]
     public void The_setup_loses_its_line_breaks_before_a_caveat_is_dropped()
     {

@@ -177,14 +177,14 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var within = Ask(command, Timed, "attacks.malicious-mec-nodes=1");
 
         Assert.Matches(
-            @"! No guarantee for .*FLchain: a vote of 3 sites \(pbft\) tolerates 0 faulty, but 1 is", beyond);
+            @"! No guarantee for .*FLchain: a vote of 3 sites \(pbft\) tolerates 0 faulty, but has 1", beyond);
         Assert.DoesNotContain("No guarantee", within, StringComparison.Ordinal);
     }
 
     /// <summary>Of 12 devices 3 lie, and 2 of 3 scorers suffice: (3 × 9 + 1) / 220 = 13 %.</summary>
     [Theory]
     [InlineData("attacks.malicious-fraction=0.25", "3 scorers tolerates 1, but 13 % of random committees")]
-    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates 1, but 2 can be faulty")]
+    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates 1, but can have 2 faulty")]
     public void The_majorities_of_a_contract_name_their_bounds(string attack, string expected) => Assert.Contains(
         expected,
         Ask(
@@ -209,7 +209,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(Run, Timed, "episodes=4", faults);
 
-        Assert.Equal(hasCaveat, answer.Contains("tolerates 1 faulty, but 2 can be", StringComparison.Ordinal));
+        Assert.Equal(hasCaveat, answer.Contains("tolerates 1 faulty, but can have 2", StringComparison.Ordinal));
     }
 
     [Fact]

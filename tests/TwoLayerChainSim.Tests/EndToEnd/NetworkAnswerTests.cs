@@ -18,6 +18,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
     [InlineData($"{Plan} --deadline 80s", "or D2D): no candidate is fast enough", "--environment public-5g")]
+    [InlineData($"run {Timed}", "Gbit/s per site", "--set delays=stated")]
     [InlineData($"run {Timed}", "cells with multicast and D2D", "--environment public-lte")]
     [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
     [InlineData($"run {Timed} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]

@@ -43,6 +43,9 @@ public sealed record ResultTable(
     /// <summary>Number of leading columns that identify a row, at least 1. Default 1.</summary>
     public int KeyColumns { get; init; } = 1;
 
+    /// <summary>The number of columns after the keys that are points of a curve. None may be cut in silence.</summary>
+    internal int PointColumns { get; init; }
+
     /// <summary>Creates a table with one row for each object.</summary>
     /// <typeparam name="TRow">The type of these objects.</typeparam>
     /// <param name="title">A few words that describe the contents.</param>

@@ -46,7 +46,7 @@ internal sealed class DeviceReport(
         var exclusion = DescribeExclusion(designs);
         var hasOwnRules = _points.Any(point => point.Settings.HasOwnRules);
         string[] attacking = [.. DescribeAttacking(paid), .. DescribeUnderpayment(paid)];
-        var isOfCheating = content.Answer.FigureId == CheatingAnswer.FigureId;
+        var isOfCheating = content.Answer.CoversIncentives;
         var answer = isOfCheating ? content.Answer : content.Answer with
         {
             Explanation = [.. content.Answer.Explanation, .. hasOwnRules ? exclusion : [], .. attacking],

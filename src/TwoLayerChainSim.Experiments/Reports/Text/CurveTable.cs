@@ -24,7 +24,10 @@ internal static class CurveTable
             columns.Add(new Column<Curve>("n", FormatCounts));
         }
 
-        return ResultTable.Of<Curve>(figure.Id, title, [.. columns], figure.Curves);
+        return ResultTable.Of<Curve>(figure.Id, title, [.. columns], figure.Curves) with
+        {
+            PointColumns = figure.PositionsOfTable.Count(),
+        };
     }
 
     public static string Format(CurvePoint point) =>

@@ -29,16 +29,21 @@ internal static class SetupText
         var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
         var backbones = scenarios.DistinctBy(one =>
             (one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text));
+
+        // The stated delays are modelled as immense rates and speeds, which are no facts about the deployment.
+        var areStated = points.All(point => point.Settings.Delays == CountedDelays.Stated);
         string?[] clauses =
         [
             points[0].Run.Trains ? $"training on {splits}" : "timing only",
             $"{environments} with {DescribeSize(scenarios)}", DescribeVoters(points), DescribeMovement(points),
-            FindCommon(points.Select(point => DescribeModel(point.Settings))),
+            areStated
+                ? "only the delays that Feng et al. state, so training and rates cost no time"
+                : FindCommon(points.Select(point => DescribeModel(point.Settings))),
             points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
                 ? $"a new task after {Count([length], "episode")}"
                 : null,
-            DescribeMasking(points),
-            FindCommon(backbones.Select(LinkText.Describe)), DescribeServices(points.Select(point => point.Settings)),
+            DescribeMasking(points), areStated ? null : FindCommon(backbones.Select(LinkText.Describe)),
+            DescribeServices(points.Select(point => point.Settings)),
             SiteDistances.DescribeDelays(scenarios), .. DescribeAttackers(points).DefaultIfEmpty("no attackers"),
         ];
         return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";

@@ -64,6 +64,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>True if the later caveats give way to all rows of the table.</summary>
     public bool IsTableWhole { get; init; }
 
+    /// <summary>True if the verdict already says what devices earn, so that no other report adds it.</summary>
+    public bool CoversIncentives { get; init; }
+
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
 

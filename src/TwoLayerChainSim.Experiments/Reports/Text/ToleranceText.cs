@@ -72,8 +72,8 @@ internal static class ToleranceText
         if (faulty > bound)
         {
             var isCertain = ofNodes && members == world.MecNodes && faults.Length == 0;
-            var verb = !isCertain ? "can be" : faulty == 1 ? "is" : "are";
-            yield return new Excess(noun, faulty - bound, $"{subject} {bound} faulty, but {faulty} {verb}");
+            var verb = isCertain ? "has" : "can have";
+            yield return new Excess(noun, faulty - bound, $"{subject} {bound} faulty, but {verb} {faulty}");
         }
 
         if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>Each incentive has its own currency, so amounts are multiples of the cost of honest work.</remarks>
 internal sealed class CheatingAnswer
 {
-    public const string FigureId = "cheating";
+    private const string FigureId = "cheating";
 
     /// <summary>The share of an honest device's pay below which a poisoner counts as shut out.</summary>
     private const double ShutOutShare = 0.5;
@@ -86,6 +86,7 @@ internal sealed class CheatingAnswer
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation).Trim()],
             IsTableWhole = true,
+            CoversIncentives = true,
         });
     }
 

@@ -68,7 +68,8 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             design => design.Id, design => design.Id, (design, before) => (design, Ratio: design.Mean / before.Mean))
             .ToArray();
         var hasOtherWinner = ranking.Winner != baseline.Winner
-            && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
+            && (ranking.Winner is not null || ranking.Leader != baseline.Winner)
+            && (ranking.Winner is null || ranking.Winner != results.Verdict?.Ranking.Winner);
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
         var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
         var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
