@@ -3,7 +3,7 @@
 #   One site with one phone:       twolayerchain compare bad-sites --sites 8 --devices 80 --attackers 1
 #   More sites, with all phones:   twolayerchain sweep bad-sites
 name: bad-sites
-description: Which designs survive a hacked site?
+description: Which designs survive a compromised site?
 environment: public-5g
 episodes: 15
 replications: 4

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 # For the command map; docs/evidence/findings/compare.md has the result. Other keys have the defaults of README.md in this folder.
 name: map-backbone
-description: Where two-layer at its best beats FLchain, by backbone rate and devices per MEC node
+description: Where two-layer at its best beats FLchain, by backbone rate and devices per site
 environment: metro-5g
 episodes: 2
 replications: 6

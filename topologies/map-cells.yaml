@@ -2,7 +2,7 @@
 # Which design is fastest: devices per MEC node against MEC nodes, where 6 tasks share the MEC nodes. For the command map;
 # docs/evidence/findings/compare.md says what came out. Other keys have the defaults of README.md in this folder.
 name: map-cells
-description: Which design is fastest, by devices per MEC node and MEC nodes
+description: Which design is fastest, by devices per site and number of sites
 environment: feng2022
 episodes: 4
 replications: 5

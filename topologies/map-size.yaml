@@ -2,7 +2,7 @@
 # Which design is fastest: size of the model against devices per MEC node, with one task on 16 MEC nodes of which 4 form its shard.
 # For the command map; docs/evidence/findings/compare.md says what came out. Other keys have the defaults of README.md in this folder.
 name: map-size
-description: Which design is fastest, by size of the model and devices per MEC node
+description: Which design is fastest, by size of the model and devices per site
 environment: feng2022
 episodes: 2
 replications: 12

@@ -2,7 +2,7 @@
 # How many shards do 6 tasks need whose links between MEC nodes are slow? See docs/guides/plan.md.
 #   twolayerchain plan topologies/plan-backhaul.yaml
 name: plan-backhaul
-description: Minimum number of shards for 6 tasks on 12 MEC nodes with slow links
+description: Minimum number of shards for 6 tasks on 12 sites with slow links
 episodes: 5                   # many short runs say more than few long ones; the first one of each task is the warm-up
 
 plan:

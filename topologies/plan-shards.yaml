@@ -2,7 +2,7 @@
 # How many shards do 6 tasks on 12 MEC nodes need, so that 90 % of their episodes take at most 4 s? See docs/guides/plan.md.
 #   twolayerchain plan topologies/plan-shards.yaml
 name: plan-shards
-description: Minimum number of shards for 6 tasks on 12 MEC nodes
+description: Minimum number of shards for 6 tasks on 12 sites
 environment: feng2022
 episodes: 5                   # many short runs say more than few long ones; the first one of each task is the warm-up
 

@@ -3,7 +3,7 @@
 # processor and one store for all that it does, and a chain decides on one block at a time. Delays only; see docs/model/designs/two-layer.md.
 #   twolayerchain sweep topologies/shared-chains.yaml --set gmuc.chains=area --axis gmuc.shards=1,2,3,4,6,8,12 --metric load_delay
 name: shared-chains
-description: Delay and throughput of 12 tasks that share 24 MEC nodes
+description: Delay and throughput of 12 tasks that share 24 sites
 environment: feng2022
 episodes: 10
 replications: 3

@@ -2,7 +2,7 @@
 # How much misbehaviour a shard of the GMUC and the learning stand: failure of consensus against Byzantine MEC nodes, accuracy
 # against malicious devices, and heat maps of both. For the command stress; README.md in this folder has all keys.
 name: stress-gmuc
-description: A shard drawn at random fails where the whole GMUC does not
+description: A shard drawn at random fails where the whole global chain does not
 environment: feng2022
 seed: 1
 episodes: 10

@@ -1,21 +1,33 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Papers;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>list</c>, which prints the built-in scenarios, keys, metrics or reproductions. By default it prints
-/// the choices: the words that a key such as <c>scheme</c> accepts.
+/// the choices: the words that a key such as <c>scheme</c> accepts. A screen gets only the main ones.
 /// </summary>
 internal sealed class ListCommand(Terminal terminal) : ICliCommand
 {
+    private const string Choices = "choices";
+
+    private static readonly string[] Topics = ["scenarios", "keys", "metrics", "reproductions", Choices];
+
+    private static readonly string[] OverviewKeys =
+    [
+        DesignNames.Key, Flag.Environment.Key, "incentive", "attacks.update-attack", "aggregation.check",
+        "aggregation.rule", "gmuc.consensus",
+    ];
+
     public Command Create()
     {
         var topic = new Argument<string?>("what")
         {
-            Description = "What to list; by default the words to choose from",
+            Description = $"{string.Join(", ", Topics)}, or a key such as environment. "
+                + "By default the words to choose from: the main ones on a screen, and all in a pipe",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        topic.AcceptOnlyFromAmong("scenarios", "keys", "metrics", "reproductions");
+        topic.CompletionSources.Add([.. Topics, .. OverviewKeys]);
         var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
         var reproductions =
             new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
@@ -47,11 +59,15 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             {
                 terminal.Write(CreateReproductionTable(), format);
             }
+            else if (parsed.GetValue(topic) is null && terminal.IsOutOnScreen && format is not ("json" or "csv"))
+            {
+                WriteOverview();
+            }
             else
             {
                 // JSON and CSV get a single table; the text format gets one table per key.
-                terminal.Write(
-                    CreateTableOfAllChoices(), format, textTables: KeysWithChoices.Select(CreateChoiceTable));
+                var listed = FindKeys(parsed.GetValue(topic) ?? Choices);
+                terminal.Write(CreateTableOfAllChoices(listed), format, textTables: listed.Select(CreateChoiceTable));
             }
 
             return ExitCodes.Done;
@@ -65,6 +81,17 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
     private static IEnumerable<ScenarioKey> KeysWithChoices =>
         ScenarioKeys.WithFaultFields.Where(key => !key.IsList && !key.Choices.IsEmpty);
 
+    /// <exception cref="InputException">The topic is unknown.</exception>
+    private static ScenarioKey[] FindKeys(string topic) =>
+        KeysWithChoices.Where(key => topic == Choices || key.Path == topic).ToArray() is [_, ..] keys
+            ? keys
+            : throw new InputException(
+                $"list: found '{TextNode.Printable(topic)}'; allowed: {string.Join(", ", Topics)}, "
+                + "or a key that takes a word, such as environment");
+
+    private static IEnumerable<string> ListWords(string key) => ScenarioKeys.Get(key).Choices
+        .Select(choice => choice.Name).Concat(key == DesignNames.Key ? DesignNames.ListOthers() : []);
+
     private static ResultTable CreateChoiceTable(ScenarioKey key) => ResultTable.Of(
         key.Path,
         title: "",
@@ -75,7 +102,7 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
         ],
         key.Choices);
 
-    private static ResultTable CreateTableOfAllChoices() => ResultTable.Of(
+    private static ResultTable CreateTableOfAllChoices(ScenarioKey[] keys) => ResultTable.Of(
         "choices",
         title: "",
         [
@@ -85,7 +112,7 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             new("meaning", row => row.Choice.Description),
             new("source", row => row.Choice.Source),
         ],
-        from key in KeysWithChoices
+        from key in keys
         from choice in key.Choices
         select (Key: key, Choice: choice));
 
@@ -127,4 +154,18 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
         title: "",
         [new("id", figure => figure.Id), new("shows", figure => figure.Title), new("source", figure => figure.Source)],
         ReproductionCatalog.All);
+
+    private void WriteOverview()
+    {
+        terminal.WriteAsText(
+        [
+            ResultTable.Of(
+                "overview", title: "", [new("key", key => key), new("words", key => string.Join(", ", ListWords(key)))],
+                OverviewKeys),
+        ]);
+        terminal.Out.WriteLine();
+        terminal.WriteSentence(
+            $"'list environment' explains the words of one key, and 'list {Choices}' those of all "
+            + $"{KeysWithChoices.Count()}. Other lists: {string.Join(", ", Topics.Except([Choices]))}.");
+    }
 }

@@ -7,14 +7,19 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// </summary>
 /// <remarks>
 /// With <c>--python</c> or <c>--csharp</c>, it adds an example model or an example scheme. With <c>--from</c>, it
-/// copies a built-in scenario instead, or an example of own rules with its script.
+/// copies a built-in scenario instead, or an example with its second file.
 /// </remarks>
 internal sealed class NewCommand(Terminal terminal) : ICliCommand
 {
     private const string ExampleScheme = "peer-fl";
 
-    /// <summary>The examples that consist of a scenario and a Python script.</summary>
-    private static readonly string[] RuleExamples = ["my-rules", "my-controller"];
+    /// <summary>The examples that consist of a scenario and a file that it names, and the command for each.</summary>
+    private static readonly Dictionary<string, (string File, string Command)> Examples = new()
+    {
+        ["my-rules"] = ("my_rules.py", "compare"),
+        ["my-controller"] = ("my_controller.py", "compare"),
+        ["road"] = ("sites.csv", "sweep"),
+    };
 
     private static readonly Option<bool> Python =
         new("--python") { Description = "Add a PyTorch model for the scenario to train" };
@@ -23,7 +28,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         new("--csharp") { Description = "Add a C# design for the scenario to compare" };
 
     private static readonly Option<string?> From = SharedOptions.CreateTextOption(
-        "--from", "Copies a built-in scenario (see list scenarios), or the Python example my-rules or my-controller",
+        "--from", "Copies a built-in scenario (see list scenarios), or the example my-rules, my-controller or road",
         placeholder: "scenario");
 
     public Command Create()
@@ -51,7 +56,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
                 ? throw new InputException(
                     "--python, --csharp and options such as --sites write a scenario of their own; leave out --from")
                 : Path.GetFileNameWithoutExtension(from).Replace('_', '-') is var example
-                    && RuleExamples.Contains(example) ? CopyRuleExample(example, name ?? example)
+                    && Examples.ContainsKey(example) ? CopyExample(example, name ?? example)
                 : CopyBuiltInScenario(from, name);
         }
 
@@ -60,15 +65,15 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
             : WriteTemplate(name, python, csharp, parsed);
     }
 
-    private int CopyRuleExample(string example, string name)
+    private int CopyExample(string example, string name)
     {
-        // The script gets a suffix, because a name such as select.py would hide a module of Python.
-        var (file, script) = ($"{name}.yaml", $"{example.Replace('-', '_')}.py");
-        var copy = name == example ? script : $"{name}_{script[(script.IndexOf('_') + 1)..]}";
+        // The second file gets a suffix, because a name such as select.py would hide a module of Python.
+        var (file, (second, command)) = ($"{name}.yaml", Examples[example]);
+        var copy = name == example ? second : $"{name}_{second[(second.IndexOf('_') + 1)..]}";
         string Adapt(string resource) => ReadExample(resource)
-            .Replace($"{example}.yaml", file, StringComparison.Ordinal).Replace(script, copy, StringComparison.Ordinal);
+            .Replace($"{example}.yaml", file, StringComparison.Ordinal).Replace(second, copy, StringComparison.Ordinal);
         return ValidateName(name)
-            ? Save([(file, Adapt($"{example}.yaml")), (copy, Adapt(script))], $"twolayerchain compare {file}")
+            ? Save([(file, Adapt($"{example}.yaml")), (copy, Adapt(second))], $"twolayerchain {command} {file}")
             : ExitCodes.BadInput;
     }
 
@@ -80,7 +85,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         {
             // Suggest a scenario of a simulation, not an input file of the command "game".
             var closest = ShippedScenario.FindClosestName(from, isGame: false)
-                ?? Array.Find(RuleExamples, example => example.Contains(from, StringComparison.OrdinalIgnoreCase));
+                ?? Examples.Keys.FirstOrDefault(example => example.Contains(from, StringComparison.OrdinalIgnoreCase));
             var advice = closest is null ? "see list scenarios" : $"did you mean '{closest}'?";
             throw new InputException($"--from: no built-in scenario is called '{from}'; {advice}");
         }

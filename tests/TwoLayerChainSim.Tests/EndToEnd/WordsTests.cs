@@ -1,5 +1,7 @@
 using System.CommandLine.Parsing;
 using TwoLayerChainSim.Cli;
+using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
@@ -10,9 +12,6 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
-    /// <summary>This command needs Python, and ExampleTests runs it.</summary>
-    private const string RulesExample = "twolayerchain compare examples/my-rules.yaml";
-
     private const string Project = "src/TwoLayerChainSim.Cli";
 
     [Theory]
@@ -26,6 +25,25 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.All(
             ScenarioKeys.WithFaultFields.Where(key => key.Kind == KeyKind.Choice),
             key => Assert.All(key.Choices, choice => Assert.Contains(choice.Name, list, StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void List_fits_a_screen_and_explains_the_words_of_one_key()
+    {
+        var output = new StringWriter { NewLine = "\n" };
+        var screen = new Terminal(output, TextWriter.Null) { IsOutOnScreen = true };
+
+        Assert.Equal(0, new ListCommand(screen).Create().Parse([]).Invoke());
+
+        var lines = output.ToString().Split('\n');
+        Assert.InRange(lines.Length, 15, 30);
+        Assert.InRange(lines.Max(line => line.Length), 1, 80);
+        Assert.Contains("flchain-tuned", output.ToString());
+        Assert.Equal(InProcessCli.RunReal("list").Out, InProcessCli.RunReal("list", "choices").Out);
+        var environments = InProcessCli.RunReal("list", "environment").Out;
+        Assert.Contains("5G as an ordinary app gets it", environments);
+        Assert.DoesNotContain("flchain", environments);
+        Assert.Equal(ExitCodes.BadInput, InProcessCli.RunReal("list", "enviroment").ExitCode);
     }
 
     [Fact]
@@ -58,15 +76,14 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         Execute(help[help.LastIndexOf("twolayerchain ", StringComparison.Ordinal)..].Trim().Split(' ')[1..]);
     }
 
-    /// <summary>Skips the commands that install or test; <see cref="ToolPackageTests"/> covers the tool.</summary>
+    /// <summary>Skips the commands that install or test, and the README's recipes. They have their own tests.</summary>
     [Theory]
-    [InlineData("README.md", 5)]
+    [InlineData("README.md", 1, "twolayerchain ")]
     [InlineData("docs/guides/compare.md", 3)]
     [Trait("Category", "Soak")]
-    public void The_commands_of_a_page_work(string page, int least)
+    public void The_commands_of_a_page_work(string page, int least, params string[] skipped)
     {
-        string[] setUp =
-            [.. ToolPackageTests.Commands, "dotnet test ", "pip install ", RulesExample, "twolayerchain explore"];
+        string[] setUp = [.. ToolPackageTests.Commands, "dotnet test ", .. skipped];
         var commands = Commands(page).Where(command => !setUp.Any(command.StartsWith)).ToList();
 
         Assert.InRange(commands.Count, least, 100);
@@ -85,7 +102,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static IEnumerable<string> Commands(string page) => File
         .ReadAllText(Path.Combine(SourceTree.Root, page))
         .Split("```")
-        .Where((block, index) => index % 2 == 1 && block.Split('\n')[0] is "bash" or "sh" or "console")
+        .Where((block, index) => index % 2 == 1 && block.Split('\n')[0] is "bash" or "sh")
         .SelectMany(block => block.Replace("\\\n", " ", StringComparison.Ordinal).Split('\n').Skip(1))
         .Select(line => string.Join(' ', line.Split('#')[0].Split(' ', StringSplitOptions.RemoveEmptyEntries)))
         .Where(line => line.Length > 0);
@@ -99,9 +116,6 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         [
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
-                : word == "--all" ? "eyal2014/fig2" // The tests of the papers run the others.
-                : arguments[0] == "plan" && word is "3000" or "40" or "64" ? "10"
-                : arguments[0] == "plan" && word is "1500" or "12" ? word[..^1]
                 : arguments[0] == "compare" && word == "160" ? "16"
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];
@@ -114,18 +128,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
             ],
             "compare" or "run" or "stress" or "sweep" =>
                 [.. TinyStudy.Small(arguments), "--progress", "off", "--output", study.NewFolder()],
-            "plan" when arguments.Contains("--devices") => ["--progress", "off", "--output", study.NewFolder()],
-            "plan" =>
-            [
-                "--set", "plan.vary=['gmuc.shards=1,2']", "--set", "plan.targets=['delay p50 <= 1 h']",
-                "--set", "network.devices-per-mec=1", "--progress", "off", "--output", study.NewFolder(),
-            ],
-            "map" =>
-            [
-                "--x", "network.devices-per-mec=1,2", "--y", "network.mec-nodes=4,6", "--set", "episodes=2", "--set",
-                "replications=2",
-                "--progress", "off", "--output", study.NewFolder(),
-            ],
+            "map" => ["--dry-run"],
             "why" when arguments[^1] == "--play" => [study.PathOf("episode.html")],
             "reproduce" or "game" => ["--output", study.NewFolder()],
             _ => [],

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Support;
 
@@ -22,12 +21,8 @@ public class TutorialTests
     {
         using var cli = new CliRunner();
 
-        var results = CommandPage.AssertTranscriptIsTrue("tutorial.md", arguments =>
-        {
-            var result = cli.Execute("dotnet", [cli.Program, .. arguments]);
-            var output = result.Out.Replace('\\', '/');
-            return result with { Out = Regex.Replace(output, @"\d{8}-\d{6}-[0-9a-f]{6}", "DATE-TIME-ID") };
-        });
+        var results =
+            CommandPage.AssertTranscriptIsTrue("tutorial.md", arguments => CommandPage.RunInFolder(cli, arguments));
 
         Assert.Equal([0, 0, 0, 0, 0, 0], results.Select(result => result.ExitCode));
         Assert.DoesNotContain(results, result => result.Error.Contains("warning"));

@@ -26,11 +26,14 @@ internal static class CommandPage
 
     /// <summary>Runs every command in order. The output of one with the prompt <c>$</c> must follow it.</summary>
     /// <param name="run">Calls the program with the given arguments.</param>
-    public static List<CliResult> AssertTranscriptIsTrue(string page, Func<string[], CliResult> run)
+    /// <param name="skipsPlainCommands">True to run only the commands with a prompt.</param>
+    public static List<CliResult> AssertTranscriptIsTrue(
+        string page, Func<string[], CliResult> run, bool skipsPlainCommands = false)
     {
         var path = Path.Combine(SourceTree.Root, "docs", page);
         var results = new List<CliResult>();
-        var text = Regex.Replace(File.ReadAllText(path), @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*", command =>
+        var pattern = $@"(?m)^(\$ ){(skipsPlainCommands ? "" : "?")}twolayerchain (.*)\n[^`]*";
+        var text = Regex.Replace(File.ReadAllText(path), pattern, command =>
         {
             results.Add(run(command.Groups[2].Value.Split(' ')));
             return command.Groups[1].Success
@@ -39,5 +42,13 @@ internal static class CommandPage
         });
         GoldenFile.AssertHasText(path, text);
         return results;
+    }
+
+    /// <summary>Calls the program as typed. The name of its result folder becomes the one that pages show.</summary>
+    public static CliResult RunInFolder(CliRunner cli, string[] arguments)
+    {
+        var result = cli.Execute("dotnet", [cli.Program, .. arguments]);
+        var output = result.Out.Replace('\\', '/');
+        return result with { Out = Regex.Replace(output, @"\d{8}-\d{6}-[0-9a-f]{6}", "DATE-TIME-ID") };
     }
 }

@@ -15,7 +15,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "Devices at all sites together. Compare takes a list, and trains with the first");
 
     public static Flag Environment { get; } =
-        new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list");
+        new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list environment");
 
     public static Flag ModelSize { get; } =
         new("model-size", "learning.parameters", "size", "Size of a dense model, such as 5MB, or one per task");

@@ -1,0 +1,99 @@
+using System.CommandLine.Parsing;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.EndToEnd;
+using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+using TwoLayerChainSim.Tests.Support;
+
+namespace TwoLayerChainSim.Tests.Manual;
+
+/// <summary>The recipes and the README's answer, each in an empty folder as a reader would try them.</summary>
+[Trait("Category", "Soak")]
+public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
+{
+    private static readonly string[] Recipes = Read("docs/recipes.md").Replace("\\\n", " ").Split("\n## ")[1..];
+
+    /// <summary>The values that replace those of the recipes, so that each takes seconds.</summary>
+    private static readonly Dictionary<string, string> SmallValues = new()
+    {
+        ["--sites"] = "4",
+        ["--devices"] = "16",
+        ["--tasks"] = "2",
+    };
+
+    [Theory]
+    [InlineData("How many malicious phones", "fall to")]
+    [InlineData("How many shards do I need", "The largest part")]
+    [InlineData("How many shards are safe", "Sites to break one")]
+    [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
+    [InlineData("How does the delay depend", "130 km/h")]
+    public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
+
+    [PythonTheory]
+    [InlineData("Do the Stackelberg game", "Mine")]
+    [InlineData("Is my reputation formula", "Mine .*Built-in")]
+    public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
+        AssertAnswers(heading, expected);
+
+    /// <summary>The guides' own tests run these studies, and <c>ExplorePresetTests</c> the page.</summary>
+    [Fact]
+    public void The_other_examples_are_valid()
+    {
+        using var cli = new CliRunner();
+        Assert.Equal(9, Recipes.Length);
+        foreach (var command in ListCommands("Other questions"))
+        {
+            var result = command[0] is "compare" or "plan" or "sweep" or "map"
+                ? InProcessCli.RunReal([.. command, "--dry-run"])
+                : cli.Run(command);
+            Assert.True(result.ExitCode == 0, $"{string.Join(' ', command)}: {result.Error}");
+        }
+    }
+
+    [Fact]
+    public void The_README_shows_what_its_command_prints_and_its_others_are_recipes()
+    {
+        using var cli = new CliRunner();
+
+        var results = CommandPage.AssertTranscriptIsTrue(
+            "../README.md", arguments => CommandPage.RunInFolder(cli, arguments), skipsPlainCommands: true);
+
+        Assert.Equal(0, Assert.Single(results).ExitCode);
+        var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
+        Assert.Equal(3, others.Count);
+        Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
+    }
+
+    private static string Read(string page) => File.ReadAllText(Path.Combine(SourceTree.Root, page));
+
+    private static string[][] ListCommands(string heading) =>
+    [
+        .. Regex.Matches(Recipes.Single(text => text.StartsWith(heading)), "(?m)(?:^|`)twolayerchain ([^`\n]+)")
+            .Select(command => CommandLineParser.SplitCommandLine(command.Groups[1].Value).ToArray()),
+    ];
+
+    private void AssertAnswers(string heading, string expected)
+    {
+        using var cli = new CliRunner();
+        cli.Environment["TWOLAYERCHAIN_PYTHON"] = Python.WithNumpy ?? "";
+
+        CliResult[] results =
+            [.. ListCommands(heading).Select(command => CommandPage.RunInFolder(cli, Shrink(command)))];
+
+        Assert.All(results, result => Assert.True(result.ExitCode == 0, result.Error));
+        Assert.Matches(expected, Regex.Replace(results[^1].Out, @"\s+", " "));
+        var figures = Directory.GetFiles(cli.Folder, "*.png", SearchOption.AllDirectories).Select(Path.GetFileName);
+        Assert.All(
+            Regex.Matches(Recipes.Single(text => text.StartsWith(heading)), @"figures/([\w.]+)"),
+            figure => Assert.Contains(figure.Groups[1].Value, figures));
+    }
+
+    private string[] Shrink(string[] command) =>
+    [
+        .. command.Zip(command.Prepend(""), (word, option) => option == "--data" ? study.MakeImages()
+            : option == "--devices" && word.Contains(',') ? "8,16"
+            : SmallValues.GetValueOrDefault(option, word)),
+        .. command[0] is "compare" or "stress" or "sweep" ? TinyStudy.Small(command) : [],
+    ];
+}
