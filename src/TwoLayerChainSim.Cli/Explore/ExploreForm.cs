@@ -118,8 +118,7 @@ internal sealed class ExploreForm
                 (_, "") => throw new InputException(
                     [new(Severity.Error, ValueOrigin.Default, control.Key, "choose at least one")]),
                 ({ Id: ModelControls.SizeId or ModelControls.TypeId }, _) => question,
-                (_, ExplorePresets.PaperSetting) => ExplorePresets.PaperKeys.Aggregate(
-                    question.With(Flag.Environment, ComparisonTerms.PaperEnvironment), (asked, key) => asked.With(key)),
+                (_, ExplorePresets.PaperSetting) => ExplorePresets.ApplyPaperSetting(question, values),
                 ({ Kind: ControlKind.Boxes }, var names) => (question.Sets(control.Key)
                     ? SetDesigns(question, names).With(new(Variant.Key, "{}"))
                     : question.With(Flag.Designs, names)) with { Variants = [] },

@@ -4,8 +4,11 @@ namespace TwoLayerChainSim.Cli.Explore;
 /// <remarks>They are far smaller than the README's city, so that their first answer takes a second or two.</remarks>
 internal static class ExplorePresets
 {
-    /// <summary>The choice of network that stands for <see cref="PaperKeys"/>.</summary>
+    /// <summary>The choice of network that stands for <see cref="ApplyPaperSetting"/>.</summary>
     public const string PaperSetting = "paper";
+
+    /// <summary>The sites that have devices in the paper's setting.</summary>
+    private const int PaperSites = 3;
 
     /// <summary>A value for every control, so that a preset does not depend on the command's options.</summary>
     private static readonly (string Id, string Value)[] City =
@@ -15,10 +18,6 @@ internal static class ExplorePresets
         (ModelControls.TypeId, ModelControls.Dense), ("incentive", "none"), ("check", "same"),
         ("designs", "two-layer,flchain,vanilla-plain"),
     ];
-
-    /// <summary>The conditions of Fig. 5b of Feng et al., as in the scenario <c>overview</c>.</summary>
-    public static ScenarioOverride[] PaperKeys { get; } =
-        [new("delays", "stated"), new("flchain.transfer", "separate"), new("gmuc.shard-mec-nodes", "3")];
 
     /// <summary>A city in which neither training nor one kind of link takes most of an episode.</summary>
     public static string Opening { get; } = ChangeCity(("rate", "50 Mbit/s"), ("check", "own"));
@@ -34,6 +33,18 @@ internal static class ExplorePresets
             ("sites", "8"), ("devices", "5"), ("attackers", "0%"), ("compromised", "1"),
             ("designs", "two-layer,two-layer-tuned,flchain,flchain-tuned"))),
     ];
+
+    /// <summary>Adds the conditions of Fig. 5b of Feng et al., as in the scenario <c>overview</c>.</summary>
+    public static Question ApplyPaperSetting(Question question, Dictionary<string, string> values)
+    {
+        question = question.With(Flag.Environment, ComparisonTerms.PaperEnvironment)
+            .With(new("delays", "stated")).With(new("flchain.transfer", "separate"));
+
+        // Several shards of one task cannot leave sites idle.
+        return values["shards"] == "1" && int.Parse(values["sites"], CultureInfo.InvariantCulture) > PaperSites
+            ? question.With(new("gmuc.shard-mec-nodes", $"{PaperSites}"))
+            : question;
+    }
 
     private static string ChangeCity(params (string Id, string Value)[] changes) => string.Join(
         '&', changes.UnionBy(City, one => one.Id).Select(one => $"{one.Id}={Uri.EscapeDataString(one.Value)}"));

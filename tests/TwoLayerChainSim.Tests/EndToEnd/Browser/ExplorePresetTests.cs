@@ -73,6 +73,17 @@ public sealed class ExplorePresetTests : IDisposable
     }
 
     [Fact]
+    public void The_setting_of_the_paper_works_with_any_sites_and_shards()
+    {
+        var form = new ExploreForm(new Question());
+        int CountDevices(string size) => form.AskComparison(
+                form.ReadValues(HttpUtility.ParseQueryString($"network=paper&devices=5&{size}"))!, trains: false)
+            .Scenario.Settings.World.DeviceCount;
+
+        Assert.Equal([15, 10, 60], new[] { "sites=12", "sites=2", "sites=12&shards=4" }.Select(CountDevices));
+    }
+
+    [Fact]
     public void A_preset_sets_every_control_and_is_not_offered_with_a_file()
     {
         var form = new ExploreForm(new Question());

@@ -287,7 +287,11 @@ internal sealed class LineDrawing
             var isLeft = x < (_frame.Left + _frame.Right) / 2;
             _canvas.Curve([(x, _frame.Top), (x, _frame.Bottom)], SchemeStyle.Black, strokeWidth: 0.75, dash: "2 2");
             var anchor = isLeft ? TextAnchor.Start : TextAnchor.End;
-            _canvas.Text(x + (isLeft ? 3 : -3), _frame.Top + FigureText.Size, mark.Name, anchor);
+
+            // A target near the top has its label there.
+            var top = _figure.Targets.Select(_frame.Y).Where(y => y - _frame.Top < 2 * LabelHeight)
+                .Select(y => y + LabelHeight).Append(_frame.Top).Max();
+            _canvas.Text(x + (isLeft ? 3 : -3), top + FigureText.Size, mark.Name, anchor);
         }
     }
 
