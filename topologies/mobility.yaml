@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Devices that move between small cells while they learn: what speed costs. For the command sweep; see docs/evidence/findings/compare.md.
+# Devices that move between small cells while they learn: what speed costs. For the command sweep; see docs/model/devices.md.
 # Keys that are not written here have the defaults of README.md in this folder.
 name: mobility
 description: Accuracy and delay against the speed of the devices

@@ -11,7 +11,7 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
 
     private readonly Option<string[]> _metric = new("--metric")
     {
-        Description = "Metric to plot (default: key sweep.metrics); repeatable, see list metrics",
+        Description = "Metrics to plot, such as delay,accuracy (default: sweep.metrics); see list metrics",
         HelpName = "name",
     };
 
@@ -20,7 +20,8 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         _metric.CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
         _metric.Validators.Add(result =>
         {
-            foreach (var error in result.Tokens.Select(name => FindMetricError(name.Value)).OfType<string>())
+            foreach (var error in SplitLists(result.Tokens.Select(token => token.Value))
+                .Select(FindMetricError).OfType<string>())
             {
                 result.AddError(error);
             }
@@ -43,8 +44,11 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
                 .Add(new Axis(DesignNames.Key, [.. designs]) { Source = Flag.Designs.Option });
         }
 
-        return new SweepExperiment(new SweepStudy(scenario, axes, parsed.GetValue(_metric) ?? []));
+        return new SweepExperiment(new SweepStudy(scenario, axes, SplitLists(parsed.GetValue(_metric) ?? [])));
     }
+
+    private static string[] SplitLists(IEnumerable<string> lists) =>
+        [.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries))];
 
     /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
     private static string? FindMetricError(string name)

@@ -19,7 +19,7 @@ internal static class ExplorePresets
         ("designs", "two-layer,flchain,vanilla-plain"),
     ];
 
-    /// <summary>A city in which neither training nor one kind of link takes most of an episode.</summary>
+    /// <summary>A city in which training takes little of an episode, so that the sliders matter.</summary>
     public static string Opening { get; } = ChangeCity(("rate", "50 Mbit/s"), ("check", "own"));
 
     public static (string Name, string Values)[] All { get; } =

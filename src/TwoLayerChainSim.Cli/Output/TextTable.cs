@@ -54,12 +54,10 @@ internal static class TextTable
         }
 
         var count = SplitIntoBlocks(CreateColumns(table), table.KeyColumns, width).First().Count;
-        var points = count - table.KeyColumns;
+        var (shown, all) = (count - table.KeyColumns, table.Columns.Length - table.KeyColumns);
         return table with
         {
-            Title = points < table.PointColumns
-                ? $"{table.Title} (first {points} of {table.PointColumns} columns)"
-                : table.Title,
+            Title = table.Title + (table.IsOfFigure && shown < all ? $" (first {shown} of {all} columns)" : ""),
             Columns = table.Columns[..count],
             Rows = [.. table.Rows.Select(row => row[..count])],
         };

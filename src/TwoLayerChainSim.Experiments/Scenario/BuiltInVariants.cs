@@ -33,7 +33,7 @@ internal static class BuiltInVariants
             : null;
         return builtIn?.Id switch
         {
-            HardenedId => $"{variant.Name} takes a median in each cell and one over the cells; "
+            HardenedId => $"{variant.Name} takes a median at each site and one over the sites; "
                 + $"the design of release 0.3.0 is {FormerId}.",
             FormerId => $"{variant.Name} uses a trimmed mean, stricter reputation and probation.",
             _ => string.Empty,

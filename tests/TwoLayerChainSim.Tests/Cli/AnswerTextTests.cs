@@ -27,12 +27,12 @@ public class AnswerTextTests
     }
 
     [Theory]
-    [InlineData(2, "Title")]
-    [InlineData(9, "Title (first 3 of 9 columns)")]
-    public void The_title_says_if_points_of_a_curve_are_cut(int points, string title)
+    [InlineData(false, "Title")]
+    [InlineData(true, "Title (first 3 of 9 columns)")]
+    public void The_title_says_if_columns_of_a_figure_are_cut(bool isOfFigure, string title)
     {
         var columns = Enumerable.Range(0, 10).Select(i => new Column<int>($"a-rather-wide-{i}", row => row));
-        var table = ResultTable.Of<int>("table", "Title", [.. columns], [1]) with { PointColumns = points };
+        var table = ResultTable.Of<int>("table", "Title", [.. columns], [1]) with { IsOfFigure = isOfFigure };
 
         Assert.Contains(title, AnswerText.Format(new StudyAnswer("verdict", table), report: null).Lines);
     }

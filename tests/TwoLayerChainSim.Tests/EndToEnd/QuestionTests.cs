@@ -109,7 +109,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (result, folder) = Ask(command);
 
         Assert.Contains($"Simulated: {activity}", result.Out);
-        Assert.Equal(Read(Ask($"{command} --metric accuracy").Folder), Read(folder));
+        Assert.Equal(Read(Ask($"{command} --metric accuracy,energy").Folder), Read(folder));
 
         static string Read(string folder) => File.ReadAllText(Path.Combine(folder, "figures", "delay-by-keep.csv"));
     }

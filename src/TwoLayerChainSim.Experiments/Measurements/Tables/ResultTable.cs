@@ -43,8 +43,8 @@ public sealed record ResultTable(
     /// <summary>Number of leading columns that identify a row, at least 1. Default 1.</summary>
     public int KeyColumns { get; init; } = 1;
 
-    /// <summary>The number of columns after the keys that are points of a curve. None may be cut in silence.</summary>
-    internal int PointColumns { get; init; }
+    /// <summary>True if the columns are a figure's curves or points. The title then says if any are cut.</summary>
+    internal bool IsOfFigure { get; init; }
 
     /// <summary>Creates a table with one row for each object.</summary>
     /// <typeparam name="TRow">The type of these objects.</typeparam>

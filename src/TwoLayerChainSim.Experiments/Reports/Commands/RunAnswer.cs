@@ -40,7 +40,8 @@ internal static class RunAnswer
         var accuracies = GetValues(table, Metrics.Accuracy);
         verdict += accuracies.Length == 0
             ? "."
-            : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}.";
+            : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
+                + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
 
         var stageTable = ResultTable.Of(
             "answer",

@@ -24,10 +24,7 @@ internal static class CurveTable
             columns.Add(new Column<Curve>("n", FormatCounts));
         }
 
-        return ResultTable.Of<Curve>(figure.Id, title, [.. columns], figure.Curves) with
-        {
-            PointColumns = figure.PositionsOfTable.Count(),
-        };
+        return ResultTable.Of<Curve>(figure.Id, title, [.. columns], figure.Curves);
     }
 
     public static string Format(CurvePoint point) =>

@@ -107,8 +107,10 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
         from point in curve.Points
         select (Figure: figure, Curve: curve, Point: point));
 
+    private static ResultTable BuildRounded(Figure figure) => LayOut(figure) with { IsOfFigure = true };
+
     /// <summary>Builds the table of one figure, in a layout that suits the figure's form.</summary>
-    private static ResultTable BuildRounded(Figure figure) => figure.Form switch
+    private static ResultTable LayOut(Figure figure) => figure.Form switch
     {
         FigureForm.Panels => CurveTable.Build(figure, $"{figure.Title}: {figure.EstimateWords}", hasCounts: false),
         FigureForm.Stacks => CurveTable.Build(

@@ -29,8 +29,14 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             from review in reviews
             where review.Question.IsDelay && reviews.Any(one => one.Question.Baseline.Settings.HasUnequalData)
             select TimingNotes.DescribeEqualData("delays", review.Question.Baseline.Settings);
+        var otherSizes = reviews is [var first, var second]
+            && SetupText.DescribeSize(first.Question.Baseline) is var timed
+            && SetupText.DescribeSize(second.Question.Baseline) is var trained && timed != trained
+            ? $"Accuracy is for {trained}; delays are for {timed}, without training."
+            : "";
         StudyFinding[] findings =
         [
+            .. StudyFinding.From("sizes", Importance.Setup, otherSizes),
             .. StudyFinding.From("equal-data", Importance.Caveat, equalData),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. StudyFinding.From("not-tried", Importance.Caveat, failures),

@@ -67,9 +67,12 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             baseline.Designs.Where((design, rank) => rank < 2 || design.Id == ranking.Leader),
             design => design.Id, design => design.Id, (design, before) => (design, Ratio: design.Mean / before.Mean))
             .ToArray();
+
+        // A lead at the margin can become a tie without any real change.
+        var first = baseline.Designs[0].Id;
         var hasOtherWinner = ranking.Winner != baseline.Winner
             && (ranking.Winner is not null || ranking.Leader != baseline.Winner)
-            && (ranking.Winner is null || ranking.Winner != results.Verdict?.Ranking.Winner);
+            && !(Math.Abs(ranking.ComputeLead(first) - baseline.ComputeLead(first)) < Ranking.DefaultMargin);
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
         var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
         var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
