@@ -28,7 +28,9 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
         var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend));
+        var design = axes.Contains(DesignNames.Key) ? "" : $"Design: {Legend.Label(DesignNames.Identify(Scenario))}.";
         return report.Build(study.DrawnMetrics)
+            .With(StudyFinding.From("design", Importance.Setup, design))
             .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))
             .With(PaymentCaveats.CheckBudgets(Runs, table, axes));
     }

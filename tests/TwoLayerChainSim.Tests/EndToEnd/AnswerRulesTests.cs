@@ -184,7 +184,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     /// <summary>Of 12 devices 3 lie, and 2 of 3 scorers suffice: (3 × 9 + 1) / 220 = 13 %.</summary>
     [Theory]
     [InlineData("attacks.malicious-fraction=0.25", "3 scorers tolerates 1, but 13 % of random committees")]
-    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates 1, but can have 2 faulty")]
+    [InlineData("attacks.malicious-mec-nodes=2", "a majority vote of 4 servers tolerates 1, but 2 can be faulty")]
     public void The_majorities_of_a_contract_name_their_bounds(string attack, string expected) => Assert.Contains(
         expected,
         Ask(

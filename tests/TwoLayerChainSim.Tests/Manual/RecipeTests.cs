@@ -17,14 +17,14 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     /// <summary>The values that replace those of the recipes, so that each takes seconds.</summary>
     private static readonly Dictionary<string, string> SmallValues = new()
     {
-        ["--sites"] = "4",
-        ["--devices"] = "16",
+        ["--sites"] = "8",
+        ["--devices"] = "32",
         ["--tasks"] = "2",
     };
 
     [Theory]
     [InlineData("How many malicious phones", "fall to")]
-    [InlineData("How many shards do I need", "The largest part")]
+    [InlineData("How many shards do I need", "^An episode of Two-layer takes .* It would take")]
     [InlineData("How many shards are safe", "Sites to break one")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("How does the delay depend", "130 km/h")]

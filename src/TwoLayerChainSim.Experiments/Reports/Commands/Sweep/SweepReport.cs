@@ -64,10 +64,7 @@ internal sealed class SweepReport(
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
         var answer = Summarise(Arrange([.. ranges]), [.. measured.Select(item => item.Metric)])
-            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported))
-            .With(StudyFinding.From(
-                "design", Importance.Setup,
-                axes.Contains(Scheme) ? [] : planned.Take(1).Select(run => $"Design: {_legend.Label(run.Scheme)}.")));
+            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
         var sections =
             from item in measured
             let changes = item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length))
