@@ -28,7 +28,8 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
         var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend));
-        var design = axes.Contains(DesignNames.Key) ? "" : $"Design: {Legend.Label(DesignNames.Identify(Scenario))}.";
+        var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
+        var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";
         return report.Build(study.DrawnMetrics)
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))

@@ -25,6 +25,12 @@ public class SweepAnswerTests : ResultScratch
 
     private const string Designs = "scheme=flchain,vanilla-plain";
 
+    [Theory]
+    [InlineData("network.devices-per-mec=2,4", true)]
+    [InlineData("scheme+network.devices-per-mec=two-layer+2,flchain+4", false)]
+    public void A_design_is_named_only_if_all_runs_have_it(string axis, bool isNamed) =>
+        Assert.Equal(isNamed, Sweep("--axis", axis).Contains("Design: Two-layer.", StringComparison.Ordinal));
+
     [Fact]
     public void Two_designs_are_compared_at_the_largest_total_of_devices_in_one_table()
     {
