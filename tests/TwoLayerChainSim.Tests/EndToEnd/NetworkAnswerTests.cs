@@ -28,6 +28,21 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain(statement, Ask($"{command} {decision}"));
     }
 
+    [Fact]
+    public void The_stated_delays_name_the_size_of_the_model_but_no_time_of_training() => Assert.Matches(
+        "times for a dense model of 100 MB; only the delays that Feng et al. state;",
+        Ask($"run {Timed} --model-size 100MB --set delays=stated"));
+
+    [Fact]
+    public void A_lead_at_the_margin_does_not_count_as_a_changed_answer()
+    {
+        var answer = Ask("compare --sites 8 --devices 80 --attackers 30% --as-published --episodes 1 "
+            + "--designs flchain,flchain-tuned --set learning.mode=timing-only");
+
+        Assert.Contains("FLchain tuned is the fastest", answer);
+        Assert.DoesNotContain("the answer changes", answer);
+    }
+
     [Theory]
     [InlineData("10.028,50", 200, "^An episode[^!]*$")]
     [InlineData("10.028,50", 10, "! The trace is too short")]

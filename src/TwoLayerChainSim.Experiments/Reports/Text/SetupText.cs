@@ -36,13 +36,12 @@ internal static class SetupText
         [
             points[0].Run.Trains ? $"training on {splits}" : "timing only",
             $"{environments} with {DescribeSize(scenarios)}", DescribeVoters(points), DescribeMovement(points),
-            areStated
-                ? "only the delays that Feng et al. state, so training and rates cost no time"
-                : FindCommon(points.Select(point => DescribeModel(point.Settings))),
+            FindCommon(points.Select(point => DescribeModel(point.Settings))),
             points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
                 ? $"a new task after {Count([length], "episode")}"
                 : null,
-            DescribeMasking(points), areStated ? null : FindCommon(backbones.Select(LinkText.Describe)),
+            DescribeMasking(points),
+            areStated ? "only the delays that Feng et al. state" : FindCommon(backbones.Select(LinkText.Describe)),
             DescribeServices(points.Select(point => point.Settings)),
             SiteDistances.DescribeDelays(scenarios), .. DescribeAttackers(points).DefaultIfEmpty("no attackers"),
         ];
@@ -213,7 +212,7 @@ internal static class SetupText
 
         var seconds = ScenarioWork.TrainingCycles(world) / ProcessorSpeeds.GetSlowestHz(world);
         return $"times for a {kind}model of {ScenarioWork.FormatModelSize(model.ParameterCount)}"
-            + (settings.HasUnequalData || seconds == 0
+            + (settings.HasUnequalData || seconds == 0 || settings.Delays == CountedDelays.Stated
                 ? ""
                 : $", trained in up to {EstimateText.WithUnit(seconds, "s", digits: 2)}");
     }

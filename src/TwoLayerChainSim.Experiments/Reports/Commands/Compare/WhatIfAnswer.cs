@@ -70,9 +70,11 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
 
         // A lead at the margin can become a tie without any real change.
         var first = baseline.Designs[0].Id;
-        var hasOtherWinner = ranking.Winner != baseline.Winner
-            && (ranking.Winner is not null || ranking.Leader != baseline.Winner)
-            && !(Math.Abs(ranking.ComputeLead(first) - baseline.ComputeLead(first)) < Ranking.DefaultMargin);
+        bool Competes(Ranking one) => one.Contenders.Length > 1 && one.Contenders.Any(design => design.Id == first);
+        var hasSameLead = Competes(ranking) && Competes(baseline)
+            && Math.Abs(ranking.ComputeLead(first) - baseline.ComputeLead(first)) < Ranking.DefaultMargin;
+        var hasOtherWinner = ranking.Winner != baseline.Winner && !hasSameLead
+            && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
         var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
         var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
