@@ -39,6 +39,7 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
         command.SetAction(parsed =>
         {
             var format = parsed.GetValue(SharedOptions.Format)!;
+            var listed = FindKeys(parsed.GetValue(topic) ?? Choices);
             if (parsed.GetValue(markdown))
             {
                 terminal.Out.Write(KeyDocument.ToMarkdown());
@@ -66,7 +67,6 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             else
             {
                 // JSON and CSV get a single table; the text format gets one table per key.
-                var listed = FindKeys(parsed.GetValue(topic) ?? Choices);
                 terminal.Write(CreateTableOfAllChoices(listed), format, textTables: listed.Select(CreateChoiceTable));
             }
 
@@ -81,9 +81,10 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
     private static IEnumerable<ScenarioKey> KeysWithChoices =>
         ScenarioKeys.WithFaultFields.Where(key => !key.IsList && !key.Choices.IsEmpty);
 
+    /// <summary>Returns the key that a topic names, and all keys with choices for any other valid topic.</summary>
     /// <exception cref="InputException">The topic is unknown.</exception>
     private static ScenarioKey[] FindKeys(string topic) =>
-        KeysWithChoices.Where(key => topic == Choices || key.Path == topic).ToArray() is [_, ..] keys
+        KeysWithChoices.Where(key => Topics.Contains(topic) || key.Path == topic).ToArray() is [_, ..] keys
             ? keys
             : throw new InputException(
                 $"list: found '{TextNode.Printable(topic)}'; allowed: {string.Join(", ", Topics)}, "

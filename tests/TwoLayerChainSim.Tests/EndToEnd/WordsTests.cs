@@ -44,6 +44,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("5G as an ordinary app gets it", environments);
         Assert.DoesNotContain("flchain", environments);
         Assert.Equal(ExitCodes.BadInput, InProcessCli.RunReal("list", "enviroment").ExitCode);
+        Assert.Equal(ExitCodes.BadInput, InProcessCli.RunReal("list", "enviroment", "--keys").ExitCode);
     }
 
     [Fact]
