@@ -10,7 +10,7 @@ internal static class ExplorePresets
     /// <summary>The sites that have devices in the paper's setting.</summary>
     private const int PaperSites = 3;
 
-    /// <summary>A value for every control, so that a preset does not depend on the command's options.</summary>
+    /// <summary>A value for every control, so that a preset replaces the command's options that have one.</summary>
     private static readonly (string Id, string Value)[] City =
     [
         ("sites", "12"), ("devices", "10"), ("shards", "1"), ("voters", "all"), ("attackers", "30%"),
