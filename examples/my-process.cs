@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.6.*
+#:package TwoLayerChainSim@0.7.*
 #:property PublishAot=false
 using SimSharp;
 using TwoLayerChainSim;

@@ -14,7 +14,7 @@ internal sealed record ModelCorrection(int Revision, string Subject, string When
 internal static class ModelRevision
 {
     /// <summary>The revision of this build. It is raised after each release.</summary>
-    public const int Current = 5;
+    public const int Current = 6;
 
     /// <summary>The first revision whose comparisons time the scenario's own deployment.</summary>
     public const int FirstWithOwnDeployment = 4;
