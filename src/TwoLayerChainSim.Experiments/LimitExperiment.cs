@@ -17,7 +17,7 @@ internal sealed class LimitExperiment : Experiment
         : base(StressDefence.Apply(scenario))
     {
         _published = scenario;
-        (_plan, _trials) = Plan(design => !design.Settings.World.Learning.Program.IsNone);
+        (_plan, _trials) = Plan(introduce: design => design);
     }
 
     public override string Topic => "A stress test";
@@ -40,7 +40,7 @@ internal sealed class LimitExperiment : Experiment
         if (!_plan.IsModelSmall && Scenario.Trains)
         {
             // Only a started program tells whether it has more than rules.
-            (_plan, _trials) = Plan(one => runner.Introduce(one).Settings.World.Learning.ProgramModel is not null);
+            (_plan, _trials) = Plan(runner.Introduce);
         }
 
         return base.Prepare(runner);
@@ -107,9 +107,10 @@ internal sealed class LimitExperiment : Experiment
         };
     }
 
-    private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, bool> hasOwnModel)
+    private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
     {
-        var plan = new LimitPlan(_published, hasOwnModel);
-        return (plan, new StressPlan(plan.Shrink(Scenario)).Runs);
+        var plan = new LimitPlan(_published, introduce);
+        var trials = new StressPlan(Scenario).Runs;
+        return (plan, plan.IsModelSmall ? [.. SmallModel.Apply(trials, introduce)] : trials);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
-            var written = scenario.Values.Count(value => value.Origin != ValueOrigin.Default);
+            var written = scenario.Values.Count(value => value.IsWritten);
             var defaults = scenario.Values.Length - written;
             terminal.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
         }

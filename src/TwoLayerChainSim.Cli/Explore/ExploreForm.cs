@@ -44,8 +44,8 @@ internal sealed class ExploreForm
 
         // The paper's curves need over a thousand runs, so a file without designs gets a plain comparison.
         string[] designs = [given.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
-        var lacksDesigns = !given.Settings.Compare.IsPlain && given.HasDefault("compare.delay-schemes")
-            && given.HasDefault("compare.accuracy-schemes");
+        var lacksDesigns = !given.Settings.Compare.IsPlain && !given.IsChosen("compare.delay-schemes")
+            && !given.IsChosen("compare.accuracy-schemes");
         _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
         Base = Resolve(_start, CommandTerms.Common);
         _model = ModelControls.Create(Base);

@@ -42,6 +42,8 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
     /// <summary>Whether the attackers choose their places. Default: false.</summary>
     public bool IsPlaced { get; private init; }
 
+    public bool PlantsBackdoor => Settings.Contains(AttackSuite.PlantBackdoor);
+
     /// <summary>Whether the share of attackers applies to the devices. Default: true.</summary>
     public bool UsesDevices { get; init; } = true;
 
@@ -87,8 +89,9 @@ internal static class AttackSuite
     public const string Version1Names = "[label-flip, backdoor, replacement, alie, ipm-weak, ipm-strong, min-max, "
         + "within-bounds, on-off, whitewashing, sybils, arrive-first, mec-nodes, collusion]";
 
+    public const string PlantBackdoor = "attacks.label-attack=backdoor";
+
     private const string FlipLabels = "attacks.label-attack=flip";
-    private const string PlantBackdoor = "attacks.label-attack=backdoor";
     private const string KeepLabels = "attacks.label-attack=none";
     private const string KeepUpdate = "attacks.update-attack=none";
     private const string InnerProduct = "attacks.update-attack=ipm";

@@ -68,16 +68,17 @@ internal sealed class ResolvedScenario
         }
     }
 
-    /// <summary>Returns whether a key has the value that it has in an empty scenario.</summary>
+    /// <summary>Returns whether a key has the value that it has in an empty scenario, whoever set it.</summary>
     public bool HasDefault(string key) => this[key].Value.Yaml == Default[key].Value.Yaml;
 
-    /// <summary>Returns whether a file, an option or a command set a key.</summary>
-    public bool IsWritten(string key) => this[key].Origin != ValueOrigin.Default;
+    /// <inheritdoc cref="ResolvedValue.IsWritten"/>
+    public bool IsWritten(string key) => this[key].IsWritten;
 
-    /// <summary>Returns whether a person set a value. The lines of a config.yaml do not count.</summary>
-    public bool IsChosen(ResolvedValue value) =>
-        value.Origin != ValueOrigin.Default && value.Origin != ValueOrigin.Derived
-        && value.Origin.Source != Stored?.File;
+    /// <summary>Returns whether the user chose a key's value, now or when the study was stored.</summary>
+    public bool IsChosen(string key) => this[key].SetBy == Setter.User;
+
+    /// <summary>Returns whether the user chose a value for this call, and not in a stored study.</summary>
+    public bool IsNewlyChosen(ResolvedValue value) => value.SetBy == Setter.User && value.Origin.Source != Stored?.File;
 
     /// <summary>Applies overrides and validates the resulting scenario.</summary>
     public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
@@ -89,8 +90,7 @@ internal sealed class ResolvedScenario
         Action<ScenarioLayers>? derive = null)
     {
         // Treat the values as if the user had written them, and read the scenario again.
-        var diagnostics = new DiagnosticList();
-        var layers = new ScenarioLayers(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, Stored);
+        var layers = ScenarioLayers.CreateEmpty(Stored);
         layers.Set(Values.Concat(changes));
         layers.Set(overrides);
         derive?.Invoke(layers);
@@ -125,16 +125,14 @@ internal sealed class ResolvedScenario
     public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Stored);
 
     /// <summary>Returns the place of the first of some keys that the user wrote. A default has no place.</summary>
-    public ValueOrigin FindOrigin(IEnumerable<string> keys) => keys
-        .Select(key => this[key].Origin)
-        .FirstOrDefault(origin => origin != ValueOrigin.Default, ValueOrigin.Default);
+    public ValueOrigin FindOrigin(IEnumerable<string> keys) =>
+        keys.Where(IsWritten).Select(key => this[key].Origin).FirstOrDefault(ValueOrigin.Default);
 
     /// <summary>
     /// Returns whether another scenario differs in a default that depends on other keys, and that both leave unset.
     /// </summary>
     public bool HasOtherDefaultsThan(ResolvedScenario other) => DependentDefaults.Keys.Any(key =>
-        this[key].Origin == ValueOrigin.Default && other[key].Origin == ValueOrigin.Default
-        && this[key].Value.Yaml != other[key].Value.Yaml);
+        !IsWritten(key) && !other.IsWritten(key) && this[key].Value.Yaml != other[key].Value.Yaml);
 
     /// <summary>
     /// Returns the text of config.yaml: every key except folders. Reading and writing it again gives the same text.
@@ -145,11 +143,11 @@ internal sealed class ResolvedScenario
     /// </param>
     public string ToYaml(bool mayMoveDefaults = false)
     {
-        var yaml = new StringBuilder(StoredConfig.Head);
+        var yaml = new StringBuilder(ChosenKeys.WriteComments(Portable) + StoredConfig.Head);
         var section = "";
         var compare = Settings.Compare;
         mayMoveDefaults |= compare.HasEdge || Values.Any(value => !value.Value.Variants.IsEmpty);
-        foreach (var (key, value, origin) in Portable)
+        foreach (var (key, value, _) in Portable)
         {
             if (key.Section != section)
             {
@@ -157,9 +155,8 @@ internal sealed class ResolvedScenario
                 yaml.Append(section).Append(":\n");
             }
 
-            // A rerun must derive these values from the same keys again, because the answer depends on their origin.
-            var isCommentedOut = origin == ValueOrigin.Derived || origin is { Line: 0, Source: "compare.defence" }
-                || (mayMoveDefaults && origin == ValueOrigin.Default && DependentDefaults.Keys.Contains(key.Path));
+            var isCommentedOut = this[key.Path].SetBy == Setter.Derivation
+                || (mayMoveDefaults && !IsWritten(key.Path) && DependentDefaults.Keys.Contains(key.Path));
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
                 .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
         }

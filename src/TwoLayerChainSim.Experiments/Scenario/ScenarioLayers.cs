@@ -14,6 +14,12 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     /// <summary>The values so far. The rules that relate several keys have not been checked.</summary>
     public ResolvedScenario Draft => _draft ??= Parse(new DiagnosticList());
 
+    public static ScenarioLayers CreateEmpty(StoredConfig? stored = null)
+    {
+        var diagnostics = new DiagnosticList();
+        return new(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, stored);
+    }
+
     /// <summary>Reports the values that are wrong by themselves, from which nothing can be derived.</summary>
     public bool CheckValues()
     {
@@ -41,7 +47,16 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
 
     /// <summary>Sets values below those of the file and the options.</summary>
     public void Assume(string origin, params IEnumerable<(string Key, string Value)> values) => Set(
-        values.Where(one => !Draft.IsWritten(one.Key)).Select(one => new ScenarioOverride(one.Key, one.Value, origin)));
+        from one in values
+        where !Draft.IsWritten(one.Key)
+        select new ScenarioOverride(one.Key, one.Value, origin) { SetBy = Setter.Assumption });
+
+    /// <summary>Gives a key its default again.</summary>
+    public void Unset(string key)
+    {
+        binder.Unbind(key);
+        _draft = null;
+    }
 
     public ScenarioReadResult Validate()
     {

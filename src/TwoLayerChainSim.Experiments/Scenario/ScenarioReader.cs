@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Option">The command-line option that gave the value, for messages.</param>
 internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set")
 {
+    public Setter SetBy { get; init; }
+
     /// <summary>Splits a <c>key=value</c>.</summary>
     public static ScenarioOverride Parse(string pair) => new(pair.Split('=', 2)[0], pair.Split('=', 2)[1]);
 
@@ -88,6 +90,12 @@ internal static class ScenarioReader
             // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
             // ScenarioDefaults supplies these values in a later step.
             binder.BindFormerValues(stored.Revision, file);
+        }
+
+        if (stored is not null && !diagnostics.HasErrors)
+        {
+            var lines = new ScenarioLayers(binder, diagnostics, stored).Draft.Values.Where(value => value.IsWritten);
+            binder.BindSetters(ChosenKeys.Restore(stored, lines));
         }
 
         binder.BindOverrides(overrides);

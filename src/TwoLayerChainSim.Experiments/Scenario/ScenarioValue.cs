@@ -53,4 +53,9 @@ internal sealed record ResolvedValue(ScenarioKey Key, ScenarioValue Value, Value
 {
     /// <summary>The environment's entry that supplied the value; null if the value has another source.</summary>
     public EnvironmentValue? Environment { get; init; }
+
+    public Setter SetBy { get; init; }
+
+    /// <summary>True if the value stays when other keys change. A config.yaml also writes its defaults.</summary>
+    public bool IsWritten => Origin != ValueOrigin.Default;
 }

@@ -23,15 +23,15 @@ internal static class ScenarioWriter
     {
         return Format(
             from value in values
-            where value.Origin != ValueOrigin.Default && value.Key.Path != InputFiles.Key
+            where value.IsWritten && value.Key.Path != InputFiles.Key
             select (value.Key.Path, FormatValue(value), comment(value.Key.Path)));
 
         string FormatValue(ResolvedValue one) => one.Key.Kind switch
         {
             KeyKind.File or KeyKind.Folder when one.Value.Text != "none" => Quote(locate(one.Key, one.Value.Text)),
             KeyKind.Command => $"[{string.Join(", ", one.Value.Items.Select(word => Quote(LocateWord(one, word))))}]",
-            KeyKind.Variants => FormatMapping(one.Value.Variants.Select(variant => (
-                Quote(variant.Name), FormatMapping(variant.Changes.Select(set => (set.Key.Path, FormatValue(set))))))),
+            KeyKind.Variants => FormatMapping(one.Value.Variants.Select(
+                variant => (Quote(variant.Name), variant.FormatSettings(FormatValue)))),
             _ => one.Value.Yaml,
         };
 
@@ -42,6 +42,6 @@ internal static class ScenarioWriter
     private static string FormatMapping(IEnumerable<(string Key, string Value)> entries) =>
         $"{{{string.Join(", ", entries.Select(entry => $"{entry.Key}: {entry.Value}"))}}}";
 
-    private static string Quote(string text) =>
+    public static string Quote(string text) =>
         NameRule.IsName(text) ? text : $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -35,6 +35,7 @@ internal enum CompareDefence
 internal sealed record CompareSettings
 {
     public const string DesignsKey = "compare.designs";
+    public const string OverridesKey = "compare.overrides";
     public const string SizesKey = "compare.delay-devices";
     public const string SharesKey = "compare.malicious-fractions";
     public const string StudiesKey = "compare.studies";
@@ -152,6 +153,12 @@ internal sealed record CompareSettings
         "Shares of malicious devices, each with a panel of accuracy; [] for only attacks.malicious-fraction", "[P]",
         0, 1, When = "learning.mode=real", Before = "[]", SinceRevision = 5)]
     public ImmutableArray<double> MaliciousFractions { get; init; } = [];
+
+    [Setting(
+        "Keys that keep the scenario's value in a named design such as two-layer-tuned, and in the columns of "
+            + "compare.trade-off; --voters adds its key",
+        "[P]", Before = "[]", SinceRevision = 6)]
+    public ImmutableArray<string> Overrides { get; init; } = [];
 
     public bool IsPlain => !Designs.IsEmpty;
 

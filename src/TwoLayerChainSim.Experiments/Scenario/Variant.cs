@@ -19,11 +19,35 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
 
     public const int MaxNameLength = 48;
 
-    /// <summary>The changes as a YAML mapping.</summary>
-    public string Settings =>
-        $"{{{string.Join(", ", Changes.Select(change => $"{change.Key.Path}: {change.Value.Yaml}"))}}}";
+    /// <summary>The flags that the variant sets, by name. Their keys depend on the point of the study.</summary>
+    public ImmutableArray<ScenarioOverride> Flags { get; init; } = [];
 
-    public bool Sets(string key) => Changes.Any(change => change.Key.Path == key);
+    /// <summary>The name as a YAML text.</summary>
+    public string QuotedName { get; init; } = Name;
+
+    /// <summary>The changes as a YAML mapping.</summary>
+    public string Settings => FormatSettings(change => change.Value.Yaml);
+
+    /// <summary>Each changed key, and the main key of each flag, with the place that sets it.</summary>
+    public IEnumerable<(string Key, ValueOrigin Origin)> Keys => Changes
+        .Select(change => (change.Key.Path, change.Origin))
+        .Concat(Flags.Select(flag => (Flag.GetKey(flag.Key), new ValueOrigin(flag.Option))));
+
+    /// <summary>Returns variants as the value of their key, which has no text, number or items.</summary>
+    public static ScenarioValue ToValue(IEnumerable<Variant> variants)
+    {
+        var yaml = string.Join(", ", variants.Select(variant => $"{variant.QuotedName}: {variant.Settings}"));
+        return new($"{{{yaml}}}", Text: "", Number: 0, Items: []) { Variants = [.. variants] };
+    }
+
+    public bool Sets(string key) => Keys.Any(one => one.Key == key);
+
+    public string FormatSettings(Func<ResolvedValue, string> formatValue)
+    {
+        var changes = Changes.Select(change => $"{change.Key.Path}: {formatValue(change)}");
+        var flags = Flags.Select(flag => $"{flag.Key}: {ScenarioWriter.Quote(flag.Value)}");
+        return $"{{{string.Join(", ", changes.Concat(flags))}}}";
+    }
 
     /// <summary>
     /// Returns a unique id for a name, in lower case with hyphens. An id that pandas or R would read as a number,

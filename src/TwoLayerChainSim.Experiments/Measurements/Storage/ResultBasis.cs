@@ -49,16 +49,31 @@ internal static class ResultBasis
             var value = current.GetValueOrDefault(key) ?? GetFormerValue(key, earlier);
 
             // A key is new if the earlier basis lacks it. Two kinds of new key are not reported:
-            // - The list of input files, because the study fills it in.
+            // - The lists of input files and overrides, because the study fills them in.
             // - A key at its default. HasChangedDefaults tests whether that default changes the results.
-            var isNewKeyAtDefault = !earlier.ContainsKey(key) && (key == InputFiles.Key || value == GetDefault(key));
+            var isFilledIn = key is InputFiles.Key or CompareSettings.OverridesKey;
+            var isNewKeyAtDefault = !earlier.ContainsKey(key) && (isFilledIn || value == GetDefault(key));
             if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
             {
                 differences.Add($"{key} was {earlierValue}, is {value}");
             }
         }
 
-        return differences;
+        return isSameRevision && differences is [] ? DescribeOtherChoices(earlierBasis, basis) : differences;
+    }
+
+    /// <summary>Describes the keys of equal value that only one of two studies may replace in its runs.</summary>
+    private static string[] DescribeOtherChoices(string earlierBasis, string basis)
+    {
+        // No command replaces a key outside the sections, so an added --seed 1 changes nothing.
+        static IEnumerable<string> ListChosen(string text) =>
+            StoredConfig.Find(text) is { } stored ? ChosenKeys.Read(stored).Where(key => key.Contains('.')) : [];
+        var (earlier, current) = (ListChosen(earlierBasis), ListChosen(basis));
+        return
+        [
+            .. earlier.Except(current).Select(key => $"{key} was set, is left to the command"),
+            .. current.Except(earlier).Select(key => $"{key} was left to the command, is set"),
+        ];
     }
 
     /// <summary>

@@ -26,6 +26,7 @@ internal sealed class LimitAnswer(
         string[] caveats =
         [
             HasModels ? "" : "No model was attacked; add --set learning.mode=real --episodes 8 to train one.",
+            HasModels && !plan.TriesBackdoors ? "No backdoor was tried: its trigger needs images from --data." : "",
             stress.Replications == 1 ? "Each number rests on one run." : "",
             HasModels ? $"A design holds only against the {attacks.Length} attacks tried, for this many episodes." : "",
         ];

@@ -60,11 +60,8 @@ internal static class NetworkCaveats
 
     private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)
     {
-        var environment = EnvironmentCatalog.Find(scenario.Settings.Environment);
-        bool IsOwn(string key) => scenario.IsChosen(scenario[key])
-            || scenario[key].Value.Yaml != (environment.Find(key)?.Value ?? scenario[key].Key.Default);
         return world is { IsWired: false, Radio.RateModel: RateModel.Shannon }
-            && (IsOwn("radio.uplink-bandwidth") || IsOwn("radio.downlink-bandwidth"))
+            && (scenario.IsChosen("radio.uplink-bandwidth") || scenario.IsChosen("radio.downlink-bandwidth"))
             ? "Shannon's formula is an upper bound: LTE cells of your bandwidth are 3 to 10 times slower. "
                 + "Set radio.rate-model=practical and radio.neighbour-load."
             : string.Empty;

@@ -70,5 +70,15 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
+    /// <summary>Returns the key for which a name simply stands, and any other name as it is.</summary>
+    public static string Rename(string name) => name is "design" or "designs" ? DesignNames.Key
+        : Literal.FirstOrDefault(flag => flag.Name == name)?.Key ?? name;
+
+    /// <summary>Returns the flag of a name that needs a translation into keys; null for any other name.</summary>
+    public static Flag? FindTranslated(string name) => ScenarioKeys.IsKey(Rename(name)) ? null : Find(name);
+
+    /// <summary>Returns the main key of such a flag, and any other name as it is.</summary>
+    public static string GetKey(string name) => FindTranslated(name)?.Key ?? name;
+
     public ScenarioOverride Set(object value) => new(Key, FormattableString.Invariant($"{value}"), Option);
 }

@@ -149,7 +149,7 @@ internal sealed class DependentDefaults
     {
         var port = scenario["backbone.port"];
         var environment = EnvironmentCatalog.Find(scenario.Settings.Environment);
-        if (port.Origin != ValueOrigin.Default
+        if (port.IsWritten
             || environment.Values.FirstOrDefault(value => value.Key == port.Key.Path) is not { } preset
             || !PositionFiles.IsSiteList(scenario["backbone.file"].Value))
         {

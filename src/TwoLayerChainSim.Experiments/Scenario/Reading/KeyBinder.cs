@@ -3,7 +3,10 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <summary>The YAML node that a file or an option gives for a key, before validation.</summary>
 /// <param name="Folder">Folder to which paths are relative; null for the working directory.</param>
 /// <param name="Known">The value from an earlier parse; null if the node still has to be parsed.</param>
-internal sealed record WrittenValue(ScenarioNode Node, ValueOrigin Origin, string? Folder, ScenarioValue? Known = null);
+internal sealed record WrittenValue(ScenarioNode Node, ValueOrigin Origin, string? Folder, ScenarioValue? Known = null)
+{
+    public Setter SetBy { get; init; }
+}
 
 /// <summary>
 /// The step of scenario reading that assigns YAML nodes from a document and from <c>--set</c> options to keys. It
@@ -13,6 +16,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 {
     private readonly WrittenValue?[] _written = new WrittenValue?[table.Keys.Length];
 
+    /// <summary>The further names that a message about an unknown key may suggest.</summary>
+    public IEnumerable<string> OtherNames { get; init; } = [];
+
     /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
     public IReadOnlyList<WrittenValue?> Written => _written;
 
@@ -21,8 +27,10 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// </summary>
     public void BindResolved(IEnumerable<ResolvedValue> values)
     {
-        foreach (var (key, value, origin) in values.Where(value => value.Origin != ValueOrigin.Default))
+        foreach (var resolved in values.Where(value => value.IsWritten))
         {
+            var (key, value, origin) = resolved;
+
             // A quoted text needs Parse, because ParseValue would treat the quotes as characters of the text.
             var isQuoted = value.Yaml.StartsWith('"');
             var node = isQuoted
@@ -32,9 +40,23 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             // Paths and variants depend on the folder of their file, so they are not parsed again.
             var known = key.Kind is KeyKind.File or KeyKind.Folder or KeyKind.Variants ? value : null;
             var folder = value.Folder.Length > 0 ? value.Folder : null;
-            _written[table.IndexOf(key.Path)] = new WrittenValue(node!, origin, folder, known);
+            _written[table.IndexOf(key.Path)] = new(node!, origin, folder, known) { SetBy = resolved.SetBy };
         }
     }
+
+    /// <summary>Replaces the setters of the keys that are bound so far.</summary>
+    public void BindSetters(Func<string, Setter> getSetter)
+    {
+        foreach (var (index, key) in table.Keys.Index())
+        {
+            if (_written[index] is { } written)
+            {
+                _written[index] = written with { SetBy = getSetter(key.Path) };
+            }
+        }
+    }
+
+    public void Unbind(string key) => _written[table.IndexOf(key)] = null;
 
     /// <summary>Names an unnamed study after its file, if the file name is a valid name.</summary>
     public void BindName(string file)
@@ -117,11 +139,13 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     public void BindOverrides(IEnumerable<ScenarioOverride> overrides)
     {
         var seen = new Dictionary<string, ValueOrigin>();
-        foreach (var (path, value, option) in overrides)
+        foreach (var change in overrides)
         {
+            var (path, value, option) = change;
             if (YamlTree.ParseValue(value, option, diagnostics, path) is { } node)
             {
-                Bind(path, new TextNode(path, IsPlain: true, new ValueOrigin(option)), node, seen, folder: null);
+                var key = new TextNode(path, IsPlain: true, new ValueOrigin(option));
+                Bind(path, key, node, seen, folder: null, change.SetBy);
             }
         }
     }
@@ -149,7 +173,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     }
 
     private void Bind(
-        string path, TextNode key, ScenarioNode value, Dictionary<string, ValueOrigin> seen, string? folder)
+        string path, TextNode key, ScenarioNode value, Dictionary<string, ValueOrigin> seen, string? folder,
+        Setter setter = Setter.User)
     {
         if (RenamedWords.Find(path, known => table.IndexOf(known) >= 0) is { } renamed)
         {
@@ -164,16 +189,20 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
         else if (CheckUnique(path, key, seen))
         {
-            _written[index] = new(value, value.Origin, folder);
+            _written[index] = new(value, value.Origin, folder) { SetBy = setter };
             if (path == DesignNames.Key && value is TextNode name && DesignNames.FindVariant(name.Value) is { } variant)
             {
-                // Other keys of the same source take precedence, wherever they stand, and so does --voters.
+                // Other keys of the same source take precedence, wherever they stand.
                 BindResolved(variant.Changes.Where(change => !seen.ContainsKey(change.Key.Path))
-                    .Where(change => _written[table.IndexOf(change.Key.Path)]?.Origin.Source != Flag.Voters.Option)
+                    .Where(change => !OverridesDesigns(change.Key.Path))
                     .Select(change => change with { Origin = value.Origin }));
             }
         }
     }
+
+    private bool OverridesDesigns(string key) =>
+        _written[table.IndexOf(CompareSettings.OverridesKey)]?.Node is ListNode list
+        && list.Items.OfType<TextNode>().Any(item => item.Value == key);
 
     private bool CheckUnique(string path, TextNode key, Dictionary<string, ValueOrigin> seen)
     {
@@ -195,6 +224,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     {
         var leaf = path[(path.LastIndexOf('.') + 1)..];
         return table.Keys.FirstOrDefault(key => key.Leaf == leaf)?.Path
-            ?? Suggestion.FindClosest(path, table.Keys.Select(key => key.Path).Concat(table.Sections));
+            ?? Suggestion.FindClosest(path, [.. table.Keys.Select(key => key.Path), .. OtherNames, .. table.Sections]);
     }
 }

@@ -11,18 +11,6 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private readonly List<Variant> _variants = [];
 
-    /// <summary>The YAML text <c>"name": {changes}</c> of each variant.</summary>
-    private readonly List<string> _yaml = [];
-
-    /// <summary>
-    /// The variants read so far, as the value of their key. <c>Text</c>, <c>Number</c> and <c>Items</c> serve other
-    /// kinds of key and are placeholders here.
-    /// </summary>
-    private ScenarioValue Value => new(Yaml: $"{{{string.Join(", ", _yaml)}}}", Text: "", Number: 0, Items: [])
-    {
-        Variants = [.. _variants],
-    };
-
     private bool NamesDesigns => key.Path is Variant.Key or CompareSettings.TradeOffKey;
 
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
@@ -56,18 +44,11 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
             {
-                reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes);
+                reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes, known.Flags);
             }
             else if (NameAndChanges().Match(definition) is { Success: true, Groups: var parts })
             {
-                var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
-                var overrides = ChangeSeparator().Split(parts["changes"].Value.TrimEnd(',', ' '))
-                    .Where(pair => pair.Length > 0)
-                    .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries))
-                    .Select(pair => new ScenarioOverride(pair[0], pair[1], Option));
-                binder.BindOverrides(overrides);
-                reader.Add(
-                    new TextNode(parts["name"].Value.Trim(), IsPlain: false, origin), reader.ParseChanges(binder));
+                reader.AddTyped(new(parts["name"].Value.Trim(), IsPlain: false, origin), parts["changes"].Value);
             }
             else
             {
@@ -80,7 +61,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
         }
 
-        layers.Set([new ResolvedValue(existing.Key, reader.Value, origin)]);
+        layers.Set([new ResolvedValue(existing.Key, Variant.ToValue(reader._variants), origin)]);
     }
 
     /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>
@@ -101,11 +82,12 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var entries = (mapping as SectionNode)?.Entries ?? [];
         foreach (var (name, changes) in entries.Take(Variant.MaxCount + 1))
         {
-            var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
+            var binder = CreateBinder();
+            List<ScenarioOverride> flags = [];
             if (changes is SectionNode section)
             {
-                var isStudy = key.Path == CompareSettings.StudiesKey;
-                binder.BindDocument(isStudy ? RenameStudyFields(section) : section, folder ?? ".");
+                section = key.Path == CompareSettings.StudiesKey ? RenameStudyFields(section) : section;
+                binder.BindDocument(ExtractFlags(section, flags), folder ?? ".");
             }
             else if (changes is not TextNode { IsEmpty: true })
             {
@@ -113,10 +95,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                     changes.Origin, key.Path, $"found {changes.Quoted}", "keys such as {scheme: flchain}");
             }
 
-            Add(name, ParseChanges(binder));
+            Add(name, ParseChanges(binder), [.. flags]);
         }
 
-        return Value;
+        return Variant.ToValue(_variants);
     }
 
     /// <summary>Gives the fields of a study the names of the keys that hold the same kind of value.</summary>
@@ -137,7 +119,63 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     private static Variant? Find(ImmutableArray<Variant> variants, string nameOrId) =>
         variants.FirstOrDefault(variant => variant.Name == nameOrId || variant.Id == nameOrId);
 
-    private void Add(TextNode name, ImmutableArray<ResolvedValue> changes)
+    /// <summary>Moves the entries that need a translation to a list, and gives other flags their keys.</summary>
+    private static SectionNode ExtractFlags(SectionNode section, List<ScenarioOverride> flags)
+    {
+        var kept = section.Entries.Clear();
+        foreach (var (name, value) in section.Entries)
+        {
+            // The names "devices" and "network" are also sections, whose value is no text.
+            if (value is not TextNode { IsEmpty: false } text)
+            {
+                kept = kept.Add((name, value));
+            }
+            else if (Flag.FindTranslated(name.Value) is null)
+            {
+                kept = kept.Add((name with { Value = Flag.Rename(name.Value) }, value));
+            }
+            else
+            {
+                flags.Add(new(name.Value, text.Value, $"{text.Origin}"));
+            }
+        }
+
+        return section with { Entries = kept };
+    }
+
+    /// <param name="changes">The text <c>key=value, ...</c>, in which a flag's name may stand for a key.</param>
+    private void AddTyped(TextNode name, string changes)
+    {
+        var isFlag = ChangeSeparator().Split(changes.TrimEnd(',', ' '))
+            .Where(pair => pair.Length > 0)
+            .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries))
+            .Select(pair => new ScenarioOverride(Flag.Rename(pair[0]), pair[1], Option))
+            .ToLookup(change => Flag.FindTranslated(change.Key) is not null);
+        var binder = CreateBinder();
+        binder.BindOverrides(isFlag[false]);
+        Add(name, ParseChanges(binder), [.. isFlag[true]]);
+    }
+
+    private KeyBinder CreateBinder() =>
+        new(ScenarioKeys.Table, diagnostics) { OtherNames = Flag.All.Select(flag => flag.Name) };
+
+    private void CheckFlags(Variant variant)
+    {
+        foreach (var (name, _, source) in variant.Flags)
+        {
+            var changed = Flag.GetKey(name);
+            if (IsStudyWide(ScenarioKeys.Get(changed)))
+            {
+                diagnostics.Error(new(source), name, $"applies to the whole study; write --{name}");
+            }
+            else if (variant.Keys.Count(one => one.Key == changed) > 1)
+            {
+                diagnostics.Error(new(source), name, $"'{variant.Name}' sets {changed} twice; keep one");
+            }
+        }
+    }
+
+    private void Add(TextNode name, ImmutableArray<ResolvedValue> changes, ImmutableArray<ScenarioOverride> flags)
     {
         // The problem completes the message "the name '<name>' ...".
         var problem = name.Value switch
@@ -158,9 +196,13 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         // Validate the name like any free text.
         if (parser.Parse(key with { Kind = KeyKind.Text }, name, folder: null) is { } text)
         {
-            var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes);
+            var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes)
+            {
+                Flags = flags,
+                QuotedName = text.Yaml,
+            };
+            CheckFlags(variant);
             _variants.Add(variant);
-            _yaml.Add($"{text.Yaml}: {variant.Settings}");
         }
     }
 

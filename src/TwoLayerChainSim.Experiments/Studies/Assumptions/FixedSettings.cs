@@ -26,7 +26,7 @@ internal static class FixedSettings
         [
             "scheme", "incentive", "delays", "time-unit", "compare.accuracy-schemes", "compare.partition",
             "compare.paper-episodes", "compare.delay-schemes", "compare.warm-up", "compare.city-sites",
-            CompareSettings.SharesKey,
+            CompareSettings.SharesKey, CompareSettings.OverridesKey,
             "compare.city-devices", "compare.malicious-validators", "compare.designs", "compare.studies",
             "compare.trade-off",
             "compare.incentives", "compare.target-accuracy", "compare.delay-replications", "compare.delay-episodes",

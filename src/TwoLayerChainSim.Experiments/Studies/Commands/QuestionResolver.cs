@@ -33,16 +33,13 @@ internal sealed class QuestionResolver
     /// <exception cref="InputException">A flag is invalid, or does not suit the scenario.</exception>
     public static ScenarioReadResult Resolve(Question question, CommandTerms terms)
     {
+        question = TakeFlagsOfOnlyVariant(question, terms);
         CheckFlags(question, terms);
         var (hasFlags, setsRate) = (!question.Flags.IsEmpty, question.Has(Flag.Backhaul));
         question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
         question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
-        var keys = question.LiteralKeys;
         var diagnostics = new DiagnosticList();
-        var layers = question.File is { } file
-            ? ScenarioReader.OpenFile(file, keys, diagnostics)
-            : ScenarioReader.OpenText(
-                (hasFlags ? null : terms.TextWithoutFlags) ?? terms.Text, "built-in", ".", keys, diagnostics);
+        var layers = Open(question, (hasFlags ? null : terms.TextWithoutFlags) ?? terms.Text, diagnostics);
         if (layers is null || ((hasFlags || terms.Plans) && !layers.CheckValues()))
         {
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
@@ -55,6 +52,26 @@ internal sealed class QuestionResolver
                 $"--backhaul has no effect, because {Path.GetFileName(scenario.Settings.World.BackboneFile)} gives "
                 + "every link its own rate; remove the rates from the file, or leave the option out")
             : read;
+    }
+
+    /// <param name="text">The scenario of a question without a file.</param>
+    private static ScenarioLayers? Open(Question question, string text, DiagnosticList diagnostics) =>
+        question.File is { } file
+            ? ScenarioReader.OpenFile(file, question.LiteralKeys, diagnostics)
+            : ScenarioReader.OpenText(text, "built-in", ".", question.LiteralKeys, diagnostics);
+
+    /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
+    private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms)
+    {
+        // Errors are reported when the question itself is resolved.
+        if (terms.DesignsKey != DesignNames.Key || question.Variants.IsEmpty
+            || Open(question, terms.Text, new DiagnosticList()) is not { } layers)
+        {
+            return question;
+        }
+
+        VariantReader.Replace(layers, question.Variants);
+        return question.WithFlags(layers.Draft.Settings.Compare.Variants.LastOrDefault()?.Flags ?? []);
     }
 
     private static void CheckFlags(Question question, CommandTerms terms)
@@ -86,6 +103,7 @@ internal sealed class QuestionResolver
 
     private void Derive()
     {
+        RecordOverrides();
         ApplyDesigns();
         if (_terms.Plans)
         {
@@ -94,6 +112,7 @@ internal sealed class QuestionResolver
         else if (!_question.Flags.IsEmpty)
         {
             _flags.ApplyFlags();
+            KeepTotalsInVariants();
             AdaptComparison();
         }
 
@@ -109,6 +128,34 @@ internal sealed class QuestionResolver
         }
     }
 
+    /// <summary>Stores the options that also replace the keys of a design or a column, for a rerun.</summary>
+    private void RecordOverrides()
+    {
+        if (_question.Has(Flag.Voters))
+        {
+            AddOverride(Flag.Voters);
+        }
+
+        var setsDefence = _question.Has(Flag.AsPublished) || _question.Sets(Flag.AsPublished.Key);
+        if (setsDefence && !Draft.Settings.Compare.TradeOff.IsEmpty)
+        {
+            AddOverride(Flag.AsPublished);
+        }
+    }
+
+    private void AddOverride(Flag flag)
+    {
+        var keys = Draft.Settings.Compare.Overrides.Union([flag.Key]);
+        _layers.Set(ScenarioOverride.OfList(CompareSettings.OverridesKey, keys, flag.Option));
+    }
+
+    private void KeepTotalsInVariants()
+    {
+        var listed = Draft[Variant.Key];
+        var variants = listed.Value.Variants.Select(variant => FlagAxes.KeepTotals(variant, _question, Draft));
+        _layers.Set([listed with { Value = Variant.ToValue([.. variants]) }]);
+    }
+
     private void ApplyDesigns()
     {
         if (!_question.Variants.IsEmpty)
@@ -117,7 +164,7 @@ internal sealed class QuestionResolver
             if (_terms.DesignsKey == DesignNames.Key && Draft.Settings.Compare.Variants is [.., var variant])
             {
                 _layers.Set(variant.Changes);
-                _layers.Set(new ScenarioOverride(Variant.Key, "{}", ValueOrigin.Default.Source));
+                _layers.Unset(Variant.Key);
             }
         }
 
@@ -159,7 +206,7 @@ internal sealed class QuestionResolver
 
         if (_question.Attackers.Length == 1)
         {
-            _flags.Imply(ValueOrigin.Default.Source, (CompareSettings.SharesKey, "[]"));
+            _flags.Reset(CompareSettings.SharesKey);
         }
 
         if (_question.MayHaveSeparators)

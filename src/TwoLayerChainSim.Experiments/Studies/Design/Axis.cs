@@ -46,7 +46,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     {
         var remarks = new DiagnosticList();
         ImmutableArray<string> keys =
-            [.. Keys.Select(FlagAxes.Rename).Select(key => Rename(word: key, key, isKnown: ScenarioKeys.IsKey))];
+            [.. Keys.Select(Flag.Rename).Select(key => Rename(word: key, key, isKnown: ScenarioKeys.IsKey))];
         return this with
         {
             Key = string.Join('+', keys),
@@ -158,6 +158,12 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     {
         Variants =
             [.. Variants.Select(one => one with { Changes = one.Changes.RemoveAll(set => set.Key.Path == key) })],
+    };
+
+    /// <summary>Returns a copy whose variants do not have a flag.</summary>
+    public Axis WithoutFlag(Flag flag) => this with
+    {
+        Variants = [.. Variants.Select(one => one with { Flags = one.Flags.RemoveAll(set => set.Key == flag.Name) })],
     };
 
     /// <summary>Returns a copy restricted to the given values.</summary>

@@ -32,12 +32,14 @@ internal static class CityStudy
     {
         var origin = scenario[SitesKey].Origin;
         var isFromFile = origin.Line > 0 || origin.Source == "--quick";
-        return scenario.Changed(isFromFile && HasOwnDeployment(scenario) ? [new(SitesKey, "[]")] : []);
+        var yields = isFromFile && !scenario.Settings.Compare.CitySites.IsEmpty && HasOwnDeployment(scenario);
+        return scenario.Changed(yields ? [new(SitesKey, "[]")] : []);
     }
 
     public static bool HasOwnDeployment(ResolvedScenario scenario) => scenario.Values
-        .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Changes))
-        .Any(value => value.Origin.IsCommandLine && OwnDeploymentKeys.Contains(value.Key.Path));
+        .Select(value => (Key: value.Key.Path, value.Origin))
+        .Concat(scenario.Settings.Compare.Variants.SelectMany(variant => variant.Keys))
+        .Any(value => value.Origin.IsCommandLine && OwnDeploymentKeys.Contains(value.Key));
 
     /// <summary>Creates the study. Its axes are the designs and the sites.</summary>
     /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>

@@ -14,6 +14,8 @@ internal static class ComparisonTerms
     public const string EnvironmentKey = "environment";
     public const string PaperEnvironment = "feng2022";
 
+    private const string DerivedOrigin = "derived";
+
     /// <summary>The multiples of its own size at which a plain comparison is timed.</summary>
     private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
 
@@ -40,17 +42,16 @@ internal static class ComparisonTerms
         // Release 0.5.0 timed a file without its default malfunction, and stored that only as a comment.
         if (!scenario.Trains && settings.Compare.Incentives.Length < 2 && !scenario.IsWritten(MalfunctioningNodes))
         {
-            var source = revision < ModelRevision.FirstWithCommonQuestion ? ValueOrigin.Derived.Source
-                : scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion ? scenario.Stored.File
-                : null;
-            scenario = scenario.Changed(source is null ? [] : [new(MalfunctioningNodes, "0", source)]);
+            var none = new ScenarioOverride(MalfunctioningNodes, "0", DerivedOrigin);
+            scenario = revision < ModelRevision.FirstWithCommonQuestion
+                ? scenario.Changed(none with { SetBy = Setter.Derivation })
+                : scenario.Changed(scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion ? [none] : []);
         }
 
         return scenario.Changed(
             from entry in derived
-            let origin = scenario[entry.Key].Origin
-            where origin == ValueOrigin.Default || origin.Source == "--quick"
-            select new ScenarioOverride(entry.Key, entry.Value, ValueOrigin.Derived.Source));
+            where !scenario.IsWritten(entry.Key) || scenario[entry.Key].Origin.Source == "--quick"
+            select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { SetBy = Setter.Derivation });
     }
 
     /// <summary>Returns whether <c>compare.delay-mec-nodes</c> has room for the shards, whose size stays.</summary>

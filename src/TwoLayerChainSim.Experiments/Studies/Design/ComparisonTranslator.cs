@@ -23,7 +23,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
     private readonly Axis _trained = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
 
     /// <summary>True if the scenario has a city, and no size of its own.</summary>
-    /// <remarks>The test uses values instead of origins, because a config.yaml writes every key.</remarks>
+    /// <remarks>Released scenarios with a city write the default size, so only another size counts.</remarks>
     public bool IsAboutCity => CityStudy.IsPlanned(scenario)
         && (!_timesDeployment || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
 
@@ -66,7 +66,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
         Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
         ImmutableArray<Axis> axes =
         [
-            Axis.FromDesigns(scenario, "compare.delay-schemes"),
+            Axis.FromDesigns(scenario, "compare.delay-schemes").WithoutFlag(Flag.Devices),
             Axis.FromList(DevicesKey, scenario, SizesKey),
             .. countedDelays,
         ];
@@ -146,7 +146,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
     private static bool IsTooCostly(PlannedRun run)
     {
         var (compare, world) = (run.Scenario.Settings.Compare, run.Scenario.Settings.World);
-        var isListed = run.Scenario[SizesKey].Origin == ValueOrigin.Derived
+        var isListed = run.Scenario[SizesKey].SetBy == Setter.Derivation
             ? world.DevicesPerMec <= new CompareSettings().DelayDevices[^1]
             : world.DevicesPerMec <= compare.DelayDevices.Max();
         var limit = (MaxEventsPerDevice * world.DeviceCount) + (MaxEventsPerNodePair * Math.Pow(world.MecNodes, 2));
@@ -190,7 +190,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
         var designs = grid.Axes[0];
         if (scenario.Trains && _timesDeployment && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
-            var hasOwnList = !scenario.HasDefault("compare.delay-schemes");
+            var hasOwnList = scenario["compare.delay-schemes"].SetBy != Setter.Default;
             designs = designs.Only(hasOwnList ? designs.Values.Except(_trained.Values) : []);
         }
 
@@ -201,12 +201,12 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
     private Study TimeDeployment(ResolvedScenario own, bool isBrief)
     {
         var delays = SelectDelays(own, "all");
-        var (designs, sizes) = (delays.Axes[0], delays.Axes[1]);
+        var (designs, sizes) = (Axis.FromDesigns(own, "compare.delay-schemes"), delays.Axes[1]);
         var size = $"{own.Settings.World.DevicesPerMec}";
         Study SelectSize(string value) => delays with { Axes = delays.Axes.SetItem(1, sizes.Only([value])) };
         if (!_timesDeployment)
         {
-            return SelectSize(own[SizesKey].Origin == ValueOrigin.Derived ? size : sizes.Values[^1]);
+            return SelectSize(own[SizesKey].SetBy == Setter.Derivation ? size : sizes.Values[^1]);
         }
 
         // Delays beside those of training runs need their length, and a fault may begin in any episode.
@@ -216,7 +216,8 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
             : CreateTimingStudy(own, [designs]);
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
-            && sizes.Values.Contains(size);
+            && sizes.Values.Contains(size)
+            && !designs.Variants.Any(variant => variant.Sets(DevicesKey));
         return isTimedAlready ? SelectSize(size) : study with { Purpose = RunPurpose.Deployment };
     }
 

@@ -3,57 +3,58 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The axes that are named after a flag, such as <c>attackers=0,20%</c>.</summary>
+/// <summary>The flags in axes and variants, such as <c>attackers=0,20%</c>.</summary>
 internal static class FlagAxes
 {
     /// <summary>The flags whose keys depend on the size of the deployment, and so on the axes.</summary>
     private static readonly Flag[] Relative = [Flag.Devices, Flag.Attackers, Flag.Compromised];
 
-    /// <summary>Returns the key for which a name simply stands, and any other name as it is.</summary>
-    public static string Rename(string name) => name is "design" or "designs" ? DesignNames.Key
-        : Flag.Literal.FirstOrDefault(flag => flag.Name == name)?.Key ?? name;
-
-    public static Flag? Find(string name) => ScenarioKeys.IsKey(name) ? null : Flag.Find(name);
-
     /// <summary>Adds the question's totals to an axis that changes the size, so that they hold at each point.</summary>
     /// <param name="all">All axes of the study. Only the first that changes the size gets the totals.</param>
     public static Axis KeepTotals(Axis axis, Question question, ResolvedScenario scenario, IReadOnlyList<Axis> all)
     {
-        // The share that gives each compromised site its device is derived anew for each size.
-        if (!question.Has(Flag.Attackers) && scenario[Flag.Attackers.Key].Origin.Source == Flag.Compromised.Option)
+        if (axis != all.FirstOrDefault(one => one.Keys.Any(ChangesSize)))
         {
-            question = question.With(Flag.Attackers, "0");
+            return axis;
         }
 
-        var varied = all.SelectMany(one => one.Keys).Select(key => Find(key)?.Key ?? key);
-        var isFirst = axis == all.FirstOrDefault(one => one.Keys.Any(key => key is "sites" or "devices" or "tasks"));
-        var totals = Relative.Where(flag => isFirst && question.Has(flag) && !varied.Contains(flag.Key))
-            .Where(flag => flag != Flag.Attackers || question.Has(Flag.Compromised) || !question.Attackers[0].IsShare);
-        return axis with { Fixed = [.. axis.Fixed.Union(totals.Select(one => $"{one.Name}={question.Flags[one]}"))] };
+        var varied = all.SelectMany(one => one.Keys).Select(Flag.GetKey);
+        var totals = ListTotals(question, scenario).Where(total => !varied.Contains(Flag.GetKey(total.Key)));
+        return axis with { Fixed = [.. axis.Fixed.Union(totals.Select(total => $"{total.Key}={total.Value}"))] };
     }
 
-    /// <summary>Applies a variant's changes and the values of a point, some of which may be those of flags.</summary>
-    public static ScenarioReadResult Resolve(
-        ResolvedScenario scenario, IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> values)
+    /// <summary>Adds the question's totals to a variant that changes the size.</summary>
+    public static Variant KeepTotals(Variant variant, Question question, ResolvedScenario scenario)
     {
-        var isFlag = values.ToLookup(value => Find(value.Key) is not null);
+        if (!variant.Flags.Any(flag => ChangesSize(flag.Key)))
+        {
+            return variant;
+        }
+
+        var totals = ListTotals(question, scenario).Where(total => !variant.Sets(Flag.GetKey(total.Key)));
+        return variant with { Flags = variant.Flags.AddRange(totals) };
+    }
+
+    /// <summary>Applies a variant and the values of a point. Both may have flags.</summary>
+    public static ScenarioReadResult Resolve(
+        ResolvedScenario scenario, Variant? variant, IEnumerable<ScenarioOverride> values)
+    {
+        var changes = variant?.Changes ?? [];
+        values = values.Concat(variant?.Flags ?? []);
+        var isFlag = values.ToLookup(value => Flag.FindTranslated(value.Key) is not null);
         if (!isFlag.Contains(true))
         {
             return scenario.WithChanges(changes, values);
         }
 
-        if (values.CountBy(value => Find(value.Key)?.Key ?? value.Key).MaxBy(key => key.Value) is (var twice, > 1))
+        if (values.CountBy(value => Flag.GetKey(value.Key)).MaxBy(key => key.Value) is (var twice, > 1))
         {
             throw new InputException($"{values.First().Option}: two axes set {twice}; keep one");
         }
 
-        var question = new Question { Keys = [.. isFlag[false]] };
-        question = isFlag[true].Aggregate(question, (asked, value) => asked.With(Find(value.Key)!, value.Value));
-
-        // The values decide which keys are the user's, because a config.yaml writes all.
+        var question = new Question { Keys = [.. isFlag[false]] }.WithFlags(isFlag[true]);
         return scenario.WithChanges(changes, question.Keys, layers =>
-            new FlagTranslator(question, layers, key => question.Sets(key) || !layers.Draft.HasDefault(key))
-                .ApplyFlags());
+            new FlagTranslator(question, layers, isKept: layers.Draft.IsChosen).ApplyFlags());
     }
 
     /// <summary>Returns a flag's value for result tables: a share as a fraction, and a size in bytes.</summary>
@@ -64,5 +65,20 @@ internal static class FlagAxes
             : flag == Flag.Parameters ? $"{question.Parameters}"
             : flag.IsSwitch ? text.Trim()
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);
+    }
+
+    private static bool ChangesSize(string name) => name is "sites" or "devices" or "tasks";
+
+    private static IEnumerable<ScenarioOverride> ListTotals(Question question, ResolvedScenario scenario)
+    {
+        // The share that gives each compromised site its device is derived anew for each size.
+        if (!question.Has(Flag.Attackers) && scenario[Flag.Attackers.Key].Origin.Source == Flag.Compromised.Option)
+        {
+            question = question.With(Flag.Attackers, "0");
+        }
+
+        return Relative.Where(question.Has)
+            .Where(flag => flag != Flag.Attackers || question.Has(Flag.Compromised) || !question.Attackers[0].IsShare)
+            .Select(flag => new ScenarioOverride(flag.Name, question.Flags[flag], flag.Option));
     }
 }

@@ -50,10 +50,12 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         from point in points
         from own in point.Values
         let given = scenario[own.Key.Path]
-        let value = own.Origin != given.Origin && scenario.IsChosen(given) && own.Value.Yaml == given.Value.Yaml
+        let value = own.Origin != given.Origin && scenario.IsNewlyChosen(given)
+            && own.Value.Yaml == given.Value.Yaml
             ? given
             : own
-        where scenario.IsChosen(value) && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
+        where scenario.IsNewlyChosen(value)
+            && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
@@ -106,7 +108,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         var problem = learning.ProgramFacts is null
             ? "has no effect unless learning.program has only rules"
             : "has no effect here: learning.program controls its own training";
-        return TrainingKeys.Where(key => scenario.IsChosen(scenario[key]))
+        return TrainingKeys.Where(key => scenario.IsNewlyChosen(scenario[key]))
             .Select(key => CreateWarning(scenario, key, problem));
     }
 
@@ -125,6 +127,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         [
             ("consensus.fidelity", !scenario.HasDefault("consensus.fidelity"),
                 "has no effect: every message is simulated"),
+            (CompareSettings.OverridesKey, !compare.Overrides.All(ScenarioKeys.IsKey),
+                $"lists an unknown key, which has no effect; write whole keys, such as {Flag.Voters.Key}"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),
@@ -134,7 +138,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 "has no effect with load.tasks, or below the MEC nodes of the shards; the curves of delay have "
                     + $"{settings.World.MecNodes} nodes"),
         ];
-        return rules.Where(rule => rule.IsUnusable && scenario.IsChosen(scenario[rule.Key]))
+        return rules.Where(rule => rule.IsUnusable && scenario.IsNewlyChosen(scenario[rule.Key]))
             .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
     }
 

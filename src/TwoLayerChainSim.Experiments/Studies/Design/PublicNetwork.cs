@@ -19,9 +19,9 @@ internal static class PublicNetwork
     /// <summary>Returns false if the scenario has another environment, cables or a radio of its own.</summary>
     public static bool CanReplaceRadio(ResolvedScenario scenario) =>
         scenario.Settings.Environment == EnvironmentCatalog.Metro.Name && !scenario.Settings.World.IsWired
-        && !(scenario.IsChosen(scenario["d2d.enabled"]) && scenario.Settings.World.D2d.Enabled)
+        && !(scenario.IsChosen("d2d.enabled") && scenario.Settings.World.D2d.Enabled)
         && EnvironmentCatalog.PublicCity.Values.Select(value => scenario[value.Key])
-            .All(value => value.Key.Section != "radio" || value.Origin == ValueOrigin.Default);
+            .All(value => value.Key.Section != "radio" || !value.IsWritten);
 
     public static bool IsNotable(double ratio) => ratio is > NotableRatio or < 1 / NotableRatio;
 

@@ -17,7 +17,7 @@ internal static class ScenarioChanges
 
     /// <summary>Returns the scenario with the settings of a variant applied.</summary>
     public static ResolvedScenario WithVariant(this ResolvedScenario scenario, Variant variant) =>
-        RequireValid(scenario.WithChanges(variant.Changes, overrides: []));
+        RequireValid(FlagAxes.Resolve(scenario, variant, values: []));
 
     /// <summary>
     /// Returns true if the key's value in a run's scenario comes from a variant, a what-if or an axis.

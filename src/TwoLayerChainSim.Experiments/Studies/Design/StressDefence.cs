@@ -21,7 +21,7 @@ internal static class StressDefence
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
         ResolvedScenario SetIfDefault(string key, string check) => !scenario.IsWritten(key)
-            ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey))
+            ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey) { SetBy = Setter.Derivation })
             : scenario;
 
         return scenario.Settings.Compare.Defence switch

@@ -154,27 +154,28 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     private ScenarioReadResult ResolvePoint(ImmutableArray<int> coordinates)
     {
         var values = new List<ScenarioOverride>();
+        var variant = FindVariant(coordinates);
+        var ownFlags = (variant?.Flags ?? []).Select(flag => flag.Key);
 
         var axesWithoutVariants = Axes.Zip(coordinates).Where(pair => pair.First.Variants.IsEmpty);
         foreach (var (axis, index) in axesWithoutVariants)
         {
             var keyValues = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(keyValues, (key, value) => new ScenarioOverride(key, value, axis.Source)));
-            values.AddRange(axis.Fixed.Select(pair => ScenarioOverride.Parse(pair) with { Option = axis.Source }));
+            var totals = axis.Fixed.Select(pair => ScenarioOverride.Parse(pair) with { Option = axis.Source });
+            values.AddRange(totals.ExceptBy(ownFlags, total => total.Key));
         }
 
-        var variant = FindVariant(coordinates);
-        var changes = variant?.Changes ?? [];
-        var varied = values.Select(value => FlagAxes.Find(value.Key)?.Key ?? value.Key);
-        if (changes.FirstOrDefault(change => varied.Contains(change.Key.Path)) is { } clash)
+        var varied = values.Select(value => Flag.GetKey(value.Key));
+        if (variant?.Keys.Where(change => varied.Contains(change.Key)).ToArray() is [var clash, ..])
         {
             var message = "this study varies the key itself; "
-                + $"remove it from the variant '{variant!.Name}', or sweep another key";
+                + $"remove it from the variant '{variant.Name}', or sweep another key";
             return new ScenarioReadResult(
-                Scenario: null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key.Path, message)]);
+                Scenario: null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key, message)]);
         }
 
-        return FlagAxes.Resolve(Base, changes, values);
+        return FlagAxes.Resolve(Base, variant, values);
     }
 
     private IEnumerable<PlannedRun> PlanReplications(
@@ -219,7 +220,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
                 swept.AddRange(
                     from part in axis.Keys.Zip(axis.SplitValue(axis.Values[index]))
                     where part.First != Scheme
-                    select new SweptValue(part.First, FlagAxes.Find(part.First) is { } flag
+                    select new SweptValue(part.First, Flag.FindTranslated(part.First) is { } flag
                         ? FlagAxes.GetLabel(flag, part.Second)
                         : labels.GetLabel(point[part.First])));
             }

@@ -26,7 +26,7 @@ internal static class TradeOffStudies
             || scenario.Settings.Compare.Incentives.Length > 1
             || (scenario.Settings.Compare.DelayReplications == 0 && (CityStudy.HasOwnDeployment(scenario)
                 || scenario["compare.delay-replications"].Origin.IsCommandLine || !scenario.Trains))
-            || scenario.Values.Where(value => value.Origin.IsCommandLine && value.Origin != ValueOrigin.Derived)
+            || scenario.Values.Where(value => value.Origin.IsCommandLine && value.SetBy == Setter.User)
                 .Any(value => value.Key.Section == "radio" || OwnQuestionKeys.Contains(value.Key.Path)));
         string[] keys = yields ? [Key, CompareSettings.StudiesKey] : [];
         return scenario.Changed(
@@ -56,10 +56,8 @@ internal static class TradeOffStudies
             yield break;
         }
 
-        if (scenario[Flag.AsPublished.Key].Origin.IsCommandLine)
-        {
-            entry = entry with { Changes = entry.Changes.RemoveAll(change => change.Key.Path == Flag.AsPublished.Key) };
-        }
+        var overrides = scenario.Settings.Compare.Overrides;
+        entry = entry with { Changes = entry.Changes.RemoveAll(change => overrides.Contains(change.Key.Path)) };
 
         var point = translator.FindVerdictPoint(trains);
         var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));

@@ -234,5 +234,5 @@ internal static class WorkLimits
         runs.Select(run => quantity(run.Size)).DefaultIfEmpty().Max();
 
     private static bool IsWrittenCount(ResolvedValue value) =>
-        value.Origin != ValueOrigin.Default && value.Key.Kind is KeyKind.Whole or KeyKind.WholeList;
+        value.IsWritten && value.Key.Kind is KeyKind.Whole or KeyKind.WholeList;
 }

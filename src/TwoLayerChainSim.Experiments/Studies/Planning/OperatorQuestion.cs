@@ -233,7 +233,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
 
         var hasAttackers = CompromisedSites.AreDeclared(scenario.Settings)
-            || (plan.ByzantineMecNodes > 0 && scenario.IsChosen(scenario[CompromisedSites.Key]));
+            || (plan.ByzantineMecNodes > 0 && scenario.IsNewlyChosen(scenario[CompromisedSites.Key]));
         return hasAttackers && new PlanDesign(scenario).ConsensusKey is not null
             ? CompromisedSites.LimitRisk(targets)
             : targets;

@@ -81,14 +81,7 @@ internal static class PlanAssumptions
 
     public static bool HasChosenEnvironment(ResolvedScenario scenario) => !IsAssumed(scenario, Flag.Environment.Key);
 
-    /// <summary>Returns the lines of config.yaml by which a rerun tells assumptions from the user's values.</summary>
-    public static string WriteComments(ResolvedScenario scenario) => string.Concat(
-        All.Select(one => one.Key).Distinct().Where(key => IsAssumed(scenario, key)).Select(key => $"{Mark(key)}\n"));
-
-    private static string Mark(string key) => $"# The {key} was assumed.";
-
-    private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].Origin.Source is var source
-        && (source == Origin || (source == scenario.Stored?.File && scenario.Stored.Comments.Contains(Mark(key))));
+    private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].SetBy == Setter.Assumption;
 
     private static bool HasRouters(ResolvedScenario draft) =>
         draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -38,16 +37,7 @@ internal static class RecommendedScenario
                 || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(FileName) }).ToArray();
-        var layers = ScenarioReader.OpenText("{}", FileName, ".", [], new DiagnosticList());
-        layers.Set(wanted.Where(one => AlwaysWritten.Contains(one.Key.Path)));
-
-        // Values decide instead of origins, because a config.yaml writes every key. A key may move later defaults.
-        while (DependentDefaults.Apply(layers.Draft) is var draft
-            && wanted.Where(one => !draft.IsWritten(one.Key.Path) && draft[one.Key.Path].Value.Yaml != one.Value.Yaml)
-                .MinBy(one => DependentDefaults.Keys.Contains(one.Key.Path)) is { } missing)
-        {
-            layers.Set([missing]);
-        }
+        var reduced = ChosenKeys.Reduce(wanted, AlwaysWritten.Contains);
 
         var headline = "The advice of plan, for run, compare, why, stress and explore.";
         if (study.HasAttackers && world.Attacks.MaliciousMecNodes == 0)
@@ -56,7 +46,7 @@ internal static class RecommendedScenario
             headline += $"\n# No site attacks here, because plan only computed the risk. Add --compromised {sites}.";
         }
 
-        PortableScenario.Write(folder, FileName, headline, layers.Draft.Values, ScenarioTemplate.GetComment);
+        PortableScenario.Write(folder, FileName, headline, reduced.Values, ScenarioTemplate.GetComment);
     }
 
     /// <summary>Returns the other chain in the same form, such as tuned, because it inherits the file's keys.</summary>

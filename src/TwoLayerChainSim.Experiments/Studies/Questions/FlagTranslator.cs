@@ -67,7 +67,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
         else if (sizes is not [] && !World.Load.Parameters.IsEmpty)
         {
-            layers.Set(new ScenarioOverride(Flag.TaskSizesKey, "[]", ValueOrigin.Default.Source));
+            layers.Unset(Flag.TaskSizesKey);
         }
     }
 
@@ -83,14 +83,18 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
 
             // A check that is part of the named design stays.
             const string Check = "aggregation.check";
-            Imply(ValueOrigin.Default.Source, layers.Draft[Check].Origin.IsCommandLine ? [] : [(Check, "none")]);
+            if (!layers.Draft[Check].Origin.IsCommandLine)
+            {
+                Reset(Check);
+            }
         }
     }
 
     /// <summary>Lets all shards train the same tasks, in place of a file's other layout.</summary>
     public void ShardByArea(string origin)
     {
-        Imply(ValueOrigin.Default.Source, ("gmuc.strategy", "isolation"), ("gmuc.shard-mec-nodes", "all"));
+        Reset("gmuc.strategy");
+        Reset("gmuc.shard-mec-nodes");
         Imply(origin, World.Load.Tasks > 0 ? AreaShards : [.. AreaShards, (Flag.Tasks.Key, "1"), (TaskCellsKey, "0")]);
     }
 
@@ -145,6 +149,15 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public void Imply(string origin, params (string Key, string Value)[] values) => layers.Set(
         values.Where(one => !isKept(one.Key)).Select(one => new ScenarioOverride(one.Key, one.Value, origin)));
 
+    /// <summary>Removes a value that would contradict a flag.</summary>
+    public void Reset(string key)
+    {
+        if (!isKept(key))
+        {
+            layers.Unset(key);
+        }
+    }
+
     public void Warn(Flag flag, string problem) =>
         layers.Diagnostics.Add(new(Severity.Warning, new(flag.Option), Key: "", problem));
 
@@ -175,7 +188,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (sites > 0)
         {
             var share = Math.Min(1, (double)sites / Math.Max(1, World.DeviceCount));
-            var hasEnough = layers.Draft.IsWritten(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
+            var hasEnough = layers.Draft.IsChosen(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
             layers.Set(hasEnough ? [] : [Flag.Compromised.Set(share) with { Key = Flag.Attackers.Key }]);
             Imply(Flag.Compromised.Option, Collusion);
         }

@@ -114,6 +114,10 @@ internal sealed partial record Question
     public Question With(Flag flag, string text) =>
         Without(flag.Key) with { Flags = Without(flag.Key).Flags.Add(flag, text) };
 
+    /// <param name="flags">Values whose keys are the names of flags.</param>
+    public Question WithFlags(IEnumerable<ScenarioOverride> flags) =>
+        flags.Aggregate(this, (question, flag) => question.With(Flag.Find(flag.Key)!, flag.Value));
+
     /// <summary>Returns the question with a value in place of all else that sets its key.</summary>
     public Question With(ScenarioOverride value) =>
         Without(value.Key) with { Keys = Without(value.Key).Keys.Add(value) };

@@ -10,6 +10,19 @@ internal static class BackdoorSetup
     private const string SizeKey = "attacks.trigger-size";
     private const string TargetKey = "attacks.target-to";
 
+    /// <summary>Returns whether the simulator can stamp the trigger on the data that a scenario trains on.</summary>
+    public static bool IsPossible(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (world.Learning is { Data: ImageOrigin.Program } or { ProgramFacts.LoadsOwnData: true })
+        {
+            return false;
+        }
+
+        return world.Learning.Data == ImageOrigin.Generated
+            || FindObstacle(scenario, Preparation.LoadData(scenario).Images) is null;
+    }
+
     /// <summary>
     /// Returns the data extended by copies of the images that are stamped with the backdoor's trigger. Returns null if
     /// the scenario has no backdoor, or if a user's program ignores the simulator's images.
@@ -23,9 +36,17 @@ internal static class BackdoorSetup
             return null;
         }
 
+        return FindObstacle(scenario, data) is { } obstacle
+            ? throw new InputException([obstacle])
+            : BackdoorData.Extend(data, world.Attacks.TriggerSize, world.Attacks.TargetTo);
+    }
+
+    private static ScenarioDiagnostic? FindObstacle(ResolvedScenario scenario, DigitData data)
+    {
+        var world = scenario.Settings.World;
         if (world.Learning.Data == ImageOrigin.Program)
         {
-            throw CreateError(
+            return CreateError(
                 AttackKey,
                 "found backdoor, but the simulator cannot stamp samples that only the program has (learning.data)",
                 allowed: "none, with your own trigger added in train when twolayerchain.task.is_malicious is true");
@@ -34,7 +55,7 @@ internal static class BackdoorSetup
         var features = data.Train.FeatureCount;
         if (BackdoorData.FindShape(features) is not { } shape)
         {
-            throw CreateError(
+            return CreateError(
                 AttackKey,
                 $"found backdoor, but images of {features} values are not squares with 1 or 3 channels",
                 allowed: "another attack, or square images");
@@ -44,14 +65,14 @@ internal static class BackdoorSetup
         var size = world.Attacks.TriggerSize;
         if (size > side)
         {
-            throw CreateError(SizeKey, $"found {size}, but the images are {side} pixels wide", allowed: $"1 to {side}");
+            return CreateError(SizeKey, $"found {size}, but the images are {side} pixels wide", $"1 to {side}");
         }
 
         var target = world.Attacks.TargetTo;
         var classes = data.Train.ClassCount;
         if (target >= classes)
         {
-            throw CreateError(
+            return CreateError(
                 TargetKey, $"found {target}, but the data have {classes} classes", allowed: $"0 to {classes - 1}");
         }
 
@@ -59,15 +80,15 @@ internal static class BackdoorSetup
         var extendedBytes = (2L * data.Train.Pixels.Length) + data.Test.Pixels.Length;
         if (extendedBytes > Array.MaxLength)
         {
-            throw CreateError(
+            return CreateError(
                 AttackKey,
                 "found backdoor, but the images and their stamped copies take more than 2 GB",
                 allowed: "another attack, or a smaller data set");
         }
 
-        return BackdoorData.Extend(data, size, target);
+        return null;
 
-        InputException CreateError(string key, string problem, string allowed) =>
-            new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem, Allowed: allowed)]);
+        ScenarioDiagnostic CreateError(string key, string problem, string allowed) =>
+            new(Severity.Error, scenario[key].Origin, key, problem, Allowed: allowed);
     }
 }

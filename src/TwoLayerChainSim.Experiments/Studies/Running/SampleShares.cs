@@ -18,7 +18,7 @@ internal static class SampleShares
     {
         var largest = points.Distinct()
             .Where(point => point is { Trains: true, Settings.World.Learning.Data: ImageOrigin.Idx })
-            .Where(point => !point.IsWritten(Key) || point[Key].Origin.Source == AttackSuite.Key)
+            .Where(point => !point.IsChosen(Key))
             .MaxBy(point => ScenarioWork.SamplesNeeded(point.Settings.World));
         if (largest is null)
         {
@@ -26,10 +26,10 @@ internal static class SampleShares
         }
 
         var world = largest.Settings.World;
-        var reserved = scenario.IsWritten(ValidationKey) ? world.MecNodes * world.Learning.ValidationSamples : 0;
+        var reserved = scenario.IsChosen(ValidationKey) ? world.MecNodes * world.Learning.ValidationSamples : 0;
         var factor = (Preparation.LoadData(largest).Images.Train.Count - reserved)
             / (ScenarioWork.SamplesNeeded(world) - reserved);
-        var shares = new[] { Key, ValidationKey }.Where(key => !scenario.IsWritten(key))
+        var shares = new[] { Key, ValidationKey }.Where(key => !scenario.IsChosen(key))
             .ToDictionary(key => key, key => Rounding.Down(factor * largest[key].Value.Number));
         return factor >= 1 || shares.Values.Min() < 1
             ? scenario

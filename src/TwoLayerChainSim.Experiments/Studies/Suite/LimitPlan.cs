@@ -50,19 +50,20 @@ internal sealed class LimitPlan
         (LimitKind.SitesLedger, ["mec-nodes-placed"]),
     ];
 
-    private static readonly Lazy<ResolvedScenario> Suite = new(() => ScenarioReader
-        .ReadText(new ShippedScenario("topologies/attack-suite.yaml").Text, "attack-suite").Scenario!);
-
     private readonly ResolvedScenario _scenario;
+    private readonly Func<ResolvedScenario, ResolvedScenario> _introduce;
 
-    /// <param name="hasOwnModel">Tells whether a design's program trains a model.</param>
-    public LimitPlan(ResolvedScenario scenario, Func<ResolvedScenario, bool> hasOwnModel)
+    /// <param name="introduce">Adds the facts that a design's program reports, once programs can be started.</param>
+    public LimitPlan(ResolvedScenario scenario, Func<ResolvedScenario, ResolvedScenario> introduce)
     {
+        _introduce = introduce;
         _scenario = scenario.Settings.Compare.Defence == CompareDefence.None ? StressDefence.Apply(scenario) : scenario;
         var designs = Axis.FromVariants(scenario) ?? new Axis(DesignNames.Key, ListDesigns(scenario));
         var rows = new Study(_scenario, [designs], Replications: 1).PlanRuns();
-        IsModelSmall = scenario.Trains && rows.All(row => !hasOwnModel(row.Scenario)
-            && row.Scenario.HasDefault("learning.model") && row.Scenario.HasDefault("learning.hidden-units"));
+        IsModelSmall = rows.All(row => SmallModel.CanReplace(row.Scenario) && !MayHaveOwnModel(row.Scenario));
+        TriesBackdoors = scenario.Trains && rows.Select(row => introduce(row.Scenario))
+            .DistinctBy(design => (DataSource.GetIdentity(design), design.Settings.World.Learning.Program))
+            .All(BackdoorSetup.IsPossible);
         var world = scenario.Settings.World;
         var devices = Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);
         Given = (devices, world.Attacks.MaliciousMecNodes);
@@ -70,6 +71,8 @@ internal sealed class LimitPlan
     }
 
     public bool IsModelSmall { get; }
+
+    public bool TriesBackdoors { get; }
 
     /// <summary>The first run of each design without attackers, with and without training.</summary>
     public List<PlannedRun> Baselines { get; } = [];
@@ -84,23 +87,28 @@ internal sealed class LimitPlan
     public static string RemovePrefix(string id) =>
         id.StartsWith(Prefix, StringComparison.Ordinal) ? id[Prefix.Length..] : id;
 
-    /// <summary>Gives the suite's model and data sizes to the keys that the user left alone.</summary>
-    public ResolvedScenario Shrink(ResolvedScenario scenario) => !IsModelSmall ? scenario : scenario.Changed(
-        from value in Suite.Value.Values
-        let key = value.Key.Path
-        where key is "learning.parameters" or "learning.operations"
-            || (value.Key.Section == "learning" && Suite.Value.IsWritten(key) && scenario.HasDefault(key))
-        select new ScenarioOverride(key, value.Value.Yaml, AttackSuite.Key));
+    private ImmutableArray<string> ListDesigns(ResolvedScenario scenario)
+    {
+        if (scenario.IsChosen(StressSettings.SchemesKey))
+        {
+            return scenario.Settings.Stress.Schemes;
+        }
 
-    private static ImmutableArray<string> ListDesigns(ResolvedScenario scenario) =>
-        !scenario.HasDefault(StressSettings.SchemesKey) ? scenario.Settings.Stress.Schemes
-        : scenario[Flag.Designs.Key].Value.Yaml != ScenarioTemplate.Designs ? scenario.Settings.Compare.Designs
-        : [.. DefaultDesigns];
+        // The command new writes this list for compare into every file.
+        if (scenario[Flag.Designs.Key].Value.Yaml != ScenarioTemplate.Designs)
+        {
+            return scenario.Settings.Compare.Designs;
+        }
+
+        // A protected design has its own rule, which would conflict with a program's.
+        var hasOwnRule = _introduce(scenario).Settings.World.Learning.ProgramFacts is { Aggregates: true };
+        return [.. DefaultDesigns.Where(design => !hasOwnRule || DesignNames.FindVariant(design) is null)];
+    }
 
     /// <summary>Lists the suite's shares as counts, after counts that double from one up to its second.</summary>
     private static int[] ListCounts(int total)
     {
-        var shares = Suite.Value.Settings.Stress.MaliciousDevices;
+        var shares = SmallModel.Suite.Settings.Stress.MaliciousDevices;
         int[] counts = [.. shares.Select(percent => Rounding.Nearest(percent * total / 100.0))];
         var few = Enumerable.Range(0, 30).Select(power => 1 << power).TakeWhile(count => count < counts[1]);
         return [.. few.Append(1).Union(counts).Where(count => count > 0).Order()];
@@ -108,16 +116,21 @@ internal sealed class LimitPlan
 
     private static int? FindBound(ResolvedScenario timed)
     {
-        var plain = timed.Changed(new ScenarioOverride(ProgramRecord.ProgramKey, "[]"));
+        var plain = timed.Changed(
+            new(ProgramRecord.ProgramKey, "[]"), new("learning.data", "generated"), new("learning.partition", "iid"));
         var world = new RunFactory(plain, data: null).Create(replication: 0).World;
         return ChainSafety.Compute(plain.Settings, world)?.Capture.NodesToBreakOne;
     }
+
+    private bool MayHaveOwnModel(ResolvedScenario design) => _introduce(design).Settings.World.Learning
+        is { Program.IsNone: false, ProgramFacts: not { HasOnlyRules: true } };
 
     private IEnumerable<LimitQuestion> PlanDesign(string design, ResolvedScenario own)
     {
         var timed = own.Changed(new ScenarioOverride("learning.mode", "timing-only", AttackSuite.Key));
         var (world, bound) = (own.Settings.World, FindBound(timed));
-        var trained = own.Trains ? Plan(design, Shrink(own), SuitePlan.NoAttack, (0, 0)) : null;
+        var learner = IsModelSmall ? SmallModel.Apply(_introduce(own)) : own;
+        var trained = own.Trains ? Plan(design, learner, SuitePlan.NoAttack, (0, 0)) : null;
         var untrained = Plan(design, timed, $"{SuitePlan.NoAttack}-without-training", (0, 0));
         Baselines.AddRange(trained is null ? [untrained] : [trained, untrained]);
         var haveDevicesVotes = SchemeCatalog.Find(own.Settings.Scheme).Committees
@@ -132,6 +145,7 @@ internal sealed class LimitPlan
             if ((question.IsOfModel ? trained : untrained) is { } baseline && counts is not [0])
             {
                 var series = names.Select(name => AttackSuite.Attacks.First(attack => attack.Name == name))
+                    .Where(attack => TriesBackdoors || !attack.PlantsBackdoor)
                     .Select(attack => PlanSeries(design, baseline, attack, counts));
                 yield return question with { Series = [.. series] };
             }

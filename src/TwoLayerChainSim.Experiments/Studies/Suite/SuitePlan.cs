@@ -145,9 +145,8 @@ internal sealed class SuitePlan
         // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
         var system = Scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
 
-        // The precondition is applied unless the user has changed its key.
-        if (attacks.Key is { } precondition
-            && system[precondition.Key].Value.Yaml == ResolvedScenario.Default[precondition.Key].Value.Yaml)
+        // A user's own value replaces a precondition, but attacks on the chain never train.
+        if (attacks.Key is { } precondition && (precondition == WithoutTraining || !system.IsChosen(precondition.Key)))
         {
             system = system.Changed(precondition);
         }
