@@ -15,7 +15,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     /// <summary>In release 0.4.0, the scenario of the command <c>new</c> had a study of malfunctions.</summary>
     public override IReadOnlyList<string> FormerSweptKeys =>
-        Scenario.Settings.Compare.IsPlain && !SweptKeys.Contains(ComparisonTerms.MalfunctioningNodes)
+        Scenario.Settings.Compare.HasDesigns && !SweptKeys.Contains(ComparisonTerms.MalfunctioningNodes)
             ? [ComparisonTerms.MalfunctioningNodes]
             : [];
 

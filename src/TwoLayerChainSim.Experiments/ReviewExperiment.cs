@@ -12,11 +12,11 @@ namespace TwoLayerChainSim.Experiments;
 /// The command <c>collect</c> repeats the whole search, and finds every run in the merged journals.
 /// </remarks>
 /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
-internal sealed class ReviewExperiment(ResolvedScenario scenario, int revision = ModelRevision.Current)
-    : Experiment(ComparisonTerms.DeriveKeys(scenario, revision))
+internal sealed class ReviewExperiment(ResolvedScenario scenario)
+    : Experiment(ComparisonTerms.DeriveKeys(scenario))
 {
     private ImmutableArray<RankingQuestion> _questions =
-        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario, revision), revision);
+        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario));
 
     private ImmutableArray<AssumptionReview> _reviews = [];
 
@@ -33,7 +33,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario, int revision =
     public override Preparation Prepare(StudyRunner runner)
     {
         // The alternatives to the size of the model depend on what a training program reports.
-        _questions = RankingQuestion.Create(runner.Introduce(Scenario), revision);
+        _questions = RankingQuestion.Create(runner.Introduce(Scenario));
         return base.Prepare(runner);
     }
 

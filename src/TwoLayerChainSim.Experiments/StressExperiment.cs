@@ -17,15 +17,14 @@ internal sealed class StressExperiment : Experiment
     public override IReadOnlyList<PlannedRun> Runs { get; }
 
     /// <summary>Creates the attack suite if the scenario names one, the limits for a plain one, or else this.</summary>
-    /// <param name="revision">The revision that began the study.</param>
-    public static Experiment Create(ResolvedScenario scenario, int revision = ModelRevision.Current) => scenario switch
+    public static Experiment Create(ResolvedScenario scenario) => scenario switch
     {
         { Settings.Stress.Suite: not SuiteVersion.None } =>
             new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario))),
 
         // A search cannot write devices.csv.
-        { Settings: { Compare.IsPlain: true, DeviceTable: not DeviceTable.Always } }
-            when Math.Min(revision, scenario.Stored?.Revision ?? revision) >= ModelRevision.FirstWithCommonQuestion =>
+        { Settings: { Compare.HasDesigns: true, DeviceTable: not DeviceTable.Always } }
+            when !scenario.Former.StressRunsOnlyTrials =>
             new LimitExperiment(scenario),
         _ => new StressExperiment(StressDefence.Apply(scenario)),
     };

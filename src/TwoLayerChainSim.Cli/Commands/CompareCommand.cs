@@ -21,7 +21,7 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
         parsed.GetValue(Assumptions)
-            ? new ReviewExperiment(scenario, question.Revision)
+            ? new ReviewExperiment(scenario)
             : new CompareExperiment(Comparison.Create(
-                question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario, question.Revision));
+                question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario));
 }

@@ -15,5 +15,5 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
         QuestionOptions.All);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
-        StressExperiment.Create(scenario, question.Revision);
+        StressExperiment.Create(scenario);
 }

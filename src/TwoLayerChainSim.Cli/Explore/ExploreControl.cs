@@ -53,7 +53,7 @@ internal sealed record ExploreControl(
         }
 
         var compare = scenario.Settings.Compare;
-        var designs = !compare.Variants.IsEmpty ? [] : compare.IsPlain ? compare.Designs : compare.DelaySchemes;
+        var designs = !compare.Variants.IsEmpty ? [] : compare.HasDesigns ? compare.Designs : compare.DelaySchemes;
         string[] offered =
         [
             TwoLayerScheme.Entry.Name, "two-layer-tuned", FlChainScheme.Entry.Name, "flchain-tuned",

@@ -44,7 +44,7 @@ internal sealed class ExploreForm
 
         // The paper's curves need over a thousand runs, so a file without designs gets a plain comparison.
         string[] designs = [given.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
-        var lacksDesigns = !given.Settings.Compare.IsPlain && !given.IsChosen("compare.delay-schemes")
+        var lacksDesigns = !given.Settings.Compare.HasDesigns && !given.IsChosen("compare.delay-schemes")
             && !given.IsChosen("compare.accuracy-schemes");
         _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
         Base = Resolve(_start, CommandTerms.Common);

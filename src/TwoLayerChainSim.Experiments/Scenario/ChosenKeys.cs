@@ -52,7 +52,7 @@ internal static class ChosenKeys
     /// <param name="values">Written values, which the result repeats.</param>
     public static ResolvedScenario Reduce(ResolvedValue[] values, Predicate<string> isKept)
     {
-        var layers = ScenarioLayers.CreateEmpty();
+        var layers = ScenarioLayers.CreateEmpty(FormerBehaviour.None);
         layers.Set(values.Where(value => isKept(value.Key.Path)));
         while (ListMissing(DependentDefaults.Apply(layers.Draft), values) is [var first, ..] missing)
         {

@@ -16,12 +16,6 @@ internal static class ModelRevision
     /// <summary>The revision of this build. It is raised after each release.</summary>
     public const int Current = 6;
 
-    /// <summary>The first revision whose comparisons time the scenario's own deployment.</summary>
-    public const int FirstWithOwnDeployment = 4;
-
-    /// <summary>The first revision whose commands agree on malfunctions, episodes and replications.</summary>
-    public const int FirstWithCommonQuestion = 5;
-
     private const string CheckTime = "the computing time of update checks";
     private const string LocalVoters = "the choice of devices and voters in local chains";
     private const string TwoLayer = "scheme=two-layer";

@@ -14,10 +14,10 @@ internal sealed class ResolvedScenario
     private readonly ProgramFacts? _program;
 
     internal ResolvedScenario(
-        ImmutableArray<ResolvedValue> values, ProgramFacts? program = null, StoredConfig? stored = null)
+        ImmutableArray<ResolvedValue> values, ProgramFacts? program = null, FormerBehaviour? former = null)
     {
         Values = values;
-        Stored = stored;
+        Former = former ?? FormerBehaviour.None;
         _program = program;
     }
 
@@ -28,7 +28,9 @@ internal sealed class ResolvedScenario
     public ImmutableArray<ResolvedValue> Values { get; }
 
     /// <summary>The config.yaml from which the scenario derives; null if a person wrote its file.</summary>
-    public StoredConfig? Stored { get; }
+    public StoredConfig? Stored => Former.Stored;
+
+    public FormerBehaviour Former { get; }
 
     public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);
 
@@ -90,7 +92,7 @@ internal sealed class ResolvedScenario
         Action<ScenarioLayers>? derive = null)
     {
         // Treat the values as if the user had written them, and read the scenario again.
-        var layers = ScenarioLayers.CreateEmpty(Stored);
+        var layers = ScenarioLayers.CreateEmpty(Former);
         layers.Set(Values.Concat(changes));
         layers.Set(overrides);
         derive?.Invoke(layers);
@@ -100,7 +102,7 @@ internal sealed class ResolvedScenario
             return read;
         }
 
-        changed = new ResolvedScenario(changed.Values, _program, Stored);
+        changed = new ResolvedScenario(changed.Values, _program, Former);
         return _program is { HasOnlyRules: true } && _program.Command == changed.Settings.World.Learning.Program
             ? changed.ResolveAsWithoutProgram()
             : read with { Scenario = changed };
@@ -115,14 +117,14 @@ internal sealed class ResolvedScenario
         var index = ScenarioKeys.IndexOf("learning.program");
         var read = new ResolvedScenario(Values.SetItem(index, Default.Values[index])).With();
         return read.Scenario is { } builtIn
-            ? read with { Scenario = new(builtIn.Values.SetItem(index, Values[index]), _program, Stored) }
+            ? read with { Scenario = new(builtIn.Values.SetItem(index, Values[index]), _program, Former) }
             : read;
     }
 
     /// <summary>
     /// Returns a copy that includes the facts that the user's training program reported, such as its model size.
     /// </summary>
-    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Stored);
+    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Former);
 
     /// <summary>Returns the place of the first of some keys that the user wrote. A default has no place.</summary>
     public ValueOrigin FindOrigin(IEnumerable<string> keys) =>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The written values of a scenario, to which a question adds its own before they are validated.</summary>
 /// <remarks>A key that no layer sets has the value of the environment, or else its default.</remarks>
-internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, StoredConfig? stored)
+internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, FormerBehaviour former)
 {
     private readonly HashSet<string> _invalidKeys = [];
     private ResolvedScenario? _draft;
@@ -14,10 +14,10 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     /// <summary>The values so far. The rules that relate several keys have not been checked.</summary>
     public ResolvedScenario Draft => _draft ??= Parse(new DiagnosticList());
 
-    public static ScenarioLayers CreateEmpty(StoredConfig? stored = null)
+    public static ScenarioLayers CreateEmpty(FormerBehaviour former)
     {
         var diagnostics = new DiagnosticList();
-        return new(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, stored);
+        return new(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, former);
     }
 
     /// <summary>Reports the values that are wrong by themselves, from which nothing can be derived.</summary>
@@ -60,18 +60,18 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
 
     public ScenarioReadResult Validate()
     {
-        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, stored);
-        return read.Scenario is { } scenario && stored is not null
-            ? read with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
+        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, former);
+        return read.Scenario is { } scenario
+            ? read with { Scenario = new ResolvedScenario(scenario.Values, former: former) }
             : read;
     }
 
     private ResolvedScenario Parse(DiagnosticList errors)
     {
         _invalidKeys.Clear();
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, stored);
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, former);
         return new(
             ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, _invalidKeys, defaults),
-            stored: stored);
+            former: former);
     }
 }

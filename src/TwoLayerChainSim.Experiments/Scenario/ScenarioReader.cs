@@ -43,9 +43,10 @@ internal static class ScenarioReader
 
     /// <summary>Returns the layers of a file and its overrides; null if the file cannot be loaded.</summary>
     public static ScenarioLayers? OpenFile(
-        string file, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics) =>
+        string file, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics,
+        int resumedRevision = ModelRevision.Current) =>
         ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
-            ? OpenText(text, file, GetFolder(file), overrides, diagnostics)
+            ? OpenText(text, file, GetFolder(file), overrides, diagnostics, resumedRevision)
             : null;
 
     /// <param name="file">Name for messages; its folder is the base of relative paths.</param>
@@ -62,7 +63,8 @@ internal static class ScenarioReader
     private static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
 
     public static ScenarioLayers OpenText(
-        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
+        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics,
+        int resumedRevision = ModelRevision.Current)
     {
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
@@ -80,12 +82,13 @@ internal static class ScenarioReader
         }
 
         var stored = StoredConfig.Find(text, file, keys: binder.Written.Count(value => value is not null));
+        var former = new FormerBehaviour(stored, resumedRevision);
         if (stored is not null)
         {
             binder.TranslateOldValues();
         }
 
-        if (stored is { Revision: > 0 })
+        if (stored is not null && !former.HasNoEnvironments)
         {
             // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
             // ScenarioDefaults supplies these values in a later step.
@@ -94,12 +97,12 @@ internal static class ScenarioReader
 
         if (stored is not null && !diagnostics.HasErrors)
         {
-            var lines = new ScenarioLayers(binder, diagnostics, stored).Draft.Values.Where(value => value.IsWritten);
+            var lines = new ScenarioLayers(binder, diagnostics, former).Draft.Values.Where(value => value.IsWritten);
             binder.BindSetters(ChosenKeys.Restore(stored, lines));
         }
 
         binder.BindOverrides(overrides);
         binder.BindName(file);
-        return new ScenarioLayers(binder, diagnostics, stored);
+        return new ScenarioLayers(binder, diagnostics, former);
     }
 }

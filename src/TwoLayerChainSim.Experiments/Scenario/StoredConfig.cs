@@ -11,26 +11,12 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     /// <summary>The comment that marks a scenario as written by the simulator.</summary>
     public const string Signature = "# Effective scenario: every key with its value.";
 
-    /// <summary>The first revision that stores the axes of a sweep as a key, and the defaults that they move.</summary>
-    private const int FirstRevisionWithAxes = 3;
-
     /// <summary>More keys than a person writes, and fewer than any config.yaml has.</summary>
     private const int MaxHandwrittenKeys = 200;
 
     /// <summary>The two lines that precede the keys in a config.yaml of this build.</summary>
     public static string Head { get; } =
         FormattableString.Invariant($"{Signature}\n# Model revision {ModelRevision.Current}.\n");
-
-    /// <summary>
-    /// True if only <see cref="Comments"/> has the axes of a sweep, and the keys include defaults that an axis moves.
-    /// </summary>
-    public bool PredatesStoredAxes => Revision < FirstRevisionWithAxes;
-
-    /// <summary>True if <c>plan</c> did not try edge averaging as a remedy.</summary>
-    public bool PredatesEdgeRemedy => Revision < 4;
-
-    /// <summary>True if the first release wrote the file, which had no environments.</summary>
-    public bool IsOfFirstRelease { get; } = Revision == 0;
 
     /// <summary>Recognises a config.yaml; returns null for a scenario that a person wrote.</summary>
     /// <param name="keys">The number of keys in the file, which tells a config.yaml that has lost its comments.</param>

@@ -160,7 +160,7 @@ internal sealed record CompareSettings
         "[P]", Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Overrides { get; init; } = [];
 
-    public bool IsPlain => !Designs.IsEmpty;
+    public bool HasDesigns => !Designs.IsEmpty;
 
     /// <summary>Whether <see cref="Edge"/> names an environment other than the paper's.</summary>
     public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;

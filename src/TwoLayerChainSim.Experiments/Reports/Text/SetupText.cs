@@ -233,7 +233,7 @@ internal static class SetupText
         }
 
         var learning = point.Settings.World.Learning;
-        var isAssumed = point.Settings.Compare.IsPlain && learning.Data == ImageOrigin.Generated;
+        var isAssumed = point.Settings.Compare.HasDesigns && learning.Data == ImageOrigin.Generated;
         var data = isAssumed ? "generated digits"
             : learning is { Data: ImageOrigin.Idx, DataDirectory: { } path }
                 ? $"data from {DataSource.ChooseName(point.Run.Scenario, path)}"

@@ -67,7 +67,7 @@ internal sealed class DependentDefaults
     public static ResolvedScenario RestoreInOldConfig(ResolvedScenario scenario)
     {
         var hash = scenario.ConfigHash;
-        var hasChanged = scenario.Stored is { PredatesStoredAxes: true };
+        var hasChanged = scenario.Former.HasAxesInComments;
         while (hasChanged)
         {
             // Unsetting one key can change the default of another, which may then be unset too.
@@ -92,7 +92,7 @@ internal sealed class DependentDefaults
     private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
     {
         var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Origin = ValueOrigin.Default });
-        return new ResolvedScenario(values, stored: scenario.Stored).With().Scenario;
+        return new ResolvedScenario(values, former: scenario.Former).With().Scenario;
     }
 
     /// <summary>Computes all adjustments and returns the new values by key.</summary>

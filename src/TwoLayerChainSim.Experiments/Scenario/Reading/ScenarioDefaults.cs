@@ -16,7 +16,7 @@ internal sealed class ScenarioDefaults
     private readonly bool _isOfFirstRelease;
 
     /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
-    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written, StoredConfig? stored)
+    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written, FormerBehaviour former)
     {
         _table = table;
         _written = written;
@@ -24,7 +24,7 @@ internal sealed class ScenarioDefaults
         var environmentName = GetWrittenText(EnvironmentKey);
 
         // The keys that such a file lacks get the values that reproduce its results.
-        _isOfFirstRelease = environmentName is null && stored is { IsOfFirstRelease: true };
+        _isOfFirstRelease = environmentName is null && former.HasNoEnvironments;
 
         _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == environmentName)
             ?? EnvironmentCatalog.Feng2022;

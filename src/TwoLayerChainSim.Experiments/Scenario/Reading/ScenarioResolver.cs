@@ -21,10 +21,10 @@ internal static class ScenarioResolver
     /// is not set.
     /// </param>
     public static ScenarioReadResult Resolve(
-        IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics, StoredConfig? stored)
+        IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics, FormerBehaviour former)
     {
         var failed = new HashSet<string>();
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, stored);
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, former);
         var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
 
         scenario = DependentDefaults.Apply(scenario);

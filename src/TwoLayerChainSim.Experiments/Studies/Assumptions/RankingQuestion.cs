@@ -59,7 +59,7 @@ internal sealed partial class RankingQuestion(
     /// <summary>Returns the question on delay and, if the scenario trains, the question on accuracy.</summary>
     /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
     public static ImmutableArray<RankingQuestion> Create(
-        ResolvedScenario scenario, int revision = ModelRevision.Current)
+        ResolvedScenario scenario)
     {
         var settings = scenario.Settings;
         if (settings.Compare.Incentives.Length > 1)
@@ -68,7 +68,7 @@ internal sealed partial class RankingQuestion(
                 + "incentives; give one, or make each a variant: --variant \"NAME: incentive=contract\"");
         }
 
-        var translator = new ComparisonTranslator(scenario, revision);
+        var translator = new ComparisonTranslator(scenario);
         var timed = translator.FindVerdictPoint(trains: false, isBrief: true);
         var delayReplications =
             Math.Max(translator.IsAboutCity ? MinCityReplications : MinDelayReplications, timed.Replications);

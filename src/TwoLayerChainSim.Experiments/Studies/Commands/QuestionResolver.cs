@@ -57,8 +57,8 @@ internal sealed class QuestionResolver
     /// <param name="text">The scenario of a question without a file.</param>
     private static ScenarioLayers? Open(Question question, string text, DiagnosticList diagnostics) =>
         question.File is { } file
-            ? ScenarioReader.OpenFile(file, question.LiteralKeys, diagnostics)
-            : ScenarioReader.OpenText(text, "built-in", ".", question.LiteralKeys, diagnostics);
+            ? ScenarioReader.OpenFile(file, question.LiteralKeys, diagnostics, question.Revision)
+            : ScenarioReader.OpenText(text, "built-in", ".", question.LiteralKeys, diagnostics, question.Revision);
 
     /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
     private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms)
@@ -116,7 +116,7 @@ internal sealed class QuestionResolver
             AdaptComparison();
         }
 
-        if (_terms.ReplicationsKey is { } key && _question.Revision >= ModelRevision.FirstWithCommonQuestion
+        if (_terms.ReplicationsKey is { } key && !Draft.Former.StressIgnoresReplications
             && Draft["replications"] is { Origin.Source: "--replications" } replications)
         {
             _flags.Imply(replications.Origin.Source, (key, $"{Draft.Settings.Replications}"));
@@ -170,25 +170,41 @@ internal sealed class QuestionResolver
 
         if (_question.Designs is [_, ..] designs)
         {
-            string[] lists = ["compare.accuracy-schemes", "compare.delay-schemes"];
-            string[] keys = _terms.DesignsKey != Flag.Designs.Key ? [_terms.DesignsKey]
-                : Draft.Settings.Compare.IsPlain ? [Flag.Designs.Key, .. lists.Where(Draft.IsWritten)]
-                : lists;
+            var keys = ListKeysOfDesigns();
+            if (keys.FirstOrDefault(_question.Sets) is { } twice)
+            {
+                throw new InputException($"{Flag.Designs.Option} and {twice} both say what to compare; keep one");
+            }
 
-            // A list that equals the default of its key would not show that the user chose it.
-            var namesRows = keys is [StressSettings.SchemesKey] && Draft.Settings.Compare.IsPlain
-                && _question.Revision >= ModelRevision.FirstWithCommonQuestion && !_question.Sets(Flag.Designs.Key);
-            keys = namesRows ? [.. keys, Flag.Designs.Key] : keys;
-            var names = string.Join(',', designs);
-            var value = keys[0] == DesignNames.Key ? names
-                : ScenarioKeys.Get(keys[0]).IsList ? $"[{names}]" : $"scheme={names}";
-            _layers.Set(keys.Select(key => _question.Sets(key)
-                ? throw new InputException($"{Flag.Designs.Option} and {key} both say what to compare; keep one")
-                : new ScenarioOverride(key, value, Flag.Designs.Option)));
+            _layers.Set(keys.Select(key => Flag.Designs.Set(FormatDesigns(key, designs)) with { Key = key }));
             _flags.RequireValidValues();
             _flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
         }
     }
+
+    /// <summary>Lists the keys that <c>--designs</c> sets.</summary>
+    private string[] ListKeysOfDesigns()
+    {
+        string[] ofFigures = ["compare.accuracy-schemes", "compare.delay-schemes"];
+        var hasDesigns = Draft.Settings.Compare.HasDesigns;
+        var findsLimits = hasDesigns && !Draft.Former.StressRunsOnlyTrials;
+        return _terms.DesignsKey switch
+        {
+            CompareSettings.DesignsKey when hasDesigns => [Flag.Designs.Key, .. ofFigures.Where(Draft.IsWritten)],
+            CompareSettings.DesignsKey => ofFigures,
+            StressSettings.SchemesKey when findsLimits && !_question.Sets(Flag.Designs.Key) =>
+                [StressSettings.SchemesKey, Flag.Designs.Key],
+            var key => [key],
+        };
+    }
+
+    /// <summary>Formats the designs as the value of a key, which takes a name, a list or an axis.</summary>
+    private static string FormatDesigns(string key, string[] designs) => key switch
+    {
+        DesignNames.Key => designs[0],
+        _ when ScenarioKeys.Get(key).IsList => $"[{string.Join(',', designs)}]",
+        _ => $"{DesignNames.Key}={string.Join(',', designs)}",
+    };
 
     /// <summary>Keeps a file's section <c>compare</c> from replacing what the flags say.</summary>
     private void AdaptComparison()
@@ -199,7 +215,7 @@ internal sealed class QuestionResolver
             _flags.Imply(Flag.Environment.Option, ("compare.edge", ComparisonTerms.PaperEnvironment));
         }
 
-        if (_question.Has(Flag.Episodes) && !compare.IsPlain && !Draft.Trains)
+        if (_question.Has(Flag.Episodes) && !compare.HasDesigns && !Draft.Trains)
         {
             _flags.Imply(Flag.Episodes.Option, ("compare.delay-episodes", $"{Draft.Settings.Episodes}"));
         }
@@ -214,7 +230,7 @@ internal sealed class QuestionResolver
             _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");
         }
 
-        if (compare.IsPlain && Draft.Trains && !_question.Sets(ModeKey) && world.Learning.Data == ImageOrigin.Generated
+        if (compare.HasDesigns && Draft.Trains && !_question.Sets(ModeKey) && world.Learning.Data == ImageOrigin.Generated
             && ScenarioWork.SamplesNeeded(world) > ScenarioWork.MaxGeneratedSamples)
         {
             _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "

@@ -25,8 +25,8 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
     public IReadOnlyList<PlannedRun> Runs => field ??= PlanRuns();
 
     /// <inheritdoc cref="ComparisonTranslator"/>
-    public static Comparison Create(ResolvedScenario scenario, int revision = ModelRevision.Current) =>
-        new ComparisonTranslator(ComparisonTerms.DeriveKeys(scenario, revision), revision).Translate();
+    public static Comparison Create(ResolvedScenario scenario) =>
+        new ComparisonTranslator(ComparisonTerms.DeriveKeys(scenario)).Translate();
 
     /// <summary>Drops the built-in studies without training, in which a user's rules would lack the updates.</summary>
     public Comparison KeepTraining() =>

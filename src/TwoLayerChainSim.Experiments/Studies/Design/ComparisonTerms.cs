@@ -20,13 +20,12 @@ internal static class ComparisonTerms
     private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
 
     /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
-    /// <param name="revision">The revision that began the study.</param>
-    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario, int revision = ModelRevision.Current)
+    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
     {
         scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
         var settings = scenario.Settings;
         var derived = new Dictionary<string, string>();
-        if (settings.Compare.IsPlain)
+        if (settings.Compare.HasDesigns)
         {
             var designs = scenario[CompareSettings.DesignsKey].Value.Yaml;
             derived["compare.accuracy-schemes"] = derived["compare.delay-schemes"] = designs;
@@ -39,13 +38,12 @@ internal static class ComparisonTerms
             derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
         }
 
-        // Release 0.5.0 timed a file without its default malfunction, and stored that only as a comment.
-        if (!scenario.Trains && settings.Compare.Incentives.Length < 2 && !scenario.IsWritten(MalfunctioningNodes))
+        if (scenario.Former.CompareDropsMalfunction && !scenario.Trains && settings.Compare.Incentives.Length < 2
+            && !scenario.IsWritten(MalfunctioningNodes))
         {
-            var none = new ScenarioOverride(MalfunctioningNodes, "0", DerivedOrigin);
-            scenario = revision < ModelRevision.FirstWithCommonQuestion
-                ? scenario.Changed(none with { SetBy = Setter.Derivation })
-                : scenario.Changed(scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion ? [none] : []);
+            // The config.yaml of a rerun is of this revision, so it needs the value as a line.
+            var setter = scenario.Former.IsResumed ? Setter.Derivation : Setter.User;
+            scenario = scenario.Changed([new(MalfunctioningNodes, "0", DerivedOrigin) { SetBy = setter }]);
         }
 
         return scenario.Changed(

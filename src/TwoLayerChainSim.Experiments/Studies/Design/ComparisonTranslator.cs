@@ -6,8 +6,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The translation of the keys of the section <c>compare</c> into named studies.</summary>
 /// <param name="scenario">A result of <see cref="DeriveKeys"/>.</param>
-/// <param name="revision">The revision that began the study, whose runs are to be planned.</param>
-internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revision = ModelRevision.Current)
+internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 {
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
@@ -18,7 +17,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
     /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
     private const double MaxEventsPerNodePair = 100;
 
-    private readonly bool _timesDeployment = revision >= ModelRevision.FirstWithOwnDeployment;
+    private readonly bool _timesDeployment = !scenario.Former.CompareJudgesLargestSize;
     private readonly CompareSettings _compare = scenario.Settings.Compare;
     private readonly Axis _trained = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
 
@@ -56,7 +55,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
     public static Study CreateDelayStudy(ResolvedScenario scenario)
     {
         var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
-        List<ScenarioOverride> changes = compare.IsPlain ? [] : [new(MalfunctioningNodes, "0")];
+        List<ScenarioOverride> changes = compare.HasDesigns ? [] : [new(MalfunctioningNodes, "0")];
         if (CanAddMecNodes(scenario.Settings))
         {
             changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", DelayNodesKey));
@@ -84,7 +83,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario, int revisi
         {
             var grid = new Study(
                 ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
-            var cheating = revision >= ModelRevision.FirstWithCommonQuestion ? CheatingStudies.Create(grid) : [];
+            var cheating = scenario.Former.CompareSkipsCheating ? [] : CheatingStudies.Create(grid);
             return new Comparison(scenario, [new(StudyKind.Incentives, Metrics.Payment, grid), .. cheating, .. listed]);
         }
 

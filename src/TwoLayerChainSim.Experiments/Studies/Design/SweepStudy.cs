@@ -19,7 +19,7 @@ internal sealed class SweepStudy
     /// <exception cref="InputException">An axis or a metric is invalid.</exception>
     public SweepStudy(ResolvedScenario scenario, ImmutableArray<Axis> given, string[] metrics)
     {
-        if (scenario.Stored is { PredatesStoredAxes: true } stored)
+        if (scenario.Former is { HasAxesInComments: true, Stored: { } stored })
         {
             given = given.IsEmpty ? ReadCommentedAxes(scenario, stored) : given;
             var usesStored = metrics.Length == 0 && IsFromFile(scenario, MetricsKey);
@@ -34,7 +34,7 @@ internal sealed class SweepStudy
 
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
         var study = new Study(Scenario, Axes, scenario.Settings.Replications);
-        Runs = (scenario.Settings.Compare.IsPlain ? study.SkipNeedlessTraining(DrawnMetrics) : study).PlanRuns();
+        Runs = (scenario.Settings.Compare.HasDesigns ? study.SkipNeedlessTraining(DrawnMetrics) : study).PlanRuns();
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
 

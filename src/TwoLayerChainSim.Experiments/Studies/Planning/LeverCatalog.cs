@@ -154,7 +154,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         var step = new PlanVariation(
             Name, "FLchain with one mean per site", [.. new PlanDesign(scenario).ListChangesToEdgeAveraging()]);
         var applies = !step.Changes.IsEmpty && !PlanStudy.IsVaried(scenario, "scheme")
-            && scenario.Stored is not { PredatesEdgeRemedy: true };
+            && !scenario.Former.PlanSkipsEdgeAveraging;
         return new PlanLever(Name, applies ? [step] : []) { AffectsLearning = false };
     }
 

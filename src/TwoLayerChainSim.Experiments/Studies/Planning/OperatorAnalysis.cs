@@ -54,7 +54,7 @@ internal sealed class OperatorAnalysis(
     public PlanState AddAllVoting(PlanState state)
     {
         if (!OperatorQuestion.IsAsked(study.Scenario) || state.Best is not { } best
-            || study.Scenario.Stored?.Revision < ModelRevision.FirstWithCommonQuestion
+            || study.Scenario.Former.PlanSkipsAllVoting
             || PlanVariation.FindFewerVoters(study.ScenarioOf(best)) is null
             || study.ScenarioOf(best).With(PlanVariation.AllVoting.Changes).Scenario is not { } changed)
         {

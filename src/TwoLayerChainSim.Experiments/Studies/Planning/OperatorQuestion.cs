@@ -86,7 +86,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     public void Apply()
     {
         var hasOwnPlan = !Plan.Targets.IsEmpty || (!Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != "--backhaul");
-        var hasDeployment = question.File is not null || Draft.Settings.Compare.IsPlain;
+        var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
         if (!hasDeployment && Plan.Devices == 0 && (IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan))
         {
             throw new InputException(IsAsked(Draft) || World.BackboneFile is not null
@@ -119,7 +119,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private void Expand()
     {
         const string Origin = PlanAssumptions.Origin;
-        if (!Draft.Settings.Compare.IsPlain && DeviceFile.Load(Draft) is { } list)
+        if (!Draft.Settings.Compare.HasDesigns && DeviceFile.Load(Draft) is { } list)
         {
             layers.Assume(Origin, ("plan.devices", $"{list.Devices.Length}"));
         }
@@ -216,7 +216,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         // The attacking sites of a file count as compromised, so they cannot be more than the flag says.
         if (World.Attacks.MaliciousMecNodes > count && !Draft[Flag.Compromised.Key].Origin.IsCommandLine
-            && question.Revision >= ModelRevision.FirstWithCommonQuestion)
+            && !Draft.Former.PlanKeepsAttackingSitesOfFile)
         {
             layers.Set(Flag.Compromised.Set(count));
         }

@@ -44,15 +44,14 @@ internal static class PlanAssumptions
 
         // Concurrent tasks delay each other, so they need a warm-up.
         (Flag.Episodes.Key, "5", "5 episodes", draft => draft.Settings.World.Load.Tasks > 1),
-        (Flag.Episodes.Key, "8", "8 episodes", HasUntypicalStart),
+        (Flag.Episodes.Key, "8", "8 episodes", draft => HasUntypicalStart(draft) && !draft.Former.PlanTimesOneEpisode),
         (Flag.Episodes.Key, "1", "1 episode", null),
     ];
 
     public static void Apply(Question question, ScenarioLayers layers)
     {
         layers.Assume(Origin, question.Has(Flag.AsPublished) ? [(Flag.Voters.Key, "all")] : []);
-        var isOlder = question.Revision < ModelRevision.FirstWithCommonQuestion;
-        foreach (var (key, value, _, when) in All.Where(one => !(isOlder && one.When == HasUntypicalStart)))
+        foreach (var (key, value, _, when) in All)
         {
             layers.Assume(Origin, when is null || when(layers.Draft) ? [(key, value)] : []);
         }

@@ -51,7 +51,8 @@ internal static class PartScenario
             {
                 // Nothing is simulated, so the corrections since the stored revision are of no concern.
                 var current = stored.Stored is { } config ? config with { Revision = ModelRevision.Current } : null;
-                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values, stored: current);
+                var former = new FormerBehaviour(current, stored.Stored?.Revision ?? ModelRevision.Current);
+                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values, former: former);
             }
 
             errors = errors.IsEmpty ? read.Diagnostics : errors;

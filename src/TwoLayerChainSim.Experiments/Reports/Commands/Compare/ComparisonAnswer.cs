@@ -48,7 +48,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     private string[] DescribeListedSizes(DelayVerdict own)
     {
         var scenario = results.Plan.Scenario;
-        return results.Settings.IsPlain && scenario.IsChosen(CompareSettings.SizesKey)
+        return results.Settings.HasDesigns && scenario.IsChosen(CompareSettings.SizesKey)
             && results.Find(StudyKind.Delay) is { Points: [_, _, ..] points } && !points.Contains(own.Point)
             ? [new DelayVerdict(results, StudyKind.Delay, points).Describe()]
             : [];

@@ -35,7 +35,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
                    Y = figure.Y with { Includes = [0, 1] },
                },
         ];
-        var isPlain = results.Settings.IsPlain && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
+        var isPlain = results.Settings.HasDesigns && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
         var plain = isPlain || byShare.Length > 0
             ? NoteStandIn(OverviewFigure.BuildPlain(
                 [.. byShare.Length > 0 ? byShare : accuracy, .. delay.Select(CountAllDevices)]))

@@ -128,7 +128,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var answer = new StudyAnswer(verdict.Describe())
         {
             IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
-                && (verdict.IsCity || !results.Settings.IsPlain) && !result.Points.Contains(own.Point)
+                && (verdict.IsCity || !results.Settings.HasDesigns) && !result.Points.Contains(own.Point)
                 && result.Points.Any(point => point.Size != own.Point.Size),
             Findings = mayLead || !result.Points.Contains(own.Point) ? []
                 : [.. new TimingNotes(results, own.Point).List()],

@@ -37,7 +37,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
             .. verdict.IsCity ? ListCityColumns()
                 : results.Shares.Length > 0 ? ListShareColumns()
-                : results.Settings.IsPlain ? ListPlainColumns() : ListChainColumns(),
+                : results.Settings.HasDesigns ? ListPlainColumns() : ListChainColumns(),
 
             // The table of a city has no room for it on a terminal.
             (SeenBy, id => verdict.IsCity ? null : FormatExposure(_point, id)),

@@ -34,7 +34,7 @@ internal sealed class DelayVerdict
             .. from point in points
                where rivals.All(point.Has) // An interrupted study may lack some.
                let world = point.Settings.World
-               let size = IsCity ? world.MecNodes : results.Settings.IsPlain ? world.DeviceCount : world.DevicesPerMec
+               let size = IsCity ? world.MecNodes : results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec
                select (size, point.Rank(Metrics.Delay, rivals)),
         ];
     }
@@ -139,7 +139,7 @@ internal sealed class DelayVerdict
     /// <remarks>A plain comparison counts all devices, as <c>--devices</c> and its figure do.</remarks>
     private string DescribeSizes(IEnumerable<int> sizes) => IsCity
         ? Phrases.Count(sizes, "site")
-        : Phrases.Count(sizes, "device") + (_results.Settings.IsPlain ? "" : " per site");
+        : Phrases.Count(sizes, "device") + (_results.Settings.HasDesigns ? "" : " per site");
 
     /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
     private string? DescribeOnlyChain()

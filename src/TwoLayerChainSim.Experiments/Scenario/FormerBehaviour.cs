@@ -1,0 +1,40 @@
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>What commands do differently for a study that an earlier release stored or began.</summary>
+/// <param name="Stored">The config.yaml from which the scenario derives; null if a person wrote its file.</param>
+/// <param name="ResumedRevision">The revision whose runs <c>--resume</c> or <c>collect</c> must plan again.</param>
+internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision = ModelRevision.Current)
+{
+    public static FormerBehaviour None { get; } = new(Stored: null);
+
+    public bool IsResumed => ResumedRevision < ModelRevision.Current;
+
+    /// <summary>The file has no environment, and a key that it lacks has its <c>Before</c> value.</summary>
+    public bool HasNoEnvironments => StoredRevision < 1;
+
+    /// <summary>Only comments have the axes of a sweep, and the keys include defaults that an axis moves.</summary>
+    public bool HasAxesInComments => StoredRevision < 3;
+
+    public bool PlanSkipsEdgeAveraging => StoredRevision < 4;
+
+    public bool CompareJudgesLargestSize => ResumedRevision < 4;
+
+    public bool CompareSkipsCheating => ResumedRevision < 5;
+
+    /// <summary>Without training, compare drops the default malfunction. The file has that only as a comment.</summary>
+    public bool CompareDropsMalfunction => OldestRevision < 5;
+
+    public bool PlanSkipsAllVoting => StoredRevision < 5;
+
+    public bool PlanTimesOneEpisode => ResumedRevision < 5;
+
+    public bool PlanKeepsAttackingSitesOfFile => ResumedRevision < 5;
+
+    public bool StressIgnoresReplications => ResumedRevision < 5;
+
+    public bool StressRunsOnlyTrials => OldestRevision < 5;
+
+    private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
+
+    private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);
+}
