@@ -82,7 +82,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         Show(new PlanAnswer(Study, session.Beforehand).Preamble.Select(Vocabulary.Reword), null);
         _state = session.Run(
             CreateProgressCallback(Study, runner.Progress),
-            surveyed => Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Tables.Rounded)));
+            surveyed => Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Rounded)));
         return !_state.IsInterrupted;
     }
 
@@ -118,12 +118,13 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         var nextForecast = ForecastInterval;
         var nextTable = FirstTableDelay;
         string? shownAnswer = null;
+        var surveysShards = study.Survey == SurveyKind.Shards;
         var shownRows = new HashSet<RunKey>();
         progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs")); // There is no forecast yet.
         return (getState, getSecondsLeft) =>
         {
             var elapsed = clock.GetElapsedTime(start);
-            if (study.SurveysShards && elapsed >= FirstRowDelay && shownRows.Count < study.Points.Length)
+            if (surveysShards && elapsed >= FirstRowDelay && shownRows.Count < study.Points.Length)
             {
                 var rows = new ShardAnswer(study, getState()).DescribeNewRows(shownRows);
                 Array.ForEach(rows, row => Show([Vocabulary.Reword(row)], null));
@@ -137,7 +138,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             nextForecast = elapsed + ForecastInterval;
             var state = getState();
             var answer = new PlanAnswer(study, state);
-            var isSurveying = study.SurveysShards && state.Candidates.All(candidate => candidate.Trial is null);
+            var isSurveying = surveysShards && state.Candidates.All(candidate => candidate.Trial is null);
             var limitSeconds = TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue;
             var totalSeconds = Math.Min(elapsed.TotalSeconds + getSecondsLeft(), limitSeconds);
 

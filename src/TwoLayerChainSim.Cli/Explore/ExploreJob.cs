@@ -127,7 +127,7 @@ internal sealed class ExploreJob(
         _activity = "Trying shards";
         var question = form.AskShards(values, _timing.Value.ListDesigns());
         var candidates = PlanStudy.ListCandidates(question.Scenario);
-        CheckWork(question, ShardSurvey.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
+        CheckWork(question, SurveyDecision.MaxRuns * candidates.Sum(one => WorkEstimate.EstimateRun(one).Seconds));
         var plan = new PlanExperiment(question.Scenario, TimeProvider.System);
         var content = StudyPreview.Run(plan, settings, cache, this, cancellation).Last();
         show("shards", ExplorePage.WriteShards(content, question));

@@ -15,7 +15,7 @@ internal static class MetricRanking
            let key = run.Key.Run
            where value is not null
            group (key.Replication, value!.Value) by (Id: getId?.Invoke(key) ?? key.Scheme, run.Key.Status) into design
-           select new DesignResult(design.Key.Id, design.ToDictionary()) { Status = design.Key.Status },
+           select new DesignResult(design.Key.Id, design.ToDictionary(), design.Key.Status),
     ];
 
     /// <summary>Returns the scale of a metric. More is better only for accuracy.</summary>

@@ -2,15 +2,13 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The values of one metric for one competitor, such as a scheme, a variant or a point of a sweep.</summary>
 /// <param name="Values">The value of each replication, by its number. There is at least one.</param>
-internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> Values)
+internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> Values, DesignStatus Status) : IOption
 {
     public double Mean { get; } = Values.Values.Average();
 
-    public DesignStatus Status { get; init; }
-
     /// <summary>Returns the result without the replications for which the condition is false.</summary>
     public DesignResult Only(Func<int, bool> isKept) =>
-        new(Id, Values.Where(run => isKept(run.Key)).ToDictionary()) { Status = Status };
+        new(Id, Values.Where(run => isKept(run.Key)).ToDictionary(), Status);
 }
 
 /// <summary>The way in which the values of a metric are compared.</summary>
@@ -40,7 +38,7 @@ internal enum Standing
     Unconfirmed,
 }
 
-/// <summary>The order of designs that were measured in paired replications. It alone decides who wins.</summary>
+/// <summary>The order of designs that were measured in paired replications.</summary>
 internal sealed class Ranking
 {
     /// <summary>The lead, in percent or percentage points, up to which two designs count as equal.</summary>
@@ -66,7 +64,7 @@ internal sealed class Ranking
 
     /// <summary>The designs that compete with the first on equal terms; none if all have failed.</summary>
     public DesignResult[] Contenders =>
-        [.. Designs.Where(design => !design.Status.HasFailed() && GetClass(design) == GetClass(Designs[0]))];
+        [.. new Contest<DesignResult>(Designs).Eligible.Where(design => GetClass(design) == GetClass(Designs[0]))];
 
     public int Comparisons { get; }
 

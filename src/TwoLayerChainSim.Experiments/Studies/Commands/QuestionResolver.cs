@@ -230,7 +230,8 @@ internal sealed class QuestionResolver
             _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");
         }
 
-        if (compare.HasDesigns && Draft.Trains && !_question.Sets(ModeKey) && world.Learning.Data == ImageOrigin.Generated
+        if (compare.HasDesigns && Draft.Trains && !_question.Sets(ModeKey)
+            && world.Learning.Data == ImageOrigin.Generated
             && ScenarioWork.SamplesNeeded(world) > ScenarioWork.MaxGeneratedSamples)
         {
             _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "

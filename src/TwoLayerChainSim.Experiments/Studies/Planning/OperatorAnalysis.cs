@@ -63,7 +63,7 @@ internal sealed class OperatorAnalysis(
 
         // The messages of a vote grow with the square of the voters.
         var work = WorkEstimate.EstimateRun(changed).Seconds;
-        var count = work > MaxVotingSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, ShardSurvey.FirstRuns);
+        var count = work > MaxVotingSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, SurveyDecision.FirstRuns);
         var pairs = best.Samples.Take(count).Zip(count == 0 ? [] : runs(best, PlanVariation.AllVoting, 0))
             .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
         var own = study.IsEstimate ? best.Samples.Average(run => run.MeanSeconds) : Deadline.Measure(best.Samples);
@@ -81,10 +81,11 @@ internal sealed class OperatorAnalysis(
             return state;
         }
 
-        var survey = new ShardSurvey(study, state.Candidates);
-        var before = new ShardSurvey(study, survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] }));
-        var after = new ShardSurvey(study, runEachOnce(survey.Safe, network));
-        if (after is not { IsComplete: true, Recommended: not null } || before.Recommended is null)
+        var survey = new SurveyDecision(study, state.Candidates);
+        var firstRuns = survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] });
+        var before = new SurveyDecision(study, firstRuns);
+        var after = new SurveyDecision(study, runEachOnce(survey.Safe, network));
+        if (after.Recommended is null || before.Recommended is null)
         {
             return state;
         }

@@ -156,17 +156,24 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             PlanAssumptions.Apply(question, layers);
         }
 
-        // A shard needs 3f + 1 sites to survive the outage of f of them.
-        var maxShards = new PlanDesign(Draft).HasShards ? sites / Math.Max(MinSites, (3 * Plan.Outages) + 1) : 1;
-        int[] counts = [.. ShardCounts.Where(count => count <= maxShards)];
-        var shards = World.Load.HasUnequalTasks && new PlanDesign(Draft).SharesChains
-            ? $"['{LayoutSurvey.WriteAxis(counts)}']"
-            : $"['gmuc.shards={string.Join(',', counts)}']";
         layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", "800"));
-        layers.Set(Plan.Vary.IsEmpty ? [new ScenarioOverride(VaryKey, shards, Origin)] : []);
+        layers.Set(Plan.Vary.IsEmpty ? [ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin)] : []);
         string[] ofTasks = [.. AssignDeadlines()];
         var targets = ListTargets(Draft).Concat(ofTasks);
         Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
+    }
+
+    /// <summary>Returns the axis of the survey. Layouts have only the fewest and the most shards by area.</summary>
+    private string WriteAxis(int sites)
+    {
+        // A shard needs 3f + 1 sites to survive the outage of f of them.
+        var design = new PlanDesign(Draft);
+        var maxShards = design.HasShards ? sites / Math.Max(MinSites, (3 * Plan.Outages) + 1) : 1;
+        int[] counts = [.. ShardCounts.Where(count => count <= maxShards)];
+        var byArea = counts.Take(2).Union(counts.TakeLast(1)).Select(count => $"{count}+area");
+        return World.Load.HasUnequalTasks && design.SharesChains
+            ? $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task"
+            : $"gmuc.shards={string.Join(',', counts)}";
     }
 
     /// <summary>Returns a target for each task if <c>--deadline</c> is a list. A shorter list repeats.</summary>

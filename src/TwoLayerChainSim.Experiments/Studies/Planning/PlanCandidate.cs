@@ -56,12 +56,6 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The reason why the candidate was rejected or left out; otherwise empty.</summary>
     public string Reason { get; init; } = string.Empty;
 
-    /// <summary>
-    /// The group of chains with the lowest maximum block rate: the number of chains, the members of each, and a chain's
-    /// maximum throughput (<c>Bound</c>). Null unless the candidate's learning tasks share chains.
-    /// </summary>
-    public (int Chains, int Members, ChainBound Bound)? Bound { get; init; }
-
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
 
@@ -108,12 +102,6 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
                 : null;
         }
     }
-
-    /// <summary>
-    /// The seconds for which one episode keeps chains busy: the mean number of busy chains divided by the throughput
-    /// (Little's law).
-    /// </summary>
-    public double ChainSeconds => Samples.Average(run => run.ChainsAtWork) / EpisodesPerSecond;
 
     public double EpisodesPerSecond => Samples.Average(run => run.EpisodesPerSecond);
 

@@ -38,9 +38,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// </summary>
     public ImmutableArray<double> Busy { get; init; } = [];
 
-    /// <summary>The mean number of busy chains, if tasks share chains.</summary>
-    public double ChainsAtWork { get; init; }
-
     /// <summary>
     /// The time per episode that a task waits for shared chains, in seconds; 0 without shared chains.
     /// </summary>
@@ -146,7 +143,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         return !hasSharedChains ? sample : sample with
         {
             Busy = [.. LoadMetrics.Busy.Select(ValueOf)],
-            ChainsAtWork = ValueOf(LoadMetrics.ChainsAtWork),
 
             // ChainWait is the wait for one chain decision, and PartsPerEpisode the decisions that an episode needs.
             WaitSeconds = ValueOf(LoadMetrics.ChainWait) * ValueOf(LoadMetrics.PartsPerEpisode),

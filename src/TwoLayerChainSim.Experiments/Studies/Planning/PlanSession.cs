@@ -46,7 +46,7 @@ internal sealed class PlanSession
         _searched = _tried.Length;
 
         // Simulated attackers could stall a risky shard, whose delay would then say nothing.
-        var surveys = study.SurveysShards || study.SurveysLayouts;
+        var surveys = study.Survey != SurveyKind.None;
         if (surveys && _searched > 0 && study.Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
         {
             _tried = [.. _tried, .. indexes.Where(i => _candidates[i].Reason == PlanCandidate.TooRisky)];
@@ -63,7 +63,7 @@ internal sealed class PlanSession
         };
 
         // A risky candidate cannot be the advice, so one run suffices for its row.
-        int CountFirstRuns(int k) => k < _searched ? ShardSurvey.CountFirstRuns(study) : 1;
+        int CountFirstRuns(int k) => k < _searched ? SurveyDecision.CountFirstRuns(study) : 1;
     }
 
     /// <summary>The state before any run.</summary>
@@ -99,9 +99,9 @@ internal sealed class PlanSession
         }
 
         // A survey also times the public network, and often has a close call.
-        var added = !_study.IsEstimate || _study.SurveysLayouts ? 0
+        var added = !_study.IsEstimate || _study.Survey == SurveyKind.Layouts ? 0
             : PlanVariation.OfPublicNetwork(_study.Scenario).Count()
-                + (_study.IsQuick || _searched == 1 ? 0 : ShardSurvey.AddedRuns);
+                + (_study.IsQuick || _searched == 1 ? 0 : SurveyDecision.AddedRuns);
         var runCounts = _forecast.Runs(ExpectVariationRuns).Select((runs, k) => k < _searched ? runs + added : runs);
         return [.. runCounts.Select((runs, k) => (_candidates[_tried[k]], runs, runs * EstimateSeconds(k)))];
 
@@ -129,7 +129,7 @@ internal sealed class PlanSession
         runs.Sampled += (_, _) => ReportProgress();
         var analysis = new OperatorAnalysis(
             _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
-        if (_study.SurveysShards)
+        if (_study.Survey == SurveyKind.Shards)
         {
             var surveyed = Survey(runs, search);
             if (_study.IsEstimate)
@@ -143,10 +143,10 @@ internal sealed class PlanSession
         }
 
         double? secondsAlone = null;
-        if (_study.SurveysLayouts)
+        if (_study.Survey == SurveyKind.Layouts)
         {
             runs.EnsureInTurns(_forecast.SurveyRuns.Index());
-            var alone = LayoutSurvey.KeepSmallestTask(_study.Scenario.Settings.World);
+            var alone = PlanVariation.KeepSmallestTask(_study.Scenario.Settings.World);
             secondsAlone = RunVariation(_candidates[_tried[0]], alone, firstReplication: 0, ReportProgress)
                 .Take(_forecast.SurveyRuns[0]).Average(run => (double?)run.MeanSeconds);
             if (_study.IsEstimate)
@@ -175,7 +175,7 @@ internal sealed class PlanSession
             EnsureRuns(candidates: _searched, minimum: PlanForecast.RunsToShow);
         }
 
-        return Conclude(_study.SurveysLayouts
+        return Conclude(_study.Survey == SurveyKind.Layouts
             ? Snapshot(runs, search) with { SecondsAlone = secondsAlone }
             : analysis.AddTo(analysis.AddAllVoting(Snapshot(runs, search))));
 
@@ -208,7 +208,7 @@ internal sealed class PlanSession
         {
             used = _budget.Used;
             runs.EnsureInTurns(order.Select(k => (k, _forecast.SurveyRuns[k])));
-            var survey = new ShardSurvey(_study, Snapshot(runs, search).Candidates);
+            var survey = new SurveyDecision(_study, Snapshot(runs, search).Candidates);
             foreach (var (row, wanted) in _study.IsEstimate ? survey.ListOpenRows() : [])
             {
                 ref var planned = ref _forecast.SurveyRuns[_positions[row.Key.Point]];
@@ -221,27 +221,8 @@ internal sealed class PlanSession
     }
 
     /// <summary>Gives the safe candidates of an estimate their verdicts, if all have run.</summary>
-    private PlanState Recommend(PlanState state)
-    {
-        var best = _study.SurveysLayouts ? new LayoutSurvey(_study, state.Candidates).Recommended
-            : new ShardSurvey(_study, state.Candidates) is { IsComplete: true } survey ? survey.Recommended
-            : null;
-        if (best is null)
-        {
-            return state;
-        }
-
-        int Rank(PlanCandidate one) =>
-            _study.SurveysLayouts ? state.Candidates.IndexOf(one) : ShardSurvey.CountShards(one);
-        PlanCandidate Judge(PlanCandidate one) => (Rank(one) - Rank(best)) switch
-        {
-            _ when one.Verdict == PlanVerdict.LeftOut => one,
-            < 0 => one with { Verdict = PlanVerdict.Refused, Reason = "too-slow" },
-            0 => one with { Verdict = PlanVerdict.Answer },
-            _ => one with { Verdict = PlanVerdict.Dearer },
-        };
-        return state with { Candidates = [.. state.Candidates.Select(Judge)] };
-    }
+    private PlanState Recommend(PlanState state) =>
+        state with { Candidates = [.. state.Candidates.Select(new SurveyDecision(_study, state.Candidates).Judge)] };
 
     private double EstimateSecondsLeft(PlanRuns runs)
     {

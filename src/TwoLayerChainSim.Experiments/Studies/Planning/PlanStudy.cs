@@ -41,7 +41,7 @@ internal sealed class PlanStudy
         AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
         Targets =
             AssignToTasks([.. _settings.Targets.Where(text => !PlanTarget.IsCaptureLimit(text)).Select(ParseTarget)]);
-        if (Axes.IsEmpty || (Targets.IsEmpty && !SurveysShards && !SurveysLayouts))
+        if (Axes.IsEmpty || (Targets.IsEmpty && Survey == SurveyKind.None))
         {
             throw Axes.IsEmpty
                 ? CreateError("plan.vary", "nothing varies", "key=a,b,c; or ask with --devices, --sites and --deadline")
@@ -87,12 +87,13 @@ internal sealed class PlanStudy
     /// <summary>True for an operator's question without a deadline, which only has a survey of shards.</summary>
     public bool IsEstimate => Targets.IsEmpty;
 
-    /// <summary>True if the plan begins with a <see cref="ShardSurvey"/>.</summary>
-    public bool SurveysShards => OperatorQuestion.IsAsked(Scenario) && !SurveysLayouts
-        && Axes is [{ Key: "gmuc.shards" }] && (IsEstimate || HasAttackers || Points.Length > 1);
-
-    /// <summary>True if the plan begins with a <see cref="LayoutSurvey"/>.</summary>
-    public bool SurveysLayouts => OperatorQuestion.IsAsked(Scenario) && Scenario.Settings.World.Load.HasUnequalTasks;
+    public SurveyKind Survey => Axes switch
+    {
+        _ when !OperatorQuestion.IsAsked(Scenario) => SurveyKind.None,
+        _ when Scenario.Settings.World.Load.HasUnequalTasks => SurveyKind.Layouts,
+        [{ Key: "gmuc.shards" }] when IsEstimate || HasAttackers || Points.Length > 1 => SurveyKind.Shards,
+        _ => SurveyKind.None,
+    };
 
     /// <summary>Notes on properties of the scenario that the user may not expect.</summary>
     public IEnumerable<string> Remarks
@@ -212,7 +213,6 @@ internal sealed class PlanStudy
         };
         return candidate.LeaveOutFor(reason) with
         {
-            Bound = isSkipped ? null : groups.MinBy(group => group.Bound.BlocksPerSecond),
             Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
         };
     }

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static System.FormattableString;
 
@@ -62,6 +63,12 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     }
 
     public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
+
+    /// <summary>Returns the change that leaves only one task with the smallest model.</summary>
+    public static PlanVariation KeepSmallestTask(WorldOptions world) => new(
+        "smallest-task-alone", "the smallest task alone",
+        new(Flag.TaskSizesKey, "[]"), Flag.Tasks.Set(1), Flag.Episodes.Set(5),
+        Flag.Parameters.Set(world.Load.Parameters.Min()));
 
     /// <summary>Returns the voters per site of two-layer; null if all devices vote.</summary>
     public static int? FindFewerVoters(ResolvedScenario scenario) =>

@@ -19,9 +19,9 @@ internal static class RecommendedScenario
         var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
         var hasVoters = SchemeCatalog.Find(planned.Settings.Scheme).Reads(Flag.Voters.Key);
-        var runs = study.SurveysShards
-            ? new ShardSurvey(study, state.Candidates).EstimateDelay(advice).Count
-            : Math.Min(advice.Samples.Count, ShardSurvey.MaxRuns);
+        var runs = study.Survey == SurveyKind.Shards
+            ? new SurveyDecision(study, state.Candidates).EstimateDelay(advice).Count
+            : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
         ScenarioOverride[] changes =
         [
             new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),

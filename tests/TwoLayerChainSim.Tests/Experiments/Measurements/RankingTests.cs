@@ -54,5 +54,5 @@ public class RankingTests
     }
 
     private static DesignResult Design(string id, params double[] values) =>
-        new(id, values.Index().ToDictionary(value => value.Index, value => value.Item));
+        new(id, values.Index().ToDictionary(value => value.Index, value => value.Item), DesignStatus.Worked);
 }

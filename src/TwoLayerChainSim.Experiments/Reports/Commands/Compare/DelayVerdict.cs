@@ -34,7 +34,8 @@ internal sealed class DelayVerdict
             .. from point in points
                where rivals.All(point.Has) // An interrupted study may lack some.
                let world = point.Settings.World
-               let size = IsCity ? world.MecNodes : results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec
+               let devices = results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec
+               let size = IsCity ? world.MecNodes : devices
                select (size, point.Rank(Metrics.Delay, rivals)),
         ];
     }

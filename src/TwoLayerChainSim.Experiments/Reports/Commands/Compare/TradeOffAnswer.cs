@@ -53,7 +53,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var first = Timed[0].Points[0];
         var size = ReadableUnit.Choose("B", Math.Min(1e9, _designs.Max(MeasureBackbone)));
         DesignResult InUnit(string id, double bytes) =>
-            new(id, new Dictionary<int, double> { [0] = bytes / size.Size });
+            new(id, new Dictionary<int, double> { [0] = bytes / size.Size }, DesignStatus.Worked);
         var traffic = DrawBars(
             "trade-off", $"Traffic with {Timed[0].Study.Name}", new FigureAxis("traffic", "Per episode", size.Symbol),
             ("Between sites", id => InUnit(id, MeasureBackbone(id))), ("Radio", id => InUnit(id, MeasureRadio(id))));
@@ -82,7 +82,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private static (string, Func<string, DesignResult>) Read(string label, StudyResult column) =>
         (label, id => column.Points[0].Find(id, column.Study.Metric)
-            ?? new(id, new Dictionary<int, double> { [0] = 0 }));
+            ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
 
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
 

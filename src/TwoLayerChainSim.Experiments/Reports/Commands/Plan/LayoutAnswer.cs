@@ -6,14 +6,15 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of a <see cref="LayoutSurvey"/>: which chains to use for tasks with unequal models.</summary>
-internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
+/// <summary>The report of a <see cref="SurveyDecision"/>: which chains to use for tasks with unequal models.</summary>
+internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAnswer
 {
     private const string Name = "layouts";
     private const double DeadlineShare = 0.95;
 
-    private readonly LayoutSurvey _survey = new(study, state.Candidates);
-    private readonly PlanCandidate[] _worked = [.. state.Candidates.Where(LayoutSurvey.HasWorked)];
+    private readonly SurveyDecision _survey = new(study, state.Candidates);
+
+    private PlanCandidate[] Worked => field ??= [.. _survey.Rows.Where(_survey.HasWorked)];
 
     public ResultTable Exact => ResultTable.Of<(PlanCandidate Row, int Task)>(
         Name, "Delay of each task and safety by layout",
@@ -26,15 +27,15 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
             new("delay_s_ci95_low", "number", "Lower end of its 95 % interval.", one => Delay(one).Low),
             new("delay_s_ci95_high", "number", "Upper end of that interval.", one => Delay(one).High),
             new("delay_p95_s", "number", "Time within which 95 % of them finish.",
-                one => LayoutSurvey.GetQuantile(one.Row, [one.Task], DeadlineShare)),
+                one => SurveyDecision.GetQuantile(one.Row, [one.Task], DeadlineShare)),
             new("delay_max_s", "number", "The longest of them.",
-                one => LayoutSurvey.GetQuantile(one.Row, [one.Task], share: 1)),
+                one => SurveyDecision.GetQuantile(one.Row, [one.Task], share: 1)),
             new("episodes", "integer", "The timed episodes of all runs.",
                 one => one.Row.Samples.Sum(run => run.OfTask(one.Task).Delays.Length)),
             .. ShardTables.SafetyColumns.Select(column => new Column<(PlanCandidate Row, int Task)>(
                 column.Name, column.Type, column.Description, one => column.Cell(one.Row))),
         ],
-        _worked.SelectMany(_ => _survey.Sizes.SelectMany(tasks => tasks).Order(), (row, task) => (row, task))) with
+        Worked.SelectMany(_ => _survey.Sizes.SelectMany(tasks => tasks).Order(), (row, task) => (row, task))) with
     {
         KeyColumns = 2,
     };
@@ -45,7 +46,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
         [
             new("Layout", row => Phrases.Capitalise(Names(row))),
             .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row =>
-                _worked.Contains(row) ? Format(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
+                Worked.Contains(row) ? Format(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
             new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
             .. study.HasAttackers
                 ? [new("Risk", row => row.Safety is { } safety ? FormatRisk(safety.Risk) : null)]
@@ -57,15 +58,14 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
         ],
         state.Candidates);
 
-    public Figure? Draw() => _worked.Length < 2 ? null : CurveChart.WithBars(CurveChart.Create(
+    public Figure? Draw() => Worked.Length < 2 ? null : CurveChart.WithBars(CurveChart.Create(
         Name, "Episode of each task by layout",
-        $"The mean duration of an episode, relative to that with {Names(_worked[0])}.",
-        new FigureAxis("layout", "Layout", Unit: "1") { Names = [.. _worked.Select(row => Names(row))] },
-        new FigureAxis("relative_delay", $"Episode, relative to {Names(_worked[0])}", Unit: "1"),
+        $"The mean duration of an episode, relative to that with {Names(Worked[0])}.",
+        new FigureAxis("layout", "Layout", Unit: "1") { Names = [.. Worked.Select(row => Names(row))] },
+        new FigureAxis("relative_delay", $"Episode, relative to {Names(Worked[0])}", Unit: "1"),
         _survey.Sizes.Take(SchemeStyle.Colors.Count).Select((tasks, i) => CurveChart.Curve(
             Label(tasks), i, CurveLine.Solid,
-            _worked.Select((row, x) =>
-                (x + 1.0, LayoutSurvey.GetMean(row, tasks) / LayoutSurvey.GetMean(_worked[0], tasks))))))) with
+            Worked.Select((row, x) => (x + 1.0, GetMean(row, tasks) / GetMean(Worked[0], tasks))))))) with
     {
         HasSummaryTable = false,
     };
@@ -73,7 +73,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
     public StudyAnswer Build()
     {
         var shown = state.Best ?? _survey.Recommended;
-        var isCovered = _worked.SelectMany(row => row.Samples).All(run => run.IsEveryTaskTimed);
+        var isCovered = Worked.SelectMany(row => row.Samples).All(run => run.IsEveryTaskTimed);
         var outages = study.Scenario.Settings.Plan.Outages > 0 ? "The delays are with all sites up." : "";
         return new StudyAnswer(DescribeVerdict(shown), Rounded)
         {
@@ -89,14 +89,16 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
         };
     }
 
-    private static Estimate Delay((PlanCandidate Row, int Task) one) => LayoutSurvey.EstimateDelay(one.Row, [one.Task]);
+    private Estimate Delay((PlanCandidate Row, int Task) one) => _survey.EstimateDelay(one.Row, [one.Task]);
+
+    private double GetMean(PlanCandidate row, IEnumerable<int> tasks) => _survey.EstimateDelay(row, tasks).Mean!.Value;
 
     private static string Label(IGrouping<int, int> tasks) => ScenarioWork.FormatModelSize(tasks.Key);
 
     private static string Format(double seconds) => EstimateText.WithUnit(seconds, "s");
 
     private double Measure(PlanCandidate row, IEnumerable<int> tasks) =>
-        study.IsEstimate ? LayoutSurvey.GetMean(row, tasks) : LayoutSurvey.GetQuantile(row, tasks, DeadlineShare);
+        study.IsEstimate ? GetMean(row, tasks) : SurveyDecision.GetQuantile(row, tasks, DeadlineShare);
 
     private string DescribeVerdict(PlanCandidate? shown)
     {
@@ -127,10 +129,10 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state)
     private string DescribeHoldUp(PlanCandidate shown)
     {
         var smallest = _survey.Sizes[0];
-        string Describe(PlanCandidate row) => $"{Format(LayoutSurvey.GetMean(row, smallest))} on average and up to "
-            + $"{Format(LayoutSurvey.GetQuantile(row, smallest, share: 1))} with {Names(row)}";
+        string Describe(PlanCandidate row) => $"{Format(GetMean(row, smallest))} on average and up to "
+            + $"{Format(SurveyDecision.GetQuantile(row, smallest, share: 1))} with {Names(row)}";
         var alone = state.SecondsAlone is { } seconds ? $"{Format(seconds)} alone, and beside the others " : "";
-        var rows = _worked.Take(1).Append(shown).Distinct();
+        var rows = Worked.Take(1).Append(shown).Distinct();
         return $"The task of {Label(smallest)} takes {alone}{string.Join("; ", rows.Select(Describe))}.";
     }
 

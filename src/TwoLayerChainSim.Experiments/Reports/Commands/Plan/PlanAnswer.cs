@@ -26,14 +26,17 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
     /// <summary>The parts of the report that are specific to an operator's question; null for other plans.</summary>
     private readonly OperatorAnswer? _operator =
-        OperatorQuestion.IsAsked(study.Scenario) && study is { IsEstimate: false, SurveysLayouts: false }
+        OperatorQuestion.IsAsked(study.Scenario) && study is { IsEstimate: false, Survey: not SurveyKind.Layouts }
         && (state.Varied ?? state.Best) is { } chosen
             ? new(study, state, chosen)
             : null;
 
-    private readonly ShardAnswer? _shards = study.SurveysShards ? new(study, state) : null;
-
-    private readonly LayoutAnswer? _layouts = study.SurveysLayouts ? new(study, state) : null;
+    private readonly ISurveyAnswer? _survey = study.Survey switch
+    {
+        SurveyKind.Shards => new ShardAnswer(study, state),
+        SurveyKind.Layouts => new LayoutAnswer(study, state),
+        _ => null,
+    };
 
     public PlanTables Tables { get; } = new(study.Targets, state) { ShowsRisk = study.HasAttackers };
 
@@ -59,15 +62,11 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <summary>The verdict on an operator's question while it is likely but not confirmed; otherwise null.</summary>
     public string? LikelyAnswer => _operator is { Verdict.IsLikelyMet: true } ? _operator.Verdict.Text : null;
 
-    /// <summary>
-    /// The sentences that are known before any run: the capacity of a chain, the left-out candidates, and the study's
-    /// remarks on what it assumes.
-    /// </summary>
+    /// <summary>The sentences that are known before any run: left-out candidates and the study's remarks.</summary>
     public ImmutableArray<string> Known =>
     [
-        .. study.IsEstimate ? [] : ChainCapacity,
         .. state.Candidates.Where(candidate => candidate.Verdict == PlanVerdict.LeftOut)
-            .Where(candidate => _shards is null || candidate.Reason != PlanCandidate.TooRisky)
+            .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanCandidate.TooRisky)
             .GroupBy(candidate => candidate.Reason)
             .Select(same => $"Left out without a run: {Names([.. same])} ({same.Key})."),
         .. study.Remarks,
@@ -102,7 +101,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             "inconclusive", Importance.Caveat,
             Doubtful is [_, ..] doubtful ? $"Inconclusive: {Names(doubtful)} may meet the targets." : ""),
         .. StudyFinding.From("refused-candidate", Importance.Detail, Refused),
-        .. StudyFinding.From("lower-bound", Importance.Detail, LowerBound),
 
         // After an interruption, open candidates are expected, so only those with a failed run get a sentence.
         .. StudyFinding.From(
@@ -134,8 +132,8 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         {
             if (_operator is not null)
             {
-                var shards = _operator.HasRemedies ? null : _shards;
-                return new StudyAnswer(Recommendation, shards?.Tables.Rounded ?? _operator.OptionTable)
+                var shards = _operator.HasRemedies ? null : _survey;
+                return new StudyAnswer(Recommendation, shards?.Rounded ?? _operator.OptionTable)
                 {
                     Explanation = [.. _operator.Summary.Where(sentence => sentence.Length > 0)],
                     FigureId = shards?.Draw()?.Id ?? DeadlineFigure.Id,
@@ -192,46 +190,6 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
     }
 
-    /// <summary>
-    /// A sentence that compares the maximum block rate of one chain with the rate that the targets ask for. It
-    /// describes the best candidate, or else the cheapest.
-    /// </summary>
-    private IEnumerable<string> ChainCapacity
-    {
-        get
-        {
-            var candidate = state.Best ?? state.Candidates[0];
-            if (candidate.Bound is (_, var members, { BlocksPerSecond: > 0 and < double.PositiveInfinity } capacity))
-            {
-                var tasks = study.ScenarioOf(candidate).Settings.World.Tasks;
-                var tasksPerBlock = capacity.PartsPerBlock == 1 ? " of 1 task each" : " of several tasks each";
-                yield return $"A chain of {members} sites carries at most "
-                    + $"{Number(capacity.BlocksPerSecond)} blocks/s{(tasks == 1 ? "" : tasksPerBlock)}"
-                    + $", bound by {capacity.Binding}; your targets need {Number(candidate.Asked)} episodes/s.";
-            }
-        }
-    }
-
-    /// <summary>
-    /// A sentence on the minimum number of chains. By Little's law, it is the required episodes per second times the
-    /// seconds for which an episode occupies a chain. The lowest such time of all candidates is used.
-    /// </summary>
-    private IEnumerable<string> LowerBound
-    {
-        get
-        {
-            // The answer meets the targets, so the required throughput is at most the answer's.
-            var rate = _answer is null ? 0 : Math.Min(_answer.Asked, _answer.EpisodesPerSecond);
-            var seconds = state.Candidates.Where(candidate => candidate.Samples.Count > 0)
-                .Select(candidate => candidate.ChainSeconds).DefaultIfEmpty().Min();
-            if (rate * seconds > 1)
-            {
-                yield return $"Lower bound: {Number(rate)} episodes/s, each occupying a chain for {Number(seconds)} s, "
-                    + $"need at least {Number(Math.Ceiling(rate * seconds))} chains.";
-            }
-        }
-    }
-
     /// <summary>Builds the figures, findings, tables and map.</summary>
     /// <param name="table">The metrics of all runs, including those of the sensitivity analysis.</param>
     public ReportContent BuildContent(MetricTable table)
@@ -253,17 +211,20 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         }
 
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
-        var answer = _layouts?.Build().With(study.IsEstimate ? SurveyFindings : Findings)
-            ?? (_shards is { HasVerdict: true } ? _shards.Build().With(SurveyFindings) : Decision.With(Findings));
+        var answer = _survey switch
+        {
+            LayoutAnswer layouts => layouts.Build().With(study.IsEstimate ? SurveyFindings : Findings),
+            ShardAnswer { HasVerdict: true } shards => shards.Build().With(SurveyFindings),
+            _ => Decision.With(Findings),
+        };
         answer = (state.Best is null ? answer : answer with { ScenarioFile = RecommendedScenario.FileName })
             .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")
             .MoveToSection("How safe is the global chain?", ShardFigure.Id, "capture")
             .MoveToSection("What if an assumption is wrong?", figureId: null, "assumption");
         var tables = study.IsEstimate ? new OutcomeTables([Tables.All.Exact[0]], Rounded: []) : Tables.All;
-        tables = _layouts is null ? tables : tables.Append(_layouts.Exact, _layouts.Rounded);
-        return new((_shards?.Draw() ?? _layouts?.Draw()) is { } chart ? [.. figures, chart] : figures, answer)
+        return new(_survey?.Draw() is { } chart ? [.. figures, chart] : figures, answer)
         {
-            Tables = _shards is null ? tables : tables.Append(_shards.Tables.Exact, _shards.Tables.Rounded),
+            Tables = _survey is null ? tables : tables.Append(_survey.Exact, _survey.Rounded),
             Map = sections.TryBuild(
                 "the map",
                 () => WorldMap.Create(shown.With(state.Outage?.Variation.Changes ?? []).Scenario!),

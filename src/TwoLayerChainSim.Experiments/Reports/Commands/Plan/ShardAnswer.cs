@@ -5,18 +5,20 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of a <see cref="ShardSurvey"/>: how many shards to use, what they gain and risk.</summary>
-internal sealed class ShardAnswer(PlanStudy study, PlanState state)
+/// <summary>The report of a <see cref="SurveyDecision"/>: how many shards to use, what they gain and risk.</summary>
+internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAnswer
 {
     /// <summary>The utilisation from which a shared resource is named as the bottleneck.</summary>
     private const double BusyShare = 0.8;
 
-    private readonly ShardSurvey _survey = new(study, state.Candidates);
+    private readonly SurveyDecision _survey = new(study, state.Candidates);
 
     /// <summary>The marked candidate. While a deadline awaits its confirmation, there is none.</summary>
     private PlanCandidate? Chosen => state.Best?.Verdict == PlanVerdict.Answer ? state.Best : null;
 
-    public ShardTables Tables => new(study, _survey, Chosen);
+    public ResultTable Exact => new ShardTables(study, _survey, Chosen).Exact;
+
+    public ResultTable Rounded => new ShardTables(study, _survey, Chosen).Rounded;
 
     /// <summary>True if the survey is the whole answer: there is no deadline, or no safe candidate for it.</summary>
     public bool HasVerdict => study.IsEstimate || IsNoneSafe;
@@ -40,7 +42,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
             ? "The delays are with all sites up. With --deadline, the outages are simulated too."
             : string.Empty;
         var isModelAssumed = PlanAssumptions.HasAssumedModel(scenario) && _survey.Runs > 0;
-        return new StudyAnswer(DescribeVerdict(), Tables.Rounded)
+        return new StudyAnswer(DescribeVerdict(), Rounded)
         {
             Explanation = Chosen is null ? [] : [DescribeMoreShards(Chosen)],
             FigureId = ShardFigure.Id,
@@ -59,8 +61,8 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
         if (IsNoneSafe)
         {
             var safest = _survey.Rows.Where(row => row.Safety is not null).MinBy(row => row.Safety!.Risk.Probability)!;
-            return $"No number of shards{(ShardSurvey.CountShards(fewest) == 1 ? "" : " that was tried")} is safe, "
-                + $"not even {ShardSurvey.CountShards(safest)}. "
+            return $"No number of shards{(SurveyDecision.CountShards(fewest) == 1 ? "" : " that was tried")} is safe, "
+                + $"not even {SurveyDecision.CountShards(safest)}. "
                 + DescribeSafety(safest.Safety!, hasAttackers: true);
         }
 
@@ -72,7 +74,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
                 : "No recommendation: not every safe number of shards has a finished run.";
         }
 
-        var instead = best != fewest && _survey.HasDelay(fewest) && !_survey.GetStatus(fewest).HasFailed()
+        var instead = best != fewest && _survey.HasWorked(fewest)
             ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
             : string.Empty;
         var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0 }
@@ -87,7 +89,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state)
     {
         var fastest = _survey.Rows.Where(_survey.IsMeasured).MinBy(row => _survey.ComputeRatio(row, best))!;
         var saved = 1 - _survey.ComputeRatio(fastest, best);
-        if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > ShardSurvey.SimilarDelayRatio)
+        if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > SurveyDecision.SimilarDelayRatio)
         {
             return $"{Names(fastest)} would save {Percent(saved)}, but are too risky.";
         }

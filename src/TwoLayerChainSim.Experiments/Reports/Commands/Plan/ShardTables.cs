@@ -3,8 +3,8 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The table of a <see cref="ShardSurvey"/>: shards.csv and its displayed form.</summary>
-internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandidate? chosen)
+/// <summary>The table of a <see cref="SurveyDecision"/>: shards.csv and its displayed form.</summary>
+internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCandidate? chosen)
 {
     private const string Name = "shards";
 
@@ -24,10 +24,10 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
     public ResultTable Exact => ResultTable.Of(
         Name, "Delay, throughput and safety by number of shards",
         [
-            new("shards", "integer", "The number of shards.", row => ShardSurvey.CountShards(row)),
+            new("shards", "integer", "The number of shards.", row => SurveyDecision.CountShards(row)),
             new("advice", "string", "use, unsafe, left out, or empty.", row => Judge(row)),
             new("runs", "integer", "The runs behind the means.", row => survey.EstimateDelay(row).Count),
-            .. CreateColumns("delay_s", "Mean duration of an episode.", survey.EstimateDelay),
+            .. CreateColumns("delay_s", "Mean duration of an episode.", row => survey.EstimateDelay(row)),
             .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
             .. SafetyColumns,
         ],
@@ -64,7 +64,7 @@ internal sealed class ShardTables(PlanStudy study, ShardSurvey survey, PlanCandi
             return ResultTable.Of(
                 Name, Phrases.Capitalise(string.Join("; ", title.OfType<string>().DefaultIfEmpty("shards"))),
                 [
-                    new("Shards", row => ShardSurvey.CountShards(row)),
+                    new("Shards", row => SurveyDecision.CountShards(row)),
                     .. survey.Runs > 0 ? speed : [],
                     .. study.HasAttackers ? risk : [],
                     new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),

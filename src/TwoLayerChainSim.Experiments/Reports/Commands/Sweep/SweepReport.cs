@@ -174,13 +174,16 @@ internal sealed class SweepReport(
 
     private static DesignResult[] Collect(IEnumerable<SweptRun> runs, Func<SweptRun, string> getName) =>
     [
-        .. runs.Where(run => run.Value is not null).GroupBy(run => (run.Key.Point, Name: getName(run))).Select(point =>
-            new DesignResult(point.Key.Name, point.ToDictionary(run => run.Key.Replication, run => run.Value!.Value))),
+        .. from run in runs
+           where run.Value is not null
+           group (run.Key.Replication, run.Value!.Value) by (run.Key.Point, Name: getName(run), run.Status) into point
+           select new DesignResult(point.Key.Name, point.ToDictionary(), point.Key.Status),
     ];
 
-    /// <summary>Orders points from the lowest mean to the highest.</summary>
-    private static Ranking Rank(DesignResult[] points, Metric metric, int comparisons) =>
-        new(points, new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
+    /// <summary>Orders points by their mean alone, because a range recommends none of them.</summary>
+    private static Ranking Rank(DesignResult[] points, Metric metric, int comparisons) => new(
+        points.Select(point => point with { Status = DesignStatus.Worked }),
+        new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
 
     private static string DescribeMargin(Metric metric) =>
         metric.IsShare ? CsvNumbers.Text(Ranking.DefaultMargin / 100) : $"{Ranking.DefaultMargin} %";

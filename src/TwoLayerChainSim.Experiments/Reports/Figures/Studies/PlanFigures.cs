@@ -181,7 +181,7 @@ internal static class PlanFigures
         }
 
         var minimum = points.Min(point => point.Y);
-        var knee = points.First(point => point.Y <= ShardSurvey.SimilarDelayRatio * minimum);
+        var knee = points.First(point => point.Y <= SurveyDecision.SimilarDelayRatio * minimum);
         return knee == points[^1] ? null : new FigureMark(knee.X, "knee");
     }
 }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
-/// <summary>The chart of a <see cref="ShardSurvey"/>: delay and risk against the number of shards.</summary>
+/// <summary>The chart of a <see cref="SurveyDecision"/>: delay and risk against the number of shards.</summary>
 internal static class ShardFigure
 {
     public const string Id = "shards";
@@ -11,7 +11,7 @@ internal static class ShardFigure
 
     /// <summary>Builds the chart; null without a delay, or with fewer than two numbers of shards.</summary>
     /// <remarks>Without attackers, the second panel shows the sites that break a shard.</remarks>
-    public static Figure? Build(PlanStudy study, ShardSurvey survey, PlanCandidate? chosen)
+    public static Figure? Build(PlanStudy study, SurveyDecision survey, PlanCandidate? chosen)
     {
         PlanCandidate[] rows = [.. survey.Rows.Where(row => row.Safety is not null)];
         if (rows.Length < 2 || survey.Fastest is null)
@@ -19,13 +19,13 @@ internal static class ShardFigure
             return null;
         }
 
-        var delays = rows.Select(row => (X: (double)ShardSurvey.CountShards(row), Y: survey.EstimateDelay(row)));
+        var delays = rows.Select(row => (X: (double)SurveyDecision.CountShards(row), Y: survey.EstimateDelay(row)));
         var delay = CreatePanel(
             "(a) Time of one round of learning", new FigureAxis("delay", "Episode", "s") { Lowest = 0 },
             CurveChart.Curve("Delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null)));
         var mark = chosen is null
             ? null
-            : new FigureMark(ShardSurvey.CountShards(chosen), $"use {PlanWords.Names(chosen)}");
+            : new FigureMark(SurveyDecision.CountShards(chosen), $"use {PlanWords.Names(chosen)}");
         Figure[] panels = [delay, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
         return delay with
         {
@@ -60,7 +60,7 @@ internal static class ShardFigure
     private static Curve CreateCurve(string label, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>
         CurveChart.Curve(
             label, color: 1, CurveLine.Solid,
-            rows.Select(row => ((double)ShardSurvey.CountShards(row), measure(row.Safety!))));
+            rows.Select(row => ((double)SurveyDecision.CountShards(row), measure(row.Safety!))));
 
     private static Figure CreatePanel(string title, FigureAxis y, Curve curve) =>
         CurveChart.Create(Id, title, description: string.Empty, Shards, y with { Includes = [0] }, curve);

@@ -79,7 +79,8 @@ public class AssumptionSearchTests
             var value = question.Baseline.Changed(probe.Alternative?.Changes ?? [])[key].Value.Number;
             var replications = Enumerable.Range(0, probe.Replications);
             var results = probe.Designs.Select(id => new DesignResult(
-                id, replications.ToDictionary(number => number, number => id == "b" ? delayOfB(value, number) : 100)));
+                id, replications.ToDictionary(number => number, number => id == "b" ? delayOfB(value, number) : 100),
+                DesignStatus.Worked));
             return new ProbeResult(new Ranking(results, RankingScale.Delay, comparisons: 1));
         }
     }

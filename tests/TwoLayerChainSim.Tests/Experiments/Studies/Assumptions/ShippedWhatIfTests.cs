@@ -86,7 +86,7 @@ public class ShippedWhatIfTests
             }
 
             var designs = runs.GroupBy(run => run.Key.Scheme, run => (run.Key.Replication, delays[run.Key]))
-                .Select(design => new DesignResult(design.Key, design.ToDictionary()));
+                .Select(design => new DesignResult(design.Key, design.ToDictionary(), DesignStatus.Worked));
             return new ProbeResult(new Ranking(designs, RankingScale.Delay, comparisons: 1));
         }
         catch (InputException exception)

@@ -90,7 +90,8 @@ public class WorldSearchTests
     /// <param name="delayOfTwoLayer">Returns null for an invalid world.</param>
     private static WorldSearch Run(int seed, Func<DrawnWorld, double?> delayOfTwoLayer)
     {
-        static DesignResult Once(string id, double delay) => new(id, new Dictionary<int, double> { [0] = delay });
+        static DesignResult Once(string id, double delay) =>
+            new(id, new Dictionary<int, double> { [0] = delay }, DesignStatus.Worked);
         ProbeResult Measure(Probe probe) => delayOfTwoLayer(probe.World!) is { } delay
             ? new ProbeResult(new Ranking([Once("two-layer", delay), Once("flchain", 100)], RankingScale.Delay))
             : new ProbeResult(Ranking: null, "no room", IsInvalid: true);
