@@ -46,15 +46,18 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var timed = comparison.Studies.Where(study => study.Kind == comparison.VerdictKind && !Scenario.Trains)
             .SelectMany(study => study.Runs, (_, run) => run.Key)
             .ToHashSet();
-        return new StudyAnalysis((table, summary) => BuildContent(results, table, summary))
+        bool IsDescribed(PlannedRun run) => !run.IsAside && (timed.Count == 0 || timed.Contains(run.Key));
+        var points = results.Observe(results.Runs.Where(IsDescribed), Legend);
+        return new StudyAnalysis((table, summary) => BuildContent(results, points, table, summary))
         {
             HasPlayer = true,
-            ReportsDevices = true,
-            IsDescribed = run => timed.Count == 0 || timed.Contains(run.Key),
+            IsDescribed = IsDescribed,
         };
     }
 
-    private ReportContent BuildContent(StudyResults results, MetricTable table, IReadOnlyList<SummaryRow> summary)
+    private ReportContent BuildContent(
+        StudyResults results, ImmutableArray<ObservedPoint> points, MetricTable table,
+        IReadOnlyList<SummaryRow> summary)
     {
         var studies = comparison.Studies.Select(study => new StudyResult(study, results.Runs, table, summary, Legend));
         var result = new ComparisonResult(comparison, [.. studies], results.Ledgers.Rows, Legend)
@@ -64,7 +67,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var tolerance = new ToleranceAnswer(table, Runs, result.Settings.MaliciousValidators).Describe();
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
         var content = new ComparisonReport(result, rankings => results.CanReplay ? delays.Explain(rankings) : [])
-            .Build(tolerance);
+            .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance);
         return DrawsOnlyDeployment
             ? content with { Figures = new ComparisonCharts(result, new OptionalSections()).DrawDeployment() }
             : content;

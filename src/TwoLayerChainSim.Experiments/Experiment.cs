@@ -157,9 +157,6 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
     /// <summary>True if the report shows an animation of an episode.</summary>
     public bool HasPlayer { get; init; }
 
-    /// <summary>True if the report draws reputations and payments by episode.</summary>
-    public bool ReportsDevices { get; init; }
-
     /// <summary>True if the content already reports the success of backdoors.</summary>
     public bool CoversBackdoors { get; init; }
 

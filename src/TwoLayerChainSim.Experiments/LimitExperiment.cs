@@ -57,17 +57,10 @@ internal sealed class LimitExperiment : Experiment
             from replication in Enumerable.Range(0, Scenario.Settings.Replications)
             select run.WithReplication(replication);
         PlannedRun[] fixedRuns = [.. part.Count == 1 ? _trials : part.SelectRuns(_trials), .. timed];
-        var (done, expected) = (0.0, Runs.Sum(run => run.Work) / part.Count);
-        while (fixedRuns.Concat(own.SelectMany(question => search.Evaluate(question).Next))
-            .Where(run => !runner.Folder.Holds(run.Key)).DistinctBy(run => run.Key).ToArray() is [_, ..] runs)
-        {
-            var work = runs.Sum(run => run.Work);
-            var progress =
-                new SuiteExperiment.RoundProgress(runner.Progress, done, Math.Max(0, expected - done - work));
-            runner.Run(Scenario, runs, isStored: null, progress);
-            done += work;
-        }
-
+        var expected = Runs.Sum(run => run.Work) / part.Count;
+        runner.RunSearch(Scenario, isStored: null, planRound: done => new(
+            [.. fixedRuns, .. own.SelectMany(question => search.Evaluate(question).Next)],
+            Math.Max(0, expected - done)));
         return true;
     }
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -32,13 +33,19 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
         // The file's variants do not run, although one may have the id of the scheme.
         var legend = new Legend([]) { SoleLabel = Label };
-        return new StudyAnalysis((table, summary) => ComparisonReport
-            .BuildCurves(table, summary, legend, ComparisonFigures.Accuracy)
-            .Conclude(() => RunAnswer.Build(table, Scenario, means, Label)))
+        ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
+        {
+            var own = new DeploymentAnswer(results.Observe(results.Runs, Legend), results.Results, table, Legend);
+            var opening =
+                ReportContent.TryBuild("the verdict", () => own.Build(RunAnswer.Build(table, Scenario, means, Label)));
+            var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.Accuracy);
+            return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer));
+        }
+
+        return new StudyAnalysis(Build)
         {
             Means = means,
             HasPlayer = true,
-            ReportsDevices = true,
             BuildTables = _ => BuildTables(means, results.Ledgers),
         };
     }

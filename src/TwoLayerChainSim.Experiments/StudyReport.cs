@@ -58,7 +58,7 @@ internal sealed class StudyReport(
             rows.ForEach(take);
             return folder.Plan.SweptKeys;
         });
-        var content = BuildContent(results, analysis, points, table, [.. Summary.Compute(rows)], new());
+        var content = BuildContent(results, analysis, table, [.. Summary.Compute(rows)]);
         return content with
         {
             Figures = [.. content.Figures.Select(Vocabulary.Reword)],
@@ -95,7 +95,7 @@ internal sealed class StudyReport(
             ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
             : null;
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
-        var content = BuildContent(results, analysis, points, publication.Table, publication.SummaryRows, optional);
+        var content = BuildContent(results, analysis, publication.Table, publication.SummaryRows);
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
@@ -121,27 +121,11 @@ internal sealed class StudyReport(
             experiment.ReportsFailures ? null : results.Statuses);
 
     private ReportContent BuildContent(
-        StudyResults results, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points, MetricTable table,
-        IReadOnlyList<SummaryRow> summary, OptionalSections optional)
-    {
-        var content = ReportContent.TryBuild("the figures and the answer", () =>
-        {
-            var own = analysis.BuildContent(results.Statuses.Mark(table), results.Statuses.Mark(summary))
-                .WithLegend(experiment.Legend);
-            return analysis.CoversBackdoors ? own : new BackdoorReport(summary, experiment.Legend).AddTo(own);
-        });
-        if (analysis.ReportsDevices && content.Answer.Points.IsEmpty && TaskReport.IsNeeded(points))
-        {
-            StudyAnswer AddTasks() => new TaskReport(points, _ended).AddTo(content.Answer);
-            content = content with { Answer = optional.TryBuild("the results per task", AddTasks, content.Answer) };
-        }
-
-        ReportContent AddDevices() => new DeviceReport(points, _ended, experiment.Legend).AddTo(
-            content.Answer.CoversIncentives
-                ? content
-                : content with { Answer = OwnRuleVerdict.AddTo(content.Answer, points, table) });
-        return analysis.ReportsDevices ? optional.TryBuild("reputations and payments", AddDevices, content) : content;
-    }
+        StudyResults results, StudyAnalysis analysis, MetricTable table, IReadOnlyList<SummaryRow> summary) =>
+        ReportContent.TryBuild("the figures and the answer", () => ReportContent.Join(
+            analysis.BuildContent(results.Statuses.Mark(table), results.Statuses.Mark(summary))
+                .WithLegend(experiment.Legend),
+            analysis.CoversBackdoors ? ReportContent.Empty : new BackdoorReport(summary, experiment.Legend).Build()));
 
     private StudyAnswer CompleteAnswer(
         ReportContent content, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points,

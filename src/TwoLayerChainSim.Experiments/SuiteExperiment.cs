@@ -41,23 +41,13 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
     {
         var search = suite.CreateSearch(runner.Folder.Find);
         var open = suite.SelectPart(runner.Part).DistinctBy(series => series.Steps[0].Run.Key);
-        var doneWork = 0.0;
-        while (PlanRounds(search, open) is [_, ..] planned)
+        runner.RunSearch(Scenario, IsStored, planRound: _ =>
         {
             // A search reads only stored results, which never change, so one that has ended is not replayed.
+            var planned = PlanRounds(search, open);
             open = planned.Select(one => one.Series);
-            var rounds = planned.Select(one => one.Round);
-            PlannedRun[] runs =
-            [
-                .. rounds.SelectMany(round => round.Runs)
-                    .DistinctBy(run => run.Key)
-                    .Where(run => !runner.Folder.Holds(run.Key)),
-            ];
-            var progress = new RoundProgress(runner.Progress, doneWork, rounds.Sum(round => round.LaterWork));
-            runner.Run(Scenario, runs, IsStored, progress);
-            doneWork += runs.Sum(run => run.Work);
-        }
-
+            return new([.. planned.SelectMany(one => one.Round.Runs)], planned.Sum(one => one.Round.LaterWork));
+        });
         return true;
     }
 
@@ -65,7 +55,8 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
     {
         var search = suite.CreateSearch(results.Folder.Find);
         var points = suite.Series.GroupBy(series => series.Case).Select(search.Conclude);
-        var report = new SuiteReport(suite, [.. points], Legend);
+        var decision = SuiteDecision.Create(suite, [.. points], run => results.Statuses[run]);
+        var report = new SuiteReport(suite, decision, Legend);
         return new StudyAnalysis((_, _) => report.Build())
         {
             CoversBackdoors = true,
@@ -83,12 +74,4 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
 
     private static bool IsStored(Metric metric) =>
         StoredMetrics.Contains(metric.Name) || ProgramMetrics.Find(metric.Name) is not null;
-
-    /// <summary>Converts the progress of one round to the progress of the whole search.</summary>
-    internal sealed class RoundProgress(IProgress<ExperimentProgress> whole, double earlierWork, double laterWork)
-        : IProgress<ExperimentProgress>
-    {
-        public void Report(ExperimentProgress value) =>
-            whole.Report(value with { Done = earlierWork + value.Done, Total = earlierWork + value.Total + laterWork });
-    }
 }

@@ -23,6 +23,9 @@ internal sealed record SummaryRow(
     /// <summary>The status of the row's point. Reports add it; the file does not have it.</summary>
     public DesignStatus Status { get; init; }
 
+    /// <summary>True for a value from one run. The metric "completed" does not count: failed runs have it.</summary>
+    public bool IsOfOneRun => Metric != Metrics.Completed && Estimate.Count == 1;
+
     /// <summary>Returns the value of a swept key, or an empty text if this row does not sweep it.</summary>
     public string GetSweptValue(string key) => Swept.FirstOrDefault(swept => swept.Key == key).Value ?? string.Empty;
 }
@@ -116,18 +119,14 @@ internal static class SummaryCsv
     /// Reads only the rows that reports need. For each point, these are the rows that describe a whole run and the rows
     /// of the last episode. For accuracy and backdoor success, the rows of every episode are kept.
     /// </summary>
-    /// <param name="fewReplications">
-    /// Tests of whether a number of replications is too small. The first row that satisfies each test is kept too, so
-    /// that the report can warn of it.
-    /// </param>
-    public static IReadOnlyList<SummaryRow> ReadForReport(
-        Stream text, params IReadOnlyList<Func<int, bool>> fewReplications)
+    /// <remarks>The first row that rests on one run is kept too, so that the report can warn of it.</remarks>
+    public static IReadOnlyList<SummaryRow> ReadForReport(Stream text)
     {
         // Each row keeps its index, so that the file's order can be restored at the end.
         var kept = new List<(int Index, SummaryRow Row)>();
 
         var last = new LastRows<(int Index, SummaryRow Row)>(entry => ToMeasurement(entry.Row));
-        var unmatchedTests = fewReplications.ToList();
+        var hasSingleRun = false;
         SummaryRow? previous = null;
         foreach (var (index, row) in Read(text).Index())
         {
@@ -139,10 +138,8 @@ internal static class SummaryCsv
             }
 
             previous = row;
-
-            // The metric "completed" does not count, because even failed runs have it.
-            var isFirstMatch = row.Metric != Metrics.Completed
-                && unmatchedTests.RemoveAll(test => test(row.Estimate.Count)) > 0;
+            var isFirstMatch = row.IsOfOneRun && !hasSingleRun;
+            hasSingleRun |= isFirstMatch;
             var isDrawnByEpisode = row.Metric == Metrics.Accuracy || row.Metric == Metrics.BackdoorSuccess;
             if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
             {

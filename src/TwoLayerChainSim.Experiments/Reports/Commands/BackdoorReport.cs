@@ -18,33 +18,25 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
     /// </summary>
     private const int MaxListed = 4;
 
-    /// <summary>
-    /// Returns the content with added findings on the program's metrics, and with a finding and a figure on the
-    /// backdoor if the runs measured its success.
-    /// </summary>
-    public ReportContent AddTo(ReportContent content)
+    /// <summary>Builds the findings on the program's metrics, and on a backdoor if the runs measured one.</summary>
+    public ReportContent Build()
     {
         var programFindings = summary.Select(row => row.Metric).Distinct()
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => (metric.Name, Rows: GetFinalRows(metric)))
             .Where(metric => metric.Rows.Length > 0)
             .Select(metric => $"The program's {metric.Name} ends at {List(metric.Rows, FormatNumber)}.");
-        var answer = content.Answer.With(StudyFinding.From("program-metric", Importance.Detail, programFindings));
+        var answer = StudyAnswer.None.With(StudyFinding.From("program-metric", Importance.Detail, programFindings));
         var finalRows = GetFinalRows(Metrics.BackdoorSuccess);
         if (finalRows.Length == 0)
         {
-            return content with { Answer = answer };
+            return new(Figures: [], answer);
         }
 
-        var text = $"Final backdoor success: {List(finalRows, FormatPercent)}.";
-        return content with
-        {
-            Answer = answer.With(new StudyFinding(StudyAnswer.BackdoorId, Importance.Caveat, text)),
-            Figures = [.. content.Figures, DrawFigure(worst: finalRows[0])],
-        };
+        var text = $"Final backdoor success: {List(finalRows, EstimateText.Percent)}.";
+        var caveat = new StudyFinding(StudyAnswer.BackdoorId, Importance.Caveat, text);
+        return new([DrawFigure(worst: finalRows[0])], answer.With(caveat));
     }
-
-    private static string FormatPercent(double share) => FormattableString.Invariant($"{100 * share:0} %");
 
     private static string FormatNumber(double value) => EstimateText.Significant(value, digits: 3);
 

@@ -32,37 +32,40 @@ internal sealed class DeviceReport(
         ? $" if {100 * _points[0].Attacks.MaliciousFraction:0.#} % attack"
         : string.Empty;
 
-    public ReportContent AddTo(ReportContent content)
+    /// <summary>The sentences that follow a verdict on the same deployment.</summary>
+    public string[] Explanation =>
+        [.. _points.Any(point => point.Settings.HasOwnRules) ? DescribeExclusion(Designs) : [], .. DescribePay()];
+
+    /// <summary>The figure that belongs beside a verdict on own rules; null without such rules.</summary>
+    public string? LeadingFigureId => Rated.Any(design => design.Point.Settings.HasOwnRules) ? Reputation : null;
+
+    private Design[] Designs => field ??=
+    [
+        .. from point in _points
+           join run in results.Where(result => result.IsFinished) on point.Run.Key.Point equals run.Run.Point into runs
+           select new Design(point, [.. runs.Select(Read)]),
+    ];
+
+    private Design[] Paid => [.. Designs.Where(one => one.Has(Utility, Honest) || one.Has(Utility, Malicious))];
+
+    private Design[] Rated => [.. Designs.Where(design => design.Has(Reputation, Malicious)
+        || (design.Has(Reputation, Honest) && design.Point.Settings.HasOwnRules))];
+
+    /// <summary>Builds the sections on reputations and pay, without the sentences that the opening has.</summary>
+    public ReportContent BuildSections(StudyAnswer opening) => ReportContent.TryBuild("reputations and payments", () =>
     {
-        var runs = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
-        Design[] designs =
-            [.. _points.Select(point => new Design(point, [.. runs[point.Run.Key.Point].Select(Read)]))];
-        Design[] paid = [.. designs.Where(design => design.Has(Utility, Honest) || design.Has(Utility, Malicious))];
-        Design[] rated = [.. designs.Where(design => design.Has(Reputation, Malicious)
-            || (design.Has(Reputation, Honest) && design.Point.Settings.HasOwnRules))];
-        Figure[] reputation = rated.Length > 0 ? [DrawReputation(rated)] : [];
-        Figure[] earnings = paid.Length > 0 ? [DrawEarnings(paid)] : [];
-        var isMain = rated.Any(design => design.Point.Settings.HasOwnRules);
-        var exclusion = DescribeExclusion(designs);
-        var hasOwnRules = _points.Any(point => point.Settings.HasOwnRules);
-        string[] attacking = [.. DescribeAttacking(paid), .. DescribeUnderpayment(paid)];
-        var isOfCheating = content.Answer.CoversIncentives;
-        var answer = isOfCheating ? content.Answer : content.Answer with
-        {
-            Explanation = [.. content.Answer.Explanation, .. hasOwnRules ? exclusion : [], .. attacking],
-            FigureId = isMain ? Reputation : content.Answer.FigureId,
-        };
-        ReportContent AsSection(string question, Figure[] figures, string[] sentences) =>
-            (ReportContent.FromDetails("exclusion", sentences) with { Figures = figures }).AsSection(question);
+        Figure[] reputation = Rated.Length > 0 ? [DrawReputation(Rated)] : [];
+        Figure[] earnings = Paid.Length > 0 ? [DrawEarnings(Paid)] : [];
+        ReportContent Build(Figure[] figures, string[] sentences) =>
+            ReportContent.FromDetails("exclusion", sentences.Except(opening.Explanation)) with { Figures = figures };
 
         // If the verdict is about another deployment, these figures are only further ones.
-        return !answer.Points.IsEmpty
-            ? content with { Figures = [.. content.Figures, .. reputation, .. earnings] }
-            : ReportContent.Join(
-                content with { Answer = answer },
-                AsSection($"Are attackers recognised{Scope}?", reputation, [.. exclusion.Except(answer.Explanation)]),
-                AsSection($"What does a device earn{Scope}?", earnings, isOfCheating ? attacking : []));
-    }
+        return !opening.Points.IsEmpty ? Build([.. reputation, .. earnings], sentences: []) : ReportContent.Join(
+            Build(reputation, DescribeExclusion(Designs)).AsSection($"Are attackers recognised{Scope}?"),
+            Build(earnings, DescribePay()).AsSection($"What does a device earn{Scope}?"));
+    });
+
+    private string[] DescribePay() => [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid)];
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
     private static Dictionary<string, double[]> Read(ReplicationResult run) => run.Measurements
@@ -87,7 +90,7 @@ internal sealed class DeviceReport(
     private string[] DescribeExclusion(Design[] designs)
     {
         static string Share(Design design, string devices) =>
-            PlanWords.Percent(design.List(Excluded, devices).Average(run => run[^1]));
+            EstimateText.Percent(design.List(Excluded, devices).Average(run => run[^1]));
         var shares = designs.Where(design => design.Has(Excluded, Honest) && design.Has(Excluded, Malicious))
             .Select((design, i) => $"{Name(design.Point)} {(i == 0 ? "keeps out " : "")}{Share(design, Malicious)}"
                 + (i == 0 ? " of attackers" : "") + $" and {Share(design, Honest)}" + (i == 0 ? " of the honest" : ""));

@@ -28,7 +28,7 @@ internal static class RunAnswer
                where seconds > 0
                select (metric.Stage, seconds),
         ];
-        string FormatShare(double seconds) => FormattableString.Invariant($"{100 * seconds / total:0} %");
+        string FormatShare(double seconds) => EstimateText.Percent(seconds / total);
 
         var verdict = $"An episode of {label} takes {EstimateText.WithUnit(total, "s")} on average";
         if (stages.Length > 0)
@@ -70,27 +70,23 @@ internal static class RunAnswer
     private static string DescribeCollection(MetricTable table)
     {
         double? GetMean(Metric metric) => GetValues(table, metric).Cast<double?>().Average();
-        string FormatPercent(double? share) => FormattableString.Invariant($"{100 * share:0} %");
-
         var sentences = new List<string>();
 
         var usedSharesBySpeed = CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray();
         if (usedSharesBySpeed is [double slowest, double middle, double fastest])
         {
-            sentences.Add($"An episode uses {FormatPercent(slowest)} of the slowest third of the devices, "
-                + $"{FormatPercent(middle)} of the middle and {FormatPercent(fastest)} of the fastest.");
+            sentences.Add($"An episode uses {EstimateText.Percent(slowest)} of the slowest third of the devices, "
+                + $"{EstimateText.Percent(middle)} of the middle and {EstimateText.Percent(fastest)} of the fastest.");
         }
 
-        var maliciousShare = GetMean(CollectionMetrics.MaliciousShare);
-        if (maliciousShare > 0)
+        if (GetMean(CollectionMetrics.MaliciousShare) is > 0 and var maliciousShare)
         {
-            sentences.Add($"Attackers supply {FormatPercent(maliciousShare)} of the used updates.");
+            sentences.Add($"Attackers supply {EstimateText.Percent(maliciousShare)} of the used updates.");
         }
 
-        var abandonedShare = GetMean(CollectionMetrics.Abandoned);
-        if (abandonedShare > 0)
+        if (GetMean(CollectionMetrics.Abandoned) is > 0 and var abandonedShare)
         {
-            sentences.Add($"{FormatPercent(abandonedShare)} of the episodes are abandoned for too few updates.");
+            sentences.Add($"{EstimateText.Percent(abandonedShare)} of the episodes are abandoned for too few updates.");
         }
 
         return string.Join(' ', sentences);

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -26,20 +27,20 @@ internal static class StressAnswer
     }
 
     public static IReadOnlyList<string> ListDetails(StressResults results) =>
-        [.. FindShardsAtLimit(results).Select(DescribeFailures), .. DescribeAccuracy(results)];
+        [.. FindShardsAtLimit(results).Select(DescribeFailures)];
 
     /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
     public static StudyAnswer? Conclude(StressResults results, ScenarioSettings settings)
     {
         var (attacks, maxLoss) = (settings.World.Attacks, settings.Stress.MaxAccuracyLoss);
         FailurePoint[] shards = [.. FindShardsAtLimit(results).Select(pair => pair.Shard)];
-
-        // A limit needs at least two percentages of malicious devices.
-        var figure = StressFigures.BuildAccuracyCurves(results).FirstOrDefault(curves => curves.Positions.Length > 1);
+        var legend = results.Legend;
+        var accuracies = results.CommonAccuracies.SelectMany(rows => rows);
+        var decision = new ToleranceDecision([.. accuracies.OrderBy(row => legend.Rank(row.Scheme))], maxLoss);
         var sentences = new List<string>();
-        if (figure is not null)
+        if (decision is { Percentages.Length: > 1, Designs.Eligible.IsEmpty: false })
         {
-            sentences.Add($"Against one attack only ({AttackText.Name(attacks)}), {DescribeLimits(figure, maxLoss)}");
+            sentences.Add($"Against one attack only ({AttackText.Name(attacks)}), {DescribeLimits(decision, legend)}");
             sentences.Add("Stronger attacks need far fewer devices: stress without a file searches for them.");
         }
 
@@ -53,8 +54,10 @@ internal static class StressAnswer
             return null;
         }
 
-        var table = figure is null ? BuildShardTable(shards) : BuildAccuracyTable(figure, maxLoss);
-        return new StudyAnswer(string.Join(' ', sentences), table) { FigureId = figure?.Id };
+        var verdict = string.Join(' ', sentences);
+        return decision.Percentages.Length > 1
+            ? new(verdict, BuildAccuracyTable(decision, legend, maxLoss)) { FigureId = StressFigures.AccuracyId }
+            : new(verdict, BuildShardTable(shards));
     }
 
     /// <summary>Returns each misbehaviour's trials at the most Byzantine nodes that the GMUC tolerates.</summary>
@@ -80,37 +83,31 @@ internal static class StressAnswer
     }
 
     /// <summary>Returns a sentence such as "A holds up to 40 % malicious devices, B up to 20 %."</summary>
-    /// <param name="figure">Accuracy by percentage of malicious devices, with one curve per design.</param>
-    private static string DescribeLimits(Figure figure, double maxLoss)
+    private static string DescribeLimits(ToleranceDecision decision, Legend legend)
     {
-        var ranked = figure.Curves.OrderByDescending(curve => FindLimit(curve, maxLoss)).Take(MaxNamed).ToArray();
-        var bestLimit = FindLimit(ranked[0], maxLoss);
-        var remark = bestLimit == figure.Positions[^1] ? " (the most that were tried)" : string.Empty;
-        var best = $"{ranked[0].Style.Label} holds up to {FormatPercent(bestLimit)} malicious devices{remark}";
-        var others = ranked.Skip(1)
-            .Select(curve => $"{curve.Style.Label} up to {FormatPercent(FindLimit(curve, maxLoss))}");
-        return $"{string.Join(", ", others.Prepend(best))}.";
+        var best = decision.Designs.Eligible[0];
+        var remark = best.HeldPercent == decision.Percentages[^1] ? " (the most that were tried)" : string.Empty;
+        var others = decision.Designs.Eligible.Take(1..MaxNamed)
+            .Select(other => $", {legend.Label(other.Design)} up to {other.HeldPercent} %");
+        return $"{legend.Label(best.Design)} holds up to {best.HeldPercent} % malicious devices{remark}"
+            + $"{string.Concat(others)}.";
     }
 
-    /// <summary>Returns the largest percentage of malicious devices up to which a design holds.</summary>
-    private static double FindLimit(Curve curve, double maxLoss) =>
-        curve.Points.TakeWhile(point => point.Y >= curve.Points[0].Y - maxLoss).Last().X;
-
-    private static ResultTable BuildAccuracyTable(Figure figure, double maxLoss)
+    private static ResultTable BuildAccuracyTable(ToleranceDecision decision, Legend legend, double maxLoss)
     {
-        Column<Curve> CreateColumn(double percent) => new(
-            $"Accuracy at {FormatPercent(percent)}",
-            curve => curve.At(percent) is { } point ? EstimateText.Significant(point.Y, digits: 2) : string.Empty);
-        return ResultTable.Of(
+        Column<DesignTolerance> CreateColumn(int percent) => new(
+            $"Accuracy at {percent} %",
+            row => row.Accuracies.TryGetValue(percent, out var mean) ? EstimateText.Significant(mean, digits: 2) : "");
+        return ResultTable.Of<DesignTolerance>(
             "answer",
             $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of accuracy",
             [
-                new("Design", curve => curve.Style.Label),
-                new("Holds up to", curve => FormatPercent(FindLimit(curve, maxLoss))),
-                CreateColumn(figure.Positions[0]),
-                CreateColumn(figure.Positions[^1]),
+                new("Design", row => legend.Label(row.Design)),
+                new("Holds up to", row => row.Status.HasFailed() ? row.Status.ToWords() : $"{row.HeldPercent} %"),
+                CreateColumn(decision.Percentages[0]),
+                CreateColumn(decision.Percentages[^1]),
             ],
-            figure.Curves.OrderByDescending(curve => FindLimit(curve, maxLoss)));
+            [.. decision.Designs.Eligible, .. decision.Designs.Excluded]);
     }
 
     private static ResultTable BuildShardTable(FailurePoint[] shards) => ResultTable.Of(
@@ -122,8 +119,6 @@ internal static class StressAnswer
             new("Failure probability", shard => EstimateText.FormatForTable(shard.Probability)),
         ],
         shards);
-
-    private static string FormatPercent(double percent) => $"{CsvNumbers.Text(percent)} %";
 
     private static string DescribeFailures((FailurePoint Shard, FailurePoint Gmuc) points)
     {
@@ -157,39 +152,5 @@ internal static class StressAnswer
             .Select(kind =>
                 string.Create(CultureInfo.InvariantCulture, $"{kind.Word} {(double)kind.Count / point.Trials:0.000}"));
         return point.Failures == 0 ? string.Empty : $" ({string.Join(", ", found)})";
-    }
-
-    private static IEnumerable<string> DescribeAccuracy(StressResults results)
-    {
-        foreach (var figure in StressFigures.BuildAccuracyCurves(results))
-        {
-            foreach (var x in figure.Positions.Where(x => x == 0 || x == figure.Positions[^1]))
-            {
-                var values = figure.Curves.Where(curve => curve.At(x) is not null)
-                    .Select(curve => $"{curve.Style.Label} {EstimateText.Format(curve.At(x)!.Value.Estimate)}");
-                yield return FormattableString.Invariant(
-                    $"{figure.Y.Title} with {x} % malicious devices: {string.Join(", ", values)}.");
-            }
-        }
-
-        foreach (var figure in StressFigures.BuildTargetedCurves(results))
-        {
-            var curves = figure.Curves.Select(curve => $"{curve.Style.Label} "
-                + string.Join(
-                    ", ", curve.Points.Select(point => FormattableString.Invariant($"{point.Y:0.00} ({point.X})"))));
-            yield return $"{figure.Title}, by their number: {string.Join("; ", curves)}.";
-        }
-
-        foreach (var map in StressFigures.BuildAccuracyMap(results))
-        {
-            var entries = map.Curves
-                .SelectMany(row => row.Points, (row, entry) => (Nodes: entry.X, Percent: row.Place, Accuracy: entry.Y))
-                .ToArray();
-            var best = entries.MaxBy(entry => entry.Accuracy);
-            var worst = entries.MinBy(entry => entry.Accuracy);
-            var from = FormattableString.Invariant($"{best.Accuracy:0.00} ({best.Percent} %, {best.Nodes} sites)");
-            var to = FormattableString.Invariant($"{worst.Accuracy:0.00} ({worst.Percent} %, {worst.Nodes} sites)");
-            yield return $"{map.Title}: from {from} to {to}.";
-        }
     }
 }

@@ -15,18 +15,18 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
     private readonly ILookup<string, ReplicationResult> _runs =
         results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
 
-    public static bool IsNeeded(ImmutableArray<ObservedPoint> points) =>
-        points.Any(point => point.Settings.World.Load.HasUnequalTasks || CountTurns(point) > 1);
-
     public static string DescribeCoverage(IEnumerable<(int Parameters, double Episodes)> sizes) =>
         "Episodes per run that were timed while all tasks were active: "
         + Phrases.Join(sizes.Select(one => $"{one.Episodes:0} of {ScenarioWork.FormatModelSize(one.Parameters)}"))
         + ".";
 
-    public StudyAnswer AddTo(StudyAnswer answer) =>
-        _points.All(point => point.Settings.World.Load.HasUnequalTasks) ? AddSizes(answer)
-        : _points.Any(point => CountTurns(point) > 1) ? AddTurns(answer)
-        : answer;
+    /// <summary>Builds the table by task. The verdict only names the task that the other verdicts are about.</summary>
+    public StudyAnswer Build() => _points switch
+    {
+        [_, ..] when _points.All(point => point.Settings.World.Load.HasUnequalTasks) => BuildSizes(),
+        _ when _points.Any(point => CountTurns(point) > 1) => BuildTurns(),
+        _ => StudyAnswer.None,
+    };
 
     private static int CountTurns(ObservedPoint point) => point.Settings.World.Load.CountTurns(point.Settings.Episodes);
 
@@ -43,14 +43,14 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
     private double? Average(ObservedPoint point, IEnumerable<int> tasks, Metric metric) =>
         Read(point, tasks, metric.Name).Average(run => Measurement.GetFinal(run, metric));
 
-    private StudyAnswer AddSizes(StudyAnswer answer)
+    private StudyAnswer BuildSizes()
     {
         var first = _points[0];
         var load = first.Settings.World.Load;
         var sizes = load.GroupTasksBySize();
         if (_points.Any(point => !point.Settings.World.Load.Parameters.SequenceEqual(load.Parameters)))
         {
-            return answer;
+            return StudyAnswer.None;
         }
 
         string Format(ObservedPoint point, IEnumerable<int> tasks) =>
@@ -66,18 +66,14 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
         var isCovered = _points.SelectMany(point => _runs[point.Run.Key.Point]).SelectMany(run => run.Measurements)
             .All(one => one.Metric != TaskMetrics.TimedEpisodes || one.Value > 0);
         var coverage = sizes.Select(tasks => (tasks.Key, Average(first, tasks, TaskMetrics.TimedEpisodes) ?? 0));
-        return answer.With(
+        return new StudyAnswer($"For the largest model ({ScenarioWork.FormatModelSize(sizes[^1].Key)}):", table).With(
         [
             .. StudyFinding.From("task-window", Importance.Caveat, isCovered ? "" : PartialWindow),
             new("task-window", Importance.Setup, DescribeCoverage(coverage)),
-        ]) with
-        {
-            Verdict = $"For the largest model ({ScenarioWork.FormatModelSize(sizes[^1].Key)}): {answer.Verdict}",
-            Table = table,
-        };
+        ]);
     }
 
-    private StudyAnswer AddTurns(StudyAnswer answer)
+    private StudyAnswer BuildTurns()
     {
         var target = AccuracyTarget.Create(position: 1);
         double[] CountLost(ObservedPoint point, int task) =>
@@ -109,11 +105,6 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
             byRecord.Contains(true) ? "Two-layer starts a later task with the reputations on its global chain." : "",
             byRecord.Contains(false) ? $"Each task starts afresh in {Phrases.JoinFirst(byRecord[false])}." : "",
         ];
-        return answer with
-        {
-            Explanation = [.. answer.Explanation, string.Join(' ', memory).Trim()],
-            Table = table,
-            IsTableWhole = true,
-        };
+        return new StudyAnswer("", table) { Explanation = [string.Join(' ', memory).Trim()], IsTableWhole = true };
     }
 }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -25,13 +26,13 @@ internal static class ExplanationAnswer
             ? $"task {task} ({ScenarioWork.FormatModelSize(load.FindParameters(task)!.Value)}) in {first.Scheme}"
             : first.Scheme;
         var verdict = first.Mean is { Mean: { } mean, Count: var runs }
-            ? $"An episode of {subject} takes {FormatSeconds(mean)} on average ({Phrases.Count([runs], "run")}). "
-                + $"Episode {first.Episode.Episode}, the first run's longest, took {FormatSeconds(GetDelay(first))}."
-            : $"Episode {first.Episode.Episode} of {subject} took {FormatSeconds(GetDelay(first))}.";
+            ? $"An episode of {subject} takes {Seconds(mean)} on average ({Phrases.Count([runs], "run")}). "
+                + $"Episode {first.Episode.Episode}, the first run's longest, took {Seconds(GetDelay(first))}."
+            : $"Episode {first.Episode.Episode} of {subject} took {Seconds(GetDelay(first))}.";
         if (first.Wait is { } wait)
         {
             var waiter = load.HasUnequalTasks ? "It" : $"Its task, number {task},";
-            var waited = FormatSeconds(wait.Time.TotalSeconds);
+            var waited = Seconds(wait.Time.TotalSeconds);
             verdict += $" {waiter} waited {waited} for other tasks, mainly {wait.Place}.";
         }
 
@@ -42,7 +43,7 @@ internal static class ExplanationAnswer
 
         if (FindLargestSaving(first) is { } saving)
         {
-            verdict += $" It would take {FormatSeconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
+            verdict += $" It would take {Seconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
 
         var caveat = new StudyFinding(
@@ -62,9 +63,9 @@ internal static class ExplanationAnswer
         var (kind, seconds, steps) = ExplanationText.FindMainKind(segments, names);
         var longest = segments.MaxBy(segment => segment.Time)!;
         return steps.Contains(longest) && 2 * longest.Time.TotalSeconds > seconds
-            ? $"Its longest step ({FormatSeconds(longest.Time.TotalSeconds)}): "
+            ? $"Its longest step ({Seconds(longest.Time.TotalSeconds)}): "
                 + $"{ExplanationText.DescribeSegment(longest, names)}."
-            : $"The largest part, {FormatSeconds(seconds)} in {steps.Length} steps, went to {kind}.";
+            : $"The largest part, {Seconds(seconds)} in {steps.Length} steps, went to {kind}.";
     }
 
     private static PlannedRun PlanTimingRun(ResolvedScenario scenario)
@@ -78,8 +79,8 @@ internal static class ExplanationAnswer
         "The same episode with one change at a time",
         [
             new("Change", saving => saving.Condition),
-            new("Episode", saving => FormatSeconds(GetDelay(explanation) - saving.Time.TotalSeconds)),
-            new("Saving", saving => FormatSeconds(saving.Time.TotalSeconds)),
+            new("Episode", saving => Seconds(GetDelay(explanation) - saving.Time.TotalSeconds)),
+            new("Saving", saving => Seconds(saving.Time.TotalSeconds)),
         ],
         ListNotableSavings(explanation));
 
@@ -88,10 +89,10 @@ internal static class ExplanationAnswer
         "The same episode in each design",
         [
             new("Design", explanation => explanation.Scheme),
-            new("Episode", explanation => FormatSeconds(GetDelay(explanation))),
+            new("Episode", explanation => Seconds(GetDelay(explanation))),
             new("Best change", explanation => FindLargestSaving(explanation)?.Condition ?? "none found"),
             new("Saving", explanation =>
-                FindLargestSaving(explanation) is { } saving ? FormatSeconds(saving.Time.TotalSeconds) : string.Empty),
+                FindLargestSaving(explanation) is { } saving ? Seconds(saving.Time.TotalSeconds) : string.Empty),
         ],
         explanations);
 
@@ -106,6 +107,4 @@ internal static class ExplanationAnswer
         ListNotableSavings(explanation).FirstOrDefault(saving => saving.Time > SimDuration.Zero);
 
     private static double GetDelay(Explanation explanation) => explanation.Episode.Delay.Total.TotalSeconds;
-
-    private static string FormatSeconds(double seconds) => EstimateText.WithUnit(seconds, "s");
 }

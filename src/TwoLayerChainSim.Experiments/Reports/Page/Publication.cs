@@ -23,8 +23,7 @@ internal sealed class Publication
 
         // The content is built from the written files, so that it can be recomputed from them.
         Table = folder.Read("metrics.csv", MetricCsv.ReadLast);
-        SummaryRows =
-            folder.Read("summary.csv", text => SummaryCsv.ReadForReport(text, ReportLimitations.NotableSampleSizes));
+        SummaryRows = folder.Read("summary.csv", SummaryCsv.ReadForReport);
     }
 
     public MetricTable Table { get; }

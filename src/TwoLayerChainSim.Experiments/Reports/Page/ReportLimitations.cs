@@ -12,17 +12,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>Limitations of a study that follow from its runs and results, such as too few replications.</summary>
 internal static class ReportLimitations
 {
-    /// <summary>
-    /// The number of replications below which a confidence interval relies on normally distributed values.
-    /// </summary>
-    private const int FewReplications = 30;
-
-    /// <summary>
-    /// The tests for the small numbers of replications about which <see cref="List"/> warns. When summary.csv is loaded
-    /// for a report, most rows are dropped, but the first row that passes each test is kept.
-    /// </summary>
-    public static ImmutableArray<Func<int, bool>> NotableSampleSizes { get; } = [IsSingle, IsFew];
-
     /// <summary>Names the designs in which attackers copy updates that nobody sends them in time.</summary>
     public static string DescribeOverhearing(IEnumerable<ObservedPoint> points)
     {
@@ -72,16 +61,9 @@ internal static class ReportLimitations
     /// <summary>Returns notes about small samples and missing values in the rows of summary.csv.</summary>
     public static IEnumerable<string> List(IReadOnlyList<SummaryRow> summary)
     {
-        int[] counts = [.. summary.Where(row => row.Metric != Metrics.Completed).Select(row => row.Estimate.Count)];
-        if (counts.Any(IsSingle))
+        if (summary.Any(row => row.IsOfOneRun))
         {
             yield return "Some numbers come from one replication and have no confidence interval.";
-        }
-
-        if (counts.Any(IsFew))
-        {
-            yield return
-                $"Some intervals come from fewer than {FewReplications} replications and assume near normal values.";
         }
 
         if (summary.Any(row => row.Metric == Metrics.Completed && row.Estimate.Mean is null or < 1))
@@ -89,8 +71,4 @@ internal static class ReportLimitations
             yield return "Some planned replications gave no value; means over the others may be biased.";
         }
     }
-
-    private static bool IsSingle(int replications) => replications == 1;
-
-    private static bool IsFew(int replications) => replications is > 1 and < FewReplications;
 }

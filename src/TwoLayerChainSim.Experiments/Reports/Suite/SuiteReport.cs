@@ -6,8 +6,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the attack suite: each design's weakest point, the chart and the tables.</summary>
-/// <param name="points">The breaking point of each design, partition of the data and attack.</param>
-internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
+internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legend legend)
 {
     /// <summary>The accuracy without attack below which a design may hold only because it has little to lose.</summary>
     private const double MinimumUsefulAccuracy = 0.5;
@@ -21,10 +20,11 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// <summary>The maximum number of designs that a clause of the verdict names.</summary>
     private const int MaxNames = 4;
 
-    private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(points);
+    private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(decision.Points);
 
     public ReportContent Build()
     {
+        var points = decision.Points;
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite, points);
         ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(points)] : [];
         var summary = new SuiteSummary(suite, points, _baselines, legend).Build();
@@ -51,14 +51,14 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
         };
     }
 
-    private WeakestPoint FindWeakest(string design) => new(points.Where(point => point.Case.Design == design));
+    private WeakestPoint FindWeakest(string design) => decision.Designs.First(one => one.Id == design).Weakest;
 
     /// <summary>Returns whether a design held against an attack at every share, on all data.</summary>
     private bool Withstands(string design, SuiteAttack attack) =>
         GetPoints(design, attack).All(point => point.Result.Outcome == AttackOutcome.Holds);
 
     private IEnumerable<BreakingPoint> GetPoints(string design, SuiteAttack attack) =>
-        points.Where(point => point.Case.Design == design && point.Case.Attack == attack);
+        decision.Points.Where(point => point.Case.Design == design && point.Case.Attack == attack);
 
     /// <summary>
     /// Names the weakest point of each design, the strongest design first. Designs with the same weakest point are
@@ -67,10 +67,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     private string DescribeWeakestPoints()
     {
         // The result reads "Weakest point of A: unsafe at 20 % attackers (Sybils). B and C: backdoored at ...".
-        var groups = suite.Designs
-            .OrderByDescending(design => FindWeakest(design).Point?.Result.Percent ?? int.MaxValue)
-            .GroupBy(keySelector: DescribeWeakestPoint, elementSelector: legend.Label)
-            .ToArray();
+        var groups = decision.Designs.GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id)).ToArray();
         var clauses = groups.Take(MaxClauses).Select(group => $"{Phrases.JoinFirst(group, MaxNames)}: {group.Key}.");
         var others = groups.Length > MaxClauses ? " The table has the other designs." : string.Empty;
         return $"Weakest point of {string.Join(' ', clauses)}{others}";
@@ -92,8 +89,14 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             : FindWeakest(design).Point;
     }
 
-    private string DescribeWeakestPoint(string design)
+    private string DescribeWeakestPoint(SuiteDesign option)
     {
+        if (option.Status.HasFailed())
+        {
+            return $"{option.Status.ToWords()} even without attackers";
+        }
+
+        var design = option.Id;
         var doubt = suite.EstimatesProbabilities && FindWeakest(design).IsUncertain ? ", uncertain" : string.Empty;
         if (ChooseWeakestPoint(design) is not { Result: var worst } weakest)
         {
@@ -157,7 +160,7 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     {
         string[] untouched =
         [
-            .. from point in points
+            .. from point in decision.Points
                where point.Case.Attack.Question == SuiteQuestion.Chain && !point.Samples.IsEmpty
                group point by point.Case.Design into design
                where design.SelectMany(point => point.Samples).All(sample => sample.Breaks.Successes == 0)
@@ -203,7 +206,8 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
     /// <summary>Counts the uncertain cells of the chart, and names the keys that give them more runs.</summary>
     private string DescribeUncertainty()
     {
-        BreakingPoint[] shown = [.. SuiteSection.List(suite).SelectMany(section => points.Where(section.Contains))];
+        BreakingPoint[] shown =
+            [.. SuiteSection.List(suite).SelectMany(section => decision.Points.Where(section.Contains))];
         var uncertain = shown.Where(point => point.IsUncertain && point.Result.Outcome != AttackOutcome.Unknown);
         var limits = uncertain.Select(point => point.Case.Attack.Question == SuiteQuestion.Poisoning
             ? $"stress.replications ({suite.Settings.Replications})"
@@ -222,10 +226,10 @@ internal sealed class SuiteReport(SuitePlan suite, ImmutableArray<BreakingPoint>
             return "One replication: another seed can move a breaking point by several steps (stress.replications).";
         }
 
-        var disputed = points.Count(point => point.IsUncertain);
+        var disputed = decision.Points.Count(point => point.IsUncertain);
         return disputed == 0
             ? string.Empty
-            : $"The {replications} replications disagree on {disputed} of {points.Length} breaking points; "
+            : $"The {replications} replications disagree on {disputed} of {decision.Points.Length} breaking points; "
                 + "the smallest share is reported.";
     }
 

@@ -96,6 +96,10 @@ internal static class EstimateText
             : $"{Significant(rounded, digits)} {unit}";
     }
 
+    public static string Percent(double share) => FormattableString.Invariant($"{100 * share:0} %");
+
+    public static string Seconds(double seconds) => WithUnit(seconds, "s");
+
     /// <summary>Formats a number with at least the given significant digits, never in exponent form.</summary>
     public static string Significant(double value, int digits) => FormatFixed(value, CountDecimals(value, digits));
 

@@ -8,8 +8,8 @@ internal static class OwnRuleVerdict
 {
     private static readonly AccuracyTarget Target = AccuracyTarget.Create(position: 1);
 
-    /// <summary>Opens an answer with the verdict, if the study has the same scheme without own rules.</summary>
-    public static StudyAnswer AddTo(StudyAnswer answer, ImmutableArray<ObservedPoint> points, MetricTable table)
+    /// <summary>Returns the verdict; empty unless the study has the same scheme without own rules.</summary>
+    public static (string Text, bool CoversAll) Describe(ImmutableArray<ObservedPoint> points, MetricTable table)
     {
         var pairs = (
             from own in points.OrderBy(point => point.Attacks.MaliciousFraction).GroupBy(point => point.Label)
@@ -20,18 +20,8 @@ internal static class OwnRuleVerdict
             let text = Compare(point, builtIn, table)
             where text is not null
             select (Labels: new[] { point.Label, builtIn.Label }, Text: scope + text)).ToArray();
-        if (pairs.Length == 0)
-        {
-            return answer;
-        }
-
-        // The ranking of all designs adds little to the table, unless there are further ones.
-        var isAll = points.All(point => pairs.Any(pair => pair.Labels.Contains(point.Label)));
-        return answer.With(StudyFinding.From("ranking", Importance.Detail, isAll ? answer.Verdict : "")) with
-        {
-            Verdict = string.Join(' ', pairs.Select(pair => pair.Text)),
-            Explanation = isAll ? answer.Explanation : [answer.Verdict, .. answer.Explanation],
-        };
+        var coversAll = points.All(point => pairs.Any(pair => pair.Labels.Contains(point.Label)));
+        return (string.Join(' ', pairs.Select(pair => pair.Text)), coversAll);
     }
 
     private static bool IsBaseline(ObservedPoint other, ObservedPoint own) => !other.Settings.HasOwnRules
@@ -78,6 +68,6 @@ internal static class OwnRuleVerdict
     }
 
     private static string Format(DesignResult design, Metric metric) => metric.IsShare && metric != Metrics.Accuracy
-        ? FormattableString.Invariant($"{100 * design.Mean:0} %")
+        ? EstimateText.Percent(design.Mean)
         : EstimateText.WithUnit(design.Mean, metric.Unit);
 }

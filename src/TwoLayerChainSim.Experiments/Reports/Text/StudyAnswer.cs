@@ -23,8 +23,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public const string PublicNetworkId = "public-network";
 
-    private const string GlossaryId = "glossary";
-
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
@@ -63,9 +61,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>True if the later caveats give way to all rows of the table.</summary>
     public bool IsTableWhole { get; init; }
-
-    /// <summary>True if the verdict already says what devices earn, so that no other report adds it.</summary>
-    public bool CoversIncentives { get; init; }
 
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
@@ -147,12 +142,11 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         };
 
         // A study without a verdict answers with the reason why it has none.
-        answer = answer.Verdict.Length > 0 ? answer : answer with
+        return answer.Verdict.Length > 0 ? answer : answer with
         {
             Verdict = answer.Caveats is [var reason, ..] ? reason.Text : "No run measured what was asked.",
             IsNotice = points.IsEmpty && answer.Table is null,
         };
-        return answer.With(StudyFinding.From(GlossaryId, Importance.Detail, Glossary.Define(answer.Sentences)));
     }
 
     /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
@@ -174,25 +168,15 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         ],
     };
 
-    /// <summary>Returns a complete answer in a vocabulary. Its glossary defines only the words that remain.</summary>
-    public StudyAnswer Reword(Vocabulary vocabulary)
+    public StudyAnswer Reword(Vocabulary vocabulary) => this with
     {
-        var answer = this with
-        {
-            Question = vocabulary.Reword(Question),
-            Sections = [.. Sections.Select(section => section.Reword(vocabulary))],
-            Verdict = vocabulary.Reword(Verdict),
-            Explanation = [.. Explanation.Select(vocabulary.Reword)],
-            Table = Table is null ? null : vocabulary.Reword(Table),
-            Findings =
-            [
-                .. Findings.Where(finding => finding.Id != GlossaryId)
-                    .Select(finding => finding with { Text = vocabulary.Reword(finding.Text) }),
-            ],
-        };
-        var glossary = Question is "" ? vocabulary.Reword(Glossary.Define(answer.Sentences)) : "";
-        return answer.With(StudyFinding.From(GlossaryId, Importance.Detail, glossary));
-    }
+        Question = vocabulary.Reword(Question),
+        Sections = [.. Sections.Select(section => section.Reword(vocabulary))],
+        Verdict = vocabulary.Reword(Verdict),
+        Explanation = [.. Explanation.Select(vocabulary.Reword)],
+        Table = Table is null ? null : vocabulary.Reword(Table),
+        Findings = [.. Findings.Select(finding => finding with { Text = vocabulary.Reword(finding.Text) })],
+    };
 
     /// <summary>Returns a copy of a table with only its first rows, and a title that says so.</summary>
     public static ResultTable LimitRows(ResultTable table, int maxRows)

@@ -81,9 +81,8 @@ internal static class UnusedMechanisms
         var check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
-            yield return new Inactive(
-                $"update check ({KeyChoice.Word(check.ToString())})",
-                "no update was validated (a design of your own must call episode.Aggregate)");
+            var hint = point.Settings.IsBuiltIn ? "" : " (a design of your own must call episode.Aggregate)";
+            yield return new($"update check ({KeyChoice.Word(check.ToString())})", $"no update was validated{hint}");
         }
 
         var rule = point.Settings.World.Aggregation.Rule;

@@ -86,7 +86,6 @@ internal sealed class CheatingAnswer
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation).Trim()],
             IsTableWhole = true,
-            CoversIncentives = true,
         });
     }
 

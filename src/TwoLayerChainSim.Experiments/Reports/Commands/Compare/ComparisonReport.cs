@@ -23,28 +23,34 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             TryBuild("the time to an accuracy", () => BuildScores(SchemeScores.Compute(table, legend), legend)));
         return Join(
             learning.AsSection(AccuracyQuestion),
-            TryBuild("the comparison of incentives", () => BuildIncentives(table, summary, legend)));
+            TryBuild("the comparison of incentives", () => IncentiveAnswer.BuildDetails(table, summary, legend)));
     }
 
     /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
-    public ReportContent Build(IEnumerable<string> tolerance)
+    public ReportContent Build(DeploymentAnswer own, IEnumerable<string> tolerance)
     {
         var (legend, optional, tradeOff) = (results.Legend, new OptionalSections(), TradeOffAnswer.Create(results));
         var scores =
             BuildEach("the time to an accuracy", _ => BuildScores([.. results.Scores], legend), StudyKind.Accuracy);
         var incentives = BuildEach(
-            "the comparison of incentives", result => BuildIncentives(result.Table, result.Summary, legend),
+            "the comparison of incentives", one => IncentiveAnswer.BuildDetails(one.Table, one.Summary, legend),
             StudyKind.Accuracy, StudyKind.Incentives);
         var cheating = optional.TryBuild("whether cheating pays", () => CheatingAnswer.Build(results), null);
-        var costs = results.Find(StudyKind.Incentives) is not null && incentives.Figures is [var first, ..]
-            ? optional.TryBuild(
-                "the verdict", () => PaymentAnswer.Build(first, legend) ?? ParetoAnswer.Conclude(first), null)
-            : null;
+        var costs = optional.TryBuild("the verdict", () => BuildCosts(incentives.Figures), null);
         var (figures, files, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
         var whatIfs = TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent);
         var paper = new PaperAnswer(results);
-        var own = new ComparisonAnswer(results);
-        var content = Join(
+        StudyAnswer? BuildRanking() => new ComparisonAnswer(results).Build(tolerance, main?.Id);
+        var opening = TryBuild("the verdict", () => (cheating, costs, tradeOff) switch
+        {
+            ({ }, _, _) => cheating,
+            (_, { }, _) => own.Build(costs),
+            (_, _, { }) => new(Figures: [], tradeOff.Build(paper.Describe(), tolerance).With(paper.ListCaveats())),
+            _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
+            _ => own.Build(BuildRanking()),
+        });
+        return Join(
+            opening,
             scores with
             {
                 Answer = StudyAnswer.None,
@@ -65,11 +71,15 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             (cheating is null ? incentives : incentives.Conclude(() => costs))
                 .AsSection("What do the incentives change?"),
             BuildEach("the cost of malfunctions", BuildMalfunctions, StudyKind.Malfunctions),
-            BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed));
-        return cheating is not null ? Join(cheating, content) : content.Conclude(() => costs
-            ?? tradeOff?.Build(paper.Describe(), tolerance).With(paper.ListCaveats())
-            ?? own.Build(tolerance, main?.Id));
+            BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed),
+            own.Devices.BuildSections(opening.Answer));
     }
+
+    /// <summary>Builds the verdict on the first task's incentives; null unless incentives are compared.</summary>
+    private StudyAnswer? BuildCosts(IReadOnlyList<Figure> figures) =>
+        IncentiveAnswer.ListDecisions(results.Find(StudyKind.Incentives)?.Summary ?? [], results.Legend)
+            .Zip(figures, (decision, figure) => new IncentiveAnswer(decision, results.Legend).Build(figure.Id))
+            .FirstOrDefault();
 
     private ReportContent BuildEach(string subject, Func<StudyResult, ReportContent> build, params StudyKind[] kinds) =>
         Join([.. results.List(kinds).Select(result => TryBuild(subject, () => build(result)))]);
@@ -147,10 +157,9 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         }
 
         var clauses =
-            from bar in figure.X.Names.Index()
-            let longest = figure.Curves.MaxBy(stage => stage.At(bar.Index + 1)?.Y)
-            group bar.Item by longest.Style.Label into designs
-            select $"'{designs.Key}'" + (designs.Count() < figure.X.Names.Length ? $" in {Phrases.Join(designs)}" : "");
+            from run in point.Designs
+            group legend.Label(run.Key.Scheme) by StageFigures.NameLongest(point, run.Key.Scheme) into designs
+            select $"'{designs.Key}'" + (designs.Count() < point.Designs.Length ? $" in {Phrases.Join(designs)}" : "");
         var text = $"In {point.Settings.Environment}, the longest stage is {string.Join("; ", clauses)}.";
         return new ReportContent([figure with { HasSummaryTable = false }], new StudyAnswer(text))
             .AsSection("Where does the time go?");
@@ -168,13 +177,6 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             Figures = [.. SchemeScores.Figures(scores, legend)],
             Tables = SchemeScores.BuildTables(scores),
         };
-
-    private static ReportContent BuildIncentives(MetricTable table, IReadOnlyList<SummaryRow> summary, Legend legend)
-    {
-        var figures = ParetoFigures.From(summary, legend);
-        var sentences = ParetoAnswer.Describe(table, figures, legend);
-        return FromDetails("incentives", sentences) with { Figures = figures };
-    }
 
     /// <summary>Reports an entry of <c>compare.studies</c> as a sweep, under its own name.</summary>
     private ReportContent BuildListed(StudyResult result, bool isInOtherSection)

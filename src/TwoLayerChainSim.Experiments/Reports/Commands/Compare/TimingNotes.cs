@@ -5,16 +5,11 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The statements of a comparison about what its timing runs covered, and what they left unused.</summary>
+/// <summary>The statements of a comparison about what its timing runs covered.</summary>
 /// <param name="verdict">The deployment for which the verdict is.</param>
 internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
 {
-    /// <summary>The share of messages below which D2D counts as almost unused.</summary>
-    private const double MinD2dShare = 0.05;
-
     private const double FarBehindFactor = 1.5;
-
-    private static readonly Metric D2dShare = MetricCatalog.Find("d2d_share");
 
     public IEnumerable<StudyFinding> List()
     {
@@ -36,7 +31,6 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         [
             .. StudyFinding.From("too-costly", Importance.Caveat, Describe(omitted[true])),
             .. StudyFinding.From("equal-data", Importance.Caveat, DescribeEqualData()),
-            .. StudyFinding.From("d2d-unused", Importance.Detail, DescribeUnusedD2d()),
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
     }
@@ -93,16 +87,4 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
     private string DescribeEqualData() => results.HasUnequalData && results.Find(StudyKind.Delay) is not null
         ? DescribeEqualData(verdict.Designs[0].Trains ? "curves of delay" : "delays", verdict.Settings)
         : string.Empty;
-
-    private string DescribeUnusedD2d()
-    {
-        var shares = verdict.Measure(D2dShare).Where(design => verdict.GetSettings(design.Id).World.D2d.Enabled);
-        if (shares.MaxBy(design => design.Mean) is not { Mean: < MinD2dShare } most)
-        {
-            return string.Empty;
-        }
-
-        var percent = most.Mean < 0.01 ? "under 1" : EstimateText.Significant(100 * most.Mean, digits: 1);
-        return $"D2D carries {percent} % of local messages; it helps in cells without multicast.";
-    }
 }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -46,7 +47,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         [
             new("Layout", row => Phrases.Capitalise(Names(row))),
             .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row =>
-                Worked.Contains(row) ? Format(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
+                Worked.Contains(row) ? Seconds(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
             new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
             .. study.HasAttackers
                 ? [new("Risk", row => row.Safety is { } safety ? FormatRisk(safety.Risk) : null)]
@@ -95,8 +96,6 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
 
     private static string Label(IGrouping<int, int> tasks) => ScenarioWork.FormatModelSize(tasks.Key);
 
-    private static string Format(double seconds) => EstimateText.WithUnit(seconds, "s");
-
     private double Measure(PlanCandidate row, IEnumerable<int> tasks) =>
         study.IsEstimate ? GetMean(row, tasks) : SurveyDecision.GetQuantile(row, tasks, DeadlineShare);
 
@@ -109,7 +108,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
                 : "No recommendation: not every safe layout has a run that worked.";
         }
 
-        var times = Phrases.Join(_survey.Sizes.Select(tasks => $"{Format(Measure(shown, tasks))} for {Label(tasks)}"));
+        var times = Phrases.Join(_survey.Sizes.Select(tasks => $"{Seconds(Measure(shown, tasks))} for {Label(tasks)}"));
         var advice = $"{Names(shown)}{new PlanSetup(study, state).Voters}";
         if (study.IsEstimate || shown.Verdict == PlanVerdict.Answer)
         {
@@ -129,9 +128,9 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
     private string DescribeHoldUp(PlanCandidate shown)
     {
         var smallest = _survey.Sizes[0];
-        string Describe(PlanCandidate row) => $"{Format(GetMean(row, smallest))} on average and up to "
-            + $"{Format(SurveyDecision.GetQuantile(row, smallest, share: 1))} with {Names(row)}";
-        var alone = state.SecondsAlone is { } seconds ? $"{Format(seconds)} alone, and beside the others " : "";
+        string Describe(PlanCandidate row) => $"{Seconds(GetMean(row, smallest))} on average and up to "
+            + $"{Seconds(SurveyDecision.GetQuantile(row, smallest, share: 1))} with {Names(row)}";
+        var alone = state.SecondsAlone is { } seconds ? $"{Seconds(seconds)} alone, and beside the others " : "";
         var rows = Worked.Take(1).Append(shown).Distinct();
         return $"The task of {Label(smallest)} takes {alone}{string.Join("; ", rows.Select(Describe))}.";
     }

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static System.FormattableString;
 using static TwoLayerChainSim.Experiments.Reports.CandidateCaveats;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;

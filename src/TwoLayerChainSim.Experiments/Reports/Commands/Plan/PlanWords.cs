@@ -104,8 +104,6 @@ internal static class PlanWords
     public static string Number(double value) =>
         value.ToString(value < 100 ? "G3" : "N0", CultureInfo.InvariantCulture);
 
-    public static string Percent(double share) => Invariant($"{share:0 %}");
-
     /// <summary>Returns whether the number of shards is the only key that varies.</summary>
     public static bool IsAboutShards(PlanCandidate candidate) =>
         candidate is { SoleDesign: null, Key.Swept: [{ Key: Shards }] };

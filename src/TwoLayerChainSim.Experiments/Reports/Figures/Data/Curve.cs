@@ -36,6 +36,9 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// </summary>
     public double Place { get; init; }
 
+    /// <summary>True for an option that cannot be chosen, and is therefore on no Pareto front.</summary>
+    internal bool IsExcluded { get; init; }
+
     /// <summary>Whether a line joins the points. Default: true.</summary>
     internal bool HasLine { get; init; } = true;
 

@@ -13,41 +13,18 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </remarks>
 internal static class ParetoFigures
 {
-    /// <summary>The swept key that selects the incentive.</summary>
-    public const string Incentive = "incentive";
-
-    /// <summary>
-    /// The quantities to report. Those with a value for <c>IsBetterMore</c> are objectives and are plotted. The others
-    /// appear only in the figure's table.
-    /// </summary>
-    private static readonly (Metric Metric, string Title, bool? IsBetterMore)[] Quantities =
+    /// <summary>The quantities of the figure's table. The objectives among them are plotted.</summary>
+    private static readonly (Metric Metric, string Title)[] Quantities =
     [
-        (Metrics.Delay, "Delay of an episode", false),
-        (Metrics.Accuracy, "Final test accuracy", true),
-        (Metrics.Energy, "Energy of an episode", false),
-        (Metrics.Payment, "Payment of an episode", false),
-        (Metrics.Abstaining, "Abstaining devices", null),
-        (Metrics.Late, "Late devices", null),
-        (Metrics.TrainingFrequency, "Training frequency", null),
-        (DeviceMetrics.PaymentRatio, "Payment per cost of honest work", false),
+        (Metrics.Delay, "Delay of an episode"),
+        (Metrics.Accuracy, "Final test accuracy"),
+        (Metrics.Energy, "Energy of an episode"),
+        (Metrics.Payment, "Payment of an episode"),
+        (Metrics.Abstaining, "Abstaining devices"),
+        (Metrics.Late, "Late devices"),
+        (Metrics.TrainingFrequency, "Training frequency"),
+        (DeviceMetrics.PaymentRatio, "Payment per cost of honest work"),
     ];
-
-    /// <summary>Builds one figure per task; none if no device was paid and no incentives are compared.</summary>
-    public static IReadOnlyList<Figure> From(IReadOnlyList<SummaryRow> summary, Legend? legend = null)
-    {
-        var rows =
-            summary.Where(row => row.Swept.All(value => value.Key is Incentive or RunPurpose.Column)).ToArray();
-        var hasPayments = rows.Any(row => row.Metric == Metrics.Payment && row.Estimate.Mean > 0);
-        var comparesIncentives =
-            rows.Any(row => row.Metric == Metrics.Payment && row.GetSweptValue(Incentive).Length > 0);
-        if (!hasPayments && !comparesIncentives)
-        {
-            return [];
-        }
-
-        var tasks = rows.Where(row => row.Task.Length > 0).GroupBy(row => row.Task).ToArray();
-        return [.. tasks.Select(task => Build([.. task], tasks.Length, legend ?? Legend.OfSchemes)).OfType<Figure>()];
-    }
 
     /// <summary>
     /// Returns the indices of the objectives in <see cref="Figure.Quantities"/>; the first is the x axis.
@@ -58,77 +35,48 @@ internal static class ParetoFigures
                 .Where(quantity => figure.Quantities[quantity].IsBetterMore is not null),
         ];
 
-    /// <summary>
-    /// Returns whether a design is Pareto-optimal by its means: no other design is better in one of the quantities and
-    /// at least as good in the rest. A reference scheme (see <see cref="IsReference"/>) is never Pareto-optimal and
-    /// dominates no design.
-    /// </summary>
+    /// <summary>Returns whether a design is on the Pareto front of some quantities.</summary>
+    /// <remarks>A user's program can build such a figure without a decision, so the curves are tested.</remarks>
     /// <param name="quantities">Indices in <see cref="Figure.Quantities"/>.</param>
     internal static bool IsNotDominated(this Figure figure, Curve design, int[] quantities)
     {
-        double Loss(Curve curve, int quantity) =>
+        double GetCost(Curve curve, int quantity) =>
             figure.Quantities[quantity].IsBetterMore == true ? -curve.Points[quantity].Y : curve.Points[quantity].Y;
-        return !IsReference(design) && !figure.Curves.Any(other =>
-            !IsReference(other)
-            && quantities.All(quantity => Loss(other, quantity) <= Loss(design, quantity))
-            && quantities.Any(quantity => Loss(other, quantity) < Loss(design, quantity)));
+        var rivals = figure.Curves.Where(curve => !curve.IsExcluded && !IncentiveDecision.IsReference(curve.Scheme));
+        return ParetoFront.Select(rivals, curve => quantities.Select(one => GetCost(curve, one))).Contains(design);
     }
-
-    /// <summary>
-    /// Returns whether a design uses a reference scheme, which ignores all attacks to show the best possible
-    /// result. It is not a real option. The caption calls it the "upper reference".
-    /// </summary>
-    internal static bool IsReference(Curve design) =>
-        SchemeCatalog.Entries.Any(entry => entry.Name == design.Scheme && entry.IgnoresAttacks);
 
     /// <summary>Returns the name of a design in tables.</summary>
     internal static ResultCell GetName(Curve design) =>
         design.Incentive.Length == 0 ? design.Scheme : $"{design.Scheme}-{design.Incentive}";
 
-    /// <summary>Builds the figure of one task; null if fewer than two objectives were measured.</summary>
-    private static Figure? Build(SummaryRow[] rows, int taskCount, Legend legend)
+    /// <summary>Builds the figure of one task.</summary>
+    public static Figure Build(IncentiveDecision decision, int taskCount, Legend legend)
     {
-        var designs = rows.GroupBy(row => (row.Scheme, Incentive: row.GetSweptValue(Incentive)))
-            .Where(design => FindEstimate(design, Metrics.Payment) is not null)
-            .OrderBy(design => legend.Rank(design.Key.Scheme))
-            .ThenBy(design => design.Key.Scheme, StringComparer.Ordinal)
-            .ThenBy(design => SchemeStyle.Rank(design.Key.Incentive))
-            .ThenBy(design => design.Key.Incentive, StringComparer.Ordinal)
+        var measured = Quantities.Where(one => decision.IsMeasured(one.Metric))
+            .Where(one => one.Metric != DeviceMetrics.PaymentRatio || decision.Objectives.Contains(one.Metric))
             .ToArray();
-
-        // Tokens are drawn only for a market of data, which has no cost of work and one currency.
-        var hasRatios = rows.Any(row => row.Metric == DeviceMetrics.PaymentRatio);
-        var measured = Quantities
-            .Where(quantity => hasRatios || quantity.Metric != DeviceMetrics.PaymentRatio)
-            .Select(one => hasRatios && one.Metric == Metrics.Payment ? one with { IsBetterMore = null } : one)
-            .Where(quantity => Array.TrueForAll(designs, design => FindEstimate(design, quantity.Metric) is not null))
-            .ToArray();
-        if (measured.Count(quantity => quantity.IsBetterMore is not null) < 2)
-        {
-            return null;
-        }
-
-        var hasOneScheme = designs.DistinctBy(design => design.Key.Scheme).Count() == 1;
+        bool? FindDirection(Metric metric) => decision.Objectives.Contains(metric) ? metric == Metrics.Accuracy : null;
         FigureAxis[] axes =
         [
             .. measured.Select(quantity => FigureAxis.Of(quantity.Metric, quantity.Title) with
             {
                 Lowest = 0,
-                IsBetterMore = quantity.IsBetterMore,
+                IsBetterMore = FindDirection(quantity.Metric),
                 Includes = quantity.Metric == Metrics.Accuracy ? [0.5, 1] : [],
             }),
         ];
         return new Figure
         {
-            Id = taskCount == 1 ? "pareto" : $"pareto-task-{rows[0].Task}",
+            Id = taskCount == 1 ? "pareto" : $"pareto-task-{decision.Task}",
             Title =
-                "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {rows[0].Task}"),
+                "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {decision.Task}"),
 
             Description =
                 "Each point is a design under an incentive: mean over the replications with a cross of 95 % confidence "
                     + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "
                     + "In each panel the points with a ring are not dominated by another one in its two quantities; "
-                    + "the upper reference is left out.",
+                    + "the upper reference and failed options are left out.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Panels,
 
@@ -139,15 +87,16 @@ internal static class ParetoFigures
             Quantities = [.. axes],
             Curves =
             [
-                .. designs.Select(design => new Curve(
-                    design.Key.Scheme,
+                .. decision.Options.All.Select(option => new Curve(
+                    option.Design,
                     [
                         .. measured.Select((quantity, i) =>
-                            new CurvePoint(X: i + 1, FindEstimate(design, quantity.Metric)!.Value, Censored: 0)),
+                            new CurvePoint(X: i + 1, option.Find(quantity.Metric)!.Value, Censored: 0)),
                     ])
                 {
-                    Incentive = design.Key.Incentive,
-                    Style = CombineStyles(legend.Style(design.Key.Scheme), design.Key.Incentive, hasOneScheme),
+                    Incentive = option.Incentive,
+                    IsExcluded = !decision.Rivals.Contains(option),
+                    Style = GetStyle(option, decision, legend),
                 }),
             ],
         };
@@ -157,14 +106,16 @@ internal static class ParetoFigures
     /// Combines the scheme's colour with the incentive's marker. If only the schemes differ, or only the incentives,
     /// returns the plain style of the scheme or of the incentive.
     /// </summary>
-    private static PlotStyle CombineStyles(PlotStyle schemeStyle, string incentive, bool hasOneScheme)
+    public static PlotStyle GetStyle(IncentiveOption option, IncentiveDecision decision, Legend legend)
     {
-        if (incentive.Length == 0)
+        var schemeStyle = legend.Style(option.Design);
+        if (option.Incentive.Length == 0)
         {
             return schemeStyle;
         }
 
-        var incentiveStyle = SchemeStyle.Get(incentive);
+        var incentiveStyle = SchemeStyle.Get(option.Incentive);
+        var hasOneScheme = decision.Options.All.All(other => other.Design == option.Design);
         return hasOneScheme ? incentiveStyle : schemeStyle with
         {
             Label = $"{schemeStyle.Label} / {incentiveStyle.Label}",
@@ -172,16 +123,4 @@ internal static class ParetoFigures
             IsOpen = incentiveStyle.IsOpen,
         };
     }
-
-    /// <summary>
-    /// Returns a metric's estimate for the whole run, or else for the last episode; null if there is none.
-    /// </summary>
-    private static Estimate? FindEstimate(IEnumerable<SummaryRow> design, Metric metric) =>
-        design.Where(row => row.Metric == metric && row.Estimate.Mean is not null)
-            .OrderByDescending(row => row.Episode ?? int.MaxValue)
-            .Select(row => (Estimate?)row.Estimate)
-            .FirstOrDefault()
-        ?? (metric == DeviceMetrics.PaymentRatio && FindEstimate(design, Metrics.Payment) is { Mean: 0 } unpaid
-            ? unpaid
-            : null);
 }

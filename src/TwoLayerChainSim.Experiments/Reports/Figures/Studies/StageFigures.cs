@@ -64,6 +64,12 @@ internal static class StageFigures
         }
     }
 
+    public static string NameLongest(PointResult point, string design)
+    {
+        var stage = AllStages.MaxBy(metric => point.FindMean(design, metric))!;
+        return FindSpecialStage(point.GetSettings(design).Scheme, stage.Name)?.Label ?? stage.Stage;
+    }
+
     /// <summary>Builds the chart for the designs of one deployment; null if no stage takes time.</summary>
     public static Figure? Build(PointResult point, Legend legend)
     {

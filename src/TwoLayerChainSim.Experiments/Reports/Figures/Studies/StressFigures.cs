@@ -11,6 +11,8 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </summary>
 internal static class StressFigures
 {
+    public const string AccuracyId = "accuracy-by-malicious";
+
     private static readonly FigureAxis ByzantineNodes = new("byzantine_mec_nodes", "Compromised sites", "1");
     private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
 
@@ -91,19 +93,11 @@ internal static class StressFigures
     /// </summary>
     internal static bool IsBound(string misbehaviour) => misbehaviour == EquivocatingReplica.Entry.Verb;
 
-    /// <summary>
-    /// Builds the figure of accuracy against the percentage of malicious devices; none without results.
-    /// </summary>
-    /// <remarks>
-    /// The figure needs one fixed number of malfunctioning sites. It uses the number that has results for the most
-    /// schemes.
-    /// </remarks>
-    internal static IEnumerable<Figure> BuildAccuracyCurves(StressResults results) => results.Accuracies
-        .GroupBy(row => StressResults.ReadInteger(row, StressPlan.ByzantineMecNodes))
-        .OrderByDescending(rows => rows.DistinctBy(row => row.Scheme).Count()).Take(1)
+    /// <summary>Builds the figure of accuracy by the percentage of malicious devices; none without results.</summary>
+    private static IEnumerable<Figure> BuildAccuracyCurves(StressResults results) => results.CommonAccuracies
         .Select(rowsAtCount => new Figure
         {
-            Id = "accuracy-by-malicious",
+            Id = AccuracyId,
             Title = "Accuracy by malicious devices",
             Description =
                 "Share of the test set that the global model classifies correctly after the last episode, against the "
@@ -127,7 +121,7 @@ internal static class StressFigures
     /// <remarks>
     /// The x axis is the number of nodes that the attacker controls (<see cref="StressPlan.Taken"/>).
     /// </remarks>
-    internal static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
+    private static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
         .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))
         .Select(misbehaviour => new Figure
         {
@@ -159,7 +153,7 @@ internal static class StressFigures
     /// Builds the accuracy heat map of the first scheme that ran with several numbers of malfunctioning sites; none
     /// if there is no such scheme.
     /// </summary>
-    internal static IEnumerable<Figure> BuildAccuracyMap(StressResults results) => results.Accuracies
+    private static IEnumerable<Figure> BuildAccuracyMap(StressResults results) => results.Accuracies
         .GroupBy(row => row.Scheme)
         .Where(rows => rows.DistinctBy(row => row.GetSweptValue(StressPlan.ByzantineMecNodes)).Count() > 1).Take(1)
         .Select(scheme => new Figure

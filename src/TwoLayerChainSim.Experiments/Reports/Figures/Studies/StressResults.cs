@@ -35,6 +35,11 @@ internal sealed record StressResults(
     /// <summary>The legend that the figures use. The default is that of a study without variants.</summary>
     public Legend Legend { get; init; } = Legend.OfSchemes;
 
+    /// <summary>The accuracies at the number of malfunctioning sites with which most designs ran.</summary>
+    public IEnumerable<IGrouping<int?, SummaryRow>> CommonAccuracies => Accuracies
+        .GroupBy(row => ReadInteger(row, StressPlan.ByzantineMecNodes))
+        .OrderByDescending(rows => rows.DistinctBy(row => row.Scheme).Count()).Take(1);
+
     public static StressResults From(IReadOnlyList<SummaryRow> summary)
     {
         // For committee trials, the scheme column holds the kind of committee.

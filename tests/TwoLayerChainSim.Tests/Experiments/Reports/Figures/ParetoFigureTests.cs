@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports.Figures;
@@ -12,7 +13,7 @@ public class ParetoFigureTests
     /// <summary>
     /// The Stackelberg game is better in all but the payment; the contract is worse than it in everything.
     /// </summary>
-    private static readonly Figure Sample = Assert.Single(ParetoFigures.From(
+    private static readonly Figure Sample = Assert.Single(Draw(
     [
         .. Rows("two-layer", "none", 3, 0.9, 4, 0), .. Rows("two-layer", "stackelberg", 2, 0.95, 1, 0.2),
         .. Rows("two-layer", "contract", 2.5, 0.93, 3, 0.5), .. Rows("vanilla-ideal", "none", 1, 0.99, 0.5, 0),
@@ -36,7 +37,7 @@ public class ParetoFigureTests
     [Fact]
     public void Equal_points_do_not_dominate_each_other()
     {
-        var figure = Assert.Single(ParetoFigures.From(
+        var figure = Assert.Single(Draw(
             [.. Rows("two-layer", "none", 3, 0.9, 4, 0), .. Rows("flchain", "none", 3, 0.9, 4, 0)]));
 
         Assert.All(figure.Curves, point => Assert.True(figure.IsNotDominated(point, All)));
@@ -47,7 +48,7 @@ public class ParetoFigureTests
     {
         var reference = Sample.Curves.Single(point => point.Scheme == "vanilla-ideal");
 
-        Assert.True(ParetoFigures.IsReference(reference));
+        Assert.True(IncentiveDecision.IsReference(reference.Scheme));
         Assert.False(Sample.IsNotDominated(reference, All));
     }
 
@@ -58,9 +59,9 @@ public class ParetoFigureTests
     [Fact]
     public void There_is_no_figure_where_nobody_is_paid_and_nothing_is_compared()
     {
-        Assert.Empty(ParetoFigures.From([.. Rows("two-layer", "", 3, 0.9, 4, 0)]));
-        Assert.NotEmpty(ParetoFigures.From([.. Rows("two-layer", "", 3, 0.9, 4, 0.1)]));
-        Assert.NotEmpty(ParetoFigures.From([.. Rows("two-layer", "none", 3, 0.9, 4, 0)]));
+        Assert.Empty(Draw([.. Rows("two-layer", "", 3, 0.9, 4, 0)]));
+        Assert.NotEmpty(Draw([.. Rows("two-layer", "", 3, 0.9, 4, 0.1)]));
+        Assert.NotEmpty(Draw([.. Rows("two-layer", "none", 3, 0.9, 4, 0)]));
     }
 
     [Fact]
@@ -71,13 +72,13 @@ public class ParetoFigureTests
 
         Assert.Equal(
             3,
-            Assert.Single(ParetoFigures.From([swept, .. Rows("two-layer", "", 3, 0.9, 4, 0.1)])).Curves[0].Points[0].Y);
+            Assert.Single(Draw([swept, .. Rows("two-layer", "", 3, 0.9, 4, 0.1)])).Curves[0].Points[0].Y);
     }
 
     [Fact]
     public void Every_task_has_a_figure_of_its_own()
     {
-        var figures = ParetoFigures.From(
+        var figures = Draw(
             [
                 .. Rows("two-layer", "", 3, 0.9, 4, 0.1),
                 .. Rows("two-layer", "", 3, 0.9, 4, 0.1).Select(row => row with { Task = "1" }),
@@ -90,7 +91,7 @@ public class ParetoFigureTests
     public void Colour_tells_the_scheme_and_the_marker_the_incentive_unless_there_is_one_scheme()
     {
         var (first, second) = (Sample.Curves[0].Style, Sample.Curves[1].Style);
-        var one = Assert.Single(ParetoFigures.From(
+        var one = Assert.Single(Draw(
             [.. Rows("two-layer", "none", 3, 0.9, 4, 0), .. Rows("two-layer", "stackelberg", 3, 0.9, 4, 0.1)]));
 
         Assert.Equal((first.Color, "Two-layer / No incentive"), (second.Color, first.Label));
@@ -127,12 +128,12 @@ public class ParetoFigureTests
     }
 
     [Fact]
-    public void The_answer_says_who_is_not_dominated_and_what_each_incentive_changes()
+    public void The_answer_says_what_each_incentive_changes()
     {
         var rows =
             from point in new[] { ("none", 3.0, 0.0), ("stackelberg", 2.0, 0.25) }
             from replication in Enumerable.Range(0, 3)
-            let run = new RunKey("study", "two-layer", [new(ParetoFigures.Incentive, point.Item1)], replication, 1)
+            let run = new RunKey("study", "two-layer", [new(IncentiveDecision.Key, point.Item1)], replication, 1)
             from measurement in new Measurement[]
             {
                 new(Metrics.Completed, 1),
@@ -141,22 +142,39 @@ public class ParetoFigureTests
                 new(Metrics.Payment, point.Item3, Task: "0"),
             }
             select new MetricRow(run, measurement);
-        var table = new MetricTable([ParetoFigures.Incentive], rows);
+        var table = new MetricTable([IncentiveDecision.Key], rows);
 
         Assert.Equal(
             [
-                "Not dominated in delay, payment together, by the means: No incentive; Stackelberg.",
                 "Stackelberg against no incentive in Two-layer: delay −1.00 (the same in each pair) s, payment +0.250 "
                     + "(the same in each "
                     + "pair) token.",
             ],
-            ParetoAnswer.Describe(table, ParetoFigures.From(Summary.Compute(table))));
+            IncentiveAnswer.BuildDetails(table, Summary.Compute(table), Legend.OfSchemes).Answer.Details);
     }
+
+    [Fact]
+    public void A_failed_option_is_on_no_front_and_dominates_nothing()
+    {
+        SummaryRow[] rows =
+        [
+            .. Rows("two-layer", "none", 3, 0.9, 4, 0),
+            .. Rows("two-layer", "contract", 1, 0.9, 0, 0).Select(row => row with { Status = DesignStatus.Idle }),
+        ];
+
+        var figure = Assert.Single(Draw(rows));
+
+        Assert.Equal("none", Assert.Single(IncentiveDecision.Create(rows)[0].Front).Incentive);
+        Assert.Equal("none", Assert.Single(figure.Curves, point => figure.IsNotDominated(point, All)).Incentive);
+    }
+
+    private static IReadOnlyList<Figure> Draw(SummaryRow[] summary) =>
+        IncentiveAnswer.BuildDetails(new MetricTable([], []), summary, Legend.OfSchemes).Figures;
 
     private static SummaryRow[] Rows(
         string scheme, string incentive, double delay, double accuracy, double energy, double payment)
     {
-        SweptValue[] swept = incentive.Length == 0 ? [] : [new(ParetoFigures.Incentive, incentive)];
+        SweptValue[] swept = incentive.Length == 0 ? [] : [new(IncentiveDecision.Key, incentive)];
         SummaryRow Row(Metric metric, int? episode, double value) =>
             new(scheme, swept, "0", metric, episode, Value(value), 5);
         return

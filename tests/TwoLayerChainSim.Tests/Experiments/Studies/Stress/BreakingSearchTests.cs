@@ -146,6 +146,7 @@ public class BreakingSearchTests
         }
 
         var point = Suite.CreateSearch(_results.GetValueOrDefault).Conclude(Suite.Series);
-        return new SuiteReport(Suite, [point], Legend.OfSchemes).Build();
+        var decision = SuiteDecision.Create(Suite, [point], _ => DesignStatus.Worked);
+        return new SuiteReport(Suite, decision, Legend.OfSchemes).Build();
     }
 }

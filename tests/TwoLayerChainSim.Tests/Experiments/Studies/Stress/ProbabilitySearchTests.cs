@@ -50,7 +50,8 @@ public class ProbabilitySearchTests
             Poisoning,
             (percent, replication) => percent >= 40 || (percent == 20 && replication * 5 % 12 < brokenOfTwelve));
 
-        var report = new SuiteReport(Poisoning, [.. points], Legend.OfSchemes).Build();
+        var decision = SuiteDecision.Create(Poisoning, [.. points], _ => DesignStatus.Worked);
+        var report = new SuiteReport(Poisoning, decision, Legend.OfSchemes).Build();
 
         Assert.Contains($"20: {brokenOfTwelve} of 12", Describe(points[0]));
         Assert.Equal(
@@ -77,7 +78,8 @@ public class ProbabilitySearchTests
 
         var points = Search(suite, key => Simulate(key, (percent, _) =>
             percent >= breaksAt[key.GetSweptValue(SuitePlan.AttackColumn)]));
-        var answer = new SuiteReport(suite, [.. points], Legend.OfSchemes).Build().Answer;
+        var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
+        var answer = new SuiteReport(suite, decision, Legend.OfSchemes).Build().Answer;
 
         Assert.EndsWith(" at 20 % attackers (Voters, placed).", answer.Verdict, StringComparison.Ordinal);
         Assert.Contains("FLchain,40,60 / 20,", answer.Table!.ToCsv(), StringComparison.Ordinal);
@@ -92,7 +94,8 @@ public class ProbabilitySearchTests
 
         var points = Search(suite, (percent, _) => percent >= breaksAt);
 
-        var answer = new SuiteReport(suite, [.. points], Legend.OfSchemes).Build().Answer;
+        var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
+        var answer = new SuiteReport(suite, decision, Legend.OfSchemes).Build().Answer;
         Assert.Equal(hasCaveat, answer.Caveats.Any(caveat => caveat.Id == "untouched-chains"));
     }
 

@@ -58,11 +58,7 @@ public class StressFiguresTests
             "A shard of 4 fails with probability 0.310 (95 % CI 0.221 to 0.410, closed form 0.333) with 3 of 10 sites "
                 + "that stay silent (no progress 0.310), although all sites tolerate 3: they failed in none of 100 "
                 + "trials.",
-            answer[0]);
-        Assert.Equal(
-            "Test accuracy (fraction) with 40 % malicious devices: Two-layer 0.80 ± 0.10, FLchain 0.60 ± 0.10.",
-            answer[2]);
-        Assert.EndsWith(": from 0.90 (0 %, 0 sites) to 0.50 (40 %, 3 sites).", answer[3], StringComparison.Ordinal);
+            Assert.Single(answer));
     }
 
     [Fact]

@@ -1,0 +1,36 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The answer of <c>run</c> and <c>compare</c> on the user's own deployment, built from its parts.</summary>
+internal sealed class DeploymentAnswer(
+    ImmutableArray<ObservedPoint> points, IReadOnlyList<ReplicationResult> results, MetricTable table, Legend legend)
+{
+    public DeviceReport Devices => field ??= new(points, results, legend);
+
+    /// <param name="designs">The part on the designs' delays and accuracies; null if no run gave a result.</param>
+    public ReportContent Build(StudyAnswer? designs)
+    {
+        designs ??= StudyAnswer.None;
+        var tasks = new TaskReport(points, results).Build();
+        var ranking = $"{tasks.Verdict} {designs.Verdict}".Trim();
+
+        // Beside the verdict on own rules, the ranking adds little to the table, unless there are further designs.
+        var (verdict, further, detail) = OwnRuleVerdict.Describe(points, table) switch
+        {
+            (Text: "", _) => (ranking, "", ""),
+            (var text, CoversAll: true) => (text, "", ranking),
+            var (text, _) => (text, ranking, ""),
+        };
+        string[] explanation = [further, .. designs.Explanation, .. tasks.Explanation, .. Devices.Explanation];
+        var answer = new StudyAnswer(verdict, tasks.Table ?? designs.Table)
+        {
+            Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
+            FigureId = Devices.LeadingFigureId ?? designs.FigureId,
+            IsTableWhole = tasks.IsTableWhole,
+            Findings = [.. designs.Findings, .. tasks.Findings],
+        };
+        return new(Figures: [], answer.With(StudyFinding.From("ranking", Importance.Detail, detail)));
+    }
+}

@@ -1,0 +1,32 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The execution of a search in rounds, whose runs execute in parallel.</summary>
+internal static class SearchLoop
+{
+    /// <summary>Executes rounds until one has only stored runs.</summary>
+    /// <param name="isStored">Selects the metrics to keep; null for all.</param>
+    /// <param name="planRound">Plans the next round, given the estimated seconds of the earlier ones.</param>
+    public static void RunSearch(
+        this StudyRunner runner, ResolvedScenario scenario, Func<Metric, bool>? isStored,
+        Func<double, SearchRound> planRound)
+    {
+        var doneWork = 0.0;
+        while (planRound(doneWork) is var round
+            && round.Runs.Where(run => !runner.Folder.Holds(run.Key)).ToArray() is [_, ..] runs)
+        {
+            runner.Run(scenario, runs, isStored, new RoundProgress(runner.Progress, doneWork, round.LaterWork));
+            doneWork += runs.DistinctBy(run => run.Key).Sum(run => run.Work);
+        }
+    }
+
+    /// <summary>Converts the progress of one round to the progress of the whole search.</summary>
+    private sealed class RoundProgress(IProgress<ExperimentProgress> whole, double earlierWork, double laterWork)
+        : IProgress<ExperimentProgress>
+    {
+        public void Report(ExperimentProgress value) =>
+            whole.Report(value with { Done = earlierWork + value.Done, Total = earlierWork + value.Total + laterWork });
+    }
+}
