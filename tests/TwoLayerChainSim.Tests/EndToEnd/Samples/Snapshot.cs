@@ -84,7 +84,7 @@ internal static class Snapshot
         return isNumeric ? numbers.Average()?.ToString("G5", CultureInfo.InvariantCulture) : null;
     }
 
-    private static (string[] Columns, List<Dictionary<string, string>> Rows) ReadTable(string path)
+    public static (string[] Columns, List<Dictionary<string, string>> Rows) ReadTable(string path)
     {
         using var file = File.OpenRead(path);
         string[][] lines = [.. Csv.Read(file)];
