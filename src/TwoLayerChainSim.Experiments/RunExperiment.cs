@@ -14,13 +14,15 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
-    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants) { SoleLabel = Label };
+    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants) { SoleDesign = Design };
 
     public override bool ExpectsVerdicts => true;
 
     public override bool WantsDevices => Scenario.Settings.DeviceTable != DeviceTable.Never;
 
-    private string Label => Legend.OfSchemes.Label(DesignNames.Identify(Scenario));
+    private string Design => DesignNames.Identify(Scenario);
+
+    private string Label => Legend.OfSchemes.Label(Design);
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
@@ -32,7 +34,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         ]);
 
         // The file's variants do not run, although one may have the id of the scheme.
-        var legend = new Legend([]) { SoleLabel = Label };
+        var legend = new Legend([]) { SoleDesign = Design };
         ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
             var own = new DeploymentAnswer(results.Observe(results.Runs, Legend), results.Results, table, Legend);

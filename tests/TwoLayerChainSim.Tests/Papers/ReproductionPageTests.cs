@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Papers;
 using TwoLayerChainSim.Tests.Architecture;
@@ -19,10 +20,11 @@ public class ReproductionPageTests
     {
         var settings = new ReproductionSettings();
         var page = File.ReadAllText(Page);
+        var headers = new ConcurrentBag<string>();
         var sections = ReproductionCatalog.All.AsParallel().AsOrdered().Select(one => one.RunsScenarios
             ? Regex.Match(
                 page, $@"^### {one.Id}\n.*?(?=^### |^<!-- end)", RegexOptions.Multiline | RegexOptions.Singleline).Value
-            : Section(one, settings)).ToArray();
+            : Section(one, settings, headers)).ToArray();
         Assert.DoesNotContain("", sections);
         var expected = ReproductionPage.Replace(page, string.Concat(sections))!;
         if (GoldenFile.IsUpdating)
@@ -31,12 +33,23 @@ public class ReproductionPageTests
         }
 
         Assert.Equal(expected, File.ReadAllText(Page));
+
+        // The names of curves are also CSV columns. Checking them here saves running all papers again.
+        GoldenFile.AssertEqual("figures/paper-columns.txt", string.Concat(headers.Order(StringComparer.Ordinal)));
     }
 
-    private static string Section(Reproduction reproduction, ReproductionSettings settings)
+    private static string Section(
+        Reproduction reproduction, ReproductionSettings settings, ConcurrentBag<string> headers)
     {
         var result = reproduction.Run(settings);
         ReproductionReferenceTests.AssertIsWhole(result);
+        foreach (var figure in result.Figures)
+        {
+            var columns = figure.ToTable().Columns.Select(column => column.Name)
+                .Where(name => !name.Contains("_ci95_", StringComparison.Ordinal));
+            headers.Add($"{figure.Id} {string.Join(',', columns)}\n");
+        }
+
         return ReproductionPage.Section([new(reproduction, result)], settings);
     }
 

@@ -204,7 +204,7 @@ internal sealed class LimitAnswer(
         else if (!plan.IsSearch
             && harms.GroupBy(one => one.Design, one => one.Points[0].Harm).ToArray() is [_, ..] rows)
         {
-            var x = new FigureAxis("design", "Design", "1") { Names = [.. rows.Select(row => legend.Label(row.Key))] };
+            var x = legend.CreateAxis("design", [.. rows.Select(row => row.Key)]);
             var bars = CurveChart.Curve("Harm", 0, CurveLine.Solid, rows.Select((row, i) => (i + 1.0, row.Max())));
             yield return CurveChart.WithBars(CurveChart.Create(Id, "Harm to the model", Description, x, y, bars)) with
             {

@@ -133,7 +133,8 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             figure.Id,
             $"{figure.Title}: {figure.Y.TitleWithUnit}, {figure.EstimateWords}",
             [
-                new(figure.X.TitleWithUnit, x => figure.X.HasUnitPrefixes ? figure.X.TextOf(x) : figure.X.Cell(x)),
+                new(figure.X.TitleWithUnit, x =>
+                figure.X.HasUnitPrefixes || !figure.X.Labels.IsEmpty ? figure.X.TextOf(x) : figure.X.Cell(x)),
                 .. figure.Curves.Select(curve => new Column<double>(
                     curve.Style.Label,
                     x => curve.At(x) is { } point ? CurveTable.Format(point) : "")),

@@ -22,6 +22,14 @@ internal static class Swept
         return active.Length == 0 ? "none" : string.Join('+', active);
     }
 
+    /// <summary>Returns a run's value on an axis with any unit, such as <c>1 Gbit/s</c>.</summary>
+    public static string GetValueWithUnit(RunKey run, string axis)
+    {
+        var value = GetValue(run, axis);
+        var number = axis == Scheme ? null : CsvNumbers.TryParse(value);
+        return number is null ? value : FormatQuantity(number.Value, GetUnit(axis));
+    }
+
     /// <summary>Returns a run's values on several axes, joined by commas.</summary>
     public static string GetPoint(RunKey run, IEnumerable<string> axes) =>
         string.Join(", ", axes.Select(axis => GetValue(run, axis)));

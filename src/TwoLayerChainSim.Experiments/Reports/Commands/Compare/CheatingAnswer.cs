@@ -131,16 +131,19 @@ internal sealed class CheatingAnswer
         });
     }
 
-    private string Name(Option option)
+    private string Name(Option option) => Name(option, Legend.OfSchemes.Label, _results.Legend.Label);
+
+    /// <remarks>The words for an own reward also identify rows of the figure's CSV file, so they must stay.</remarks>
+    private string Name(Option option, Func<string, string> nameIncentive, Func<string, string> nameDesign)
     {
         string Describe(Option one) => (one.HasOwnReward, one.Point.Settings.Incentive) switch
         {
             (true, _) when !one.HasIncentive => "Your reward",
-            (true, var name) => $"Your reward on {SchemeStyle.Get(name).Label}",
-            (false, var name) => SchemeStyle.Get(name).Label,
+            (true, var name) => $"Your reward on {nameIncentive(name)}",
+            (false, var name) => nameIncentive(name),
         };
         return _options.Count(other => Describe(other) == Describe(option)) > 1
-            ? $"{Describe(option)} ({_results.Legend.Label(option.Design)})"
+            ? $"{Describe(option)} ({nameDesign(option.Design)})"
             : Describe(option);
     }
 
@@ -169,17 +172,24 @@ internal sealed class CheatingAnswer
             from option in Paid.Index()
             let poisoned = option.Item.Poisoned!
             from bar in option.Item.Ridden
-                .Select(rider => (Label: $"Free rider ({rider.Attack})", Kept: rider.Kept.Attacker))
-                .Prepend((Label: "Poisoner", Kept: poisoned.Kept.Attacker))
-                .Prepend((Label: "Honest", Kept: poisoned.Kept.Honest))
-            group (option.Index + 1.0, Estimate.OfMean(bar.Kept)) by bar.Label;
+                .Select(rider =>
+                    (Name: $"free-rider-{rider.Attack}", Label: $"Free rider ({rider.Attack})",
+                        Kept: rider.Kept.Attacker))
+                .Prepend((Name: "poisoner", Label: "Poisoner", Kept: poisoned.Kept.Attacker))
+                .Prepend((Name: "honest", Label: "Honest", Kept: poisoned.Kept.Honest))
+            group (option.Index + 1.0, Estimate.OfMean(bar.Kept)) by (bar.Name, bar.Label);
         var figure = CurveChart.Create(
             FigureId, "What a device keeps",
             "Pay less the cost of the device's own work, in multiples of the cost of an honest device's work, with "
                 + "95 % intervals. Each kind of attacker has its own runs.",
-            new FigureAxis("incentive", "Incentive", Unit: "1") { Names = [.. Paid.Select(Name)] },
+            new FigureAxis("incentive", "Incentive", Unit: "1")
+            {
+                Names = [.. Paid.Select(option => Name(option, FileWords.Identify, _results.Legend.Identify))],
+                Labels = [.. Paid.Select(Name)],
+            },
             new FigureAxis("kept", "Kept, per cost of honest work", Unit: "1"),
-            bars.Select((devices, i) => CurveChart.Curve(devices.Key, i, CurveLine.Solid, devices)));
+            bars.Select((devices, i) =>
+                CurveChart.Curve(devices.Key.Name, i, CurveLine.Solid, devices).WithLabel(devices.Key.Label)));
         return CurveChart.WithBars(figure) with { HasSummaryTable = false };
     }
 

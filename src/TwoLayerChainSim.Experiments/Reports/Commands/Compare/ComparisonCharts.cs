@@ -94,7 +94,8 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         ComparisonFigures.FindLabels(result.Study)!.Draw(result.Summary).Select(results.Legend.Apply);
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
-        TryDraw("the stages of the delay", kind, result => StageFigures.Build(delays, result.Summary, _schemeOfDesign));
+        TryDraw("the stages of the delay", kind, result =>
+            StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend));
 
     /// <summary>Puts the total number of devices on the x axis, as the option <c>--devices</c> gives it.</summary>
     private Figure CountAllDevices(Figure delay)

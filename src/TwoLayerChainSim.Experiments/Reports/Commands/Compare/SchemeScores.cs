@@ -143,7 +143,7 @@ internal static class SchemeScores
                         + "bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
 
-                X = new FigureAxis("scheme", "Design", Unit: "1") { Names = [.. schemes.Select(legend.Label)] },
+                X = legend.CreateAxis("scheme", schemes),
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
                 Y = FigureAxis.Of(timeMetric, "Time to the accuracy"),
                 EstimateWords = "median [shortest, longest run]",
@@ -151,12 +151,13 @@ internal static class SchemeScores
                 Curves =
                 [
                     .. panel.GroupBy(score => score.Target).Select((target, i) => CurveChart.Curve(
-                        string.Create(CultureInfo.InvariantCulture, $"Accuracy {target.Key}"),
+                        string.Create(CultureInfo.InvariantCulture, $"accuracy-{target.Key}"),
                         color: i % SchemeStyle.Colors.Count,
                         CurveLine.Solid,
                         target.Select(
                             score => (X: Array.IndexOf(schemes, score.Scheme) + 1.0, GetMedianAndRange(score.Times)))
-                            .OrderBy(point => point.X))),
+                            .OrderBy(point => point.X))
+                        .WithLabel(FormattableString.Invariant($"Accuracy {target.Key}"))),
                 ],
             });
         }

@@ -56,10 +56,11 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             new(id, new Dictionary<int, double> { [0] = bytes / size.Size }, DesignStatus.Worked);
         var traffic = DrawBars(
             "trade-off", $"Traffic with {Timed[0].Study.Name}", new FigureAxis("traffic", "Per episode", size.Symbol),
-            ("Between sites", id => InUnit(id, MeasureBackbone(id))), ("Radio", id => InUnit(id, MeasureRadio(id))));
+            ("between-sites", "Between sites", id => InUnit(id, MeasureBackbone(id))),
+            ("radio", "Radio", id => InUnit(id, MeasureRadio(id))));
         var delays = DrawBars(
             "trade-off-delay", "Delay", ComparisonFigures.Delay.Y,
-            Timed.Select(column => Read(Phrases.Capitalise(column.Study.Name), column)));
+            Timed.Select(column => Read(column.Study.Name, Phrases.Capitalise(column.Study.Name), column)));
         var warmUp = first.Designs[0].WarmUpEpisodes;
         var speed = new StudyAnswer(string.Join(' ', Pairs.Select(pair => DescribeSpeed(pair[0], pair[1], false))))
         {
@@ -80,8 +81,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         ]);
     }
 
-    private static (string, Func<string, DesignResult>) Read(string label, StudyResult column) =>
-        (label, id => column.Points[0].Find(id, column.Study.Metric)
+    private static (string, string, Func<string, DesignResult>) Read(string name, string label, StudyResult column) =>
+        (name, label, id => column.Points[0].Find(id, column.Study.Metric)
             ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
 
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
@@ -97,7 +98,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     {
         var figure = DrawBars(
             column.Study.Grid.Purpose!.Label, "Final accuracy", ComparisonFigures.Accuracy.Y,
-            Read($"With {column.Study.Name}", column), Read("Without", FindBaseline(column)));
+            Read($"with-{column.Study.Name}", $"With {column.Study.Name}", column),
+            Read("without", "Without", FindBaseline(column)));
         string[] survivors = [.. _designs.Where(id => Survives(column, id)).Select(_legend.Label)];
         var limit = results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
         var text = survivors is [] ? "No design survives." : $"At most {limit} is lost with {Phrases.Join(survivors)}.";
@@ -117,16 +119,17 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private Figure DrawBars(
         string id, string title, FigureAxis y,
-        params IEnumerable<(string Label, Func<string, DesignResult> Read)> series)
+        params IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series)
     {
         var designs = y == ComparisonFigures.Accuracy.Y ? _designs : ListDrawn();
         var omitted = Phrases.Join(_designs.Except(designs).Select(_legend.Label));
         var curves = series.Select((one, index) => CurveChart.Curve(
-            one.Label, index % SchemeStyle.Colors.Count, CurveLine.Solid,
-            designs.Select((design, i) => (i + 1.0, Estimate.OfMean([.. one.Read(design).Values.Values]))))).ToArray();
+            one.Name, index % SchemeStyle.Colors.Count, CurveLine.Solid,
+            designs.Select((design, i) => (i + 1.0, Estimate.OfMean([.. one.Read(design).Values.Values]))))
+            .WithLabel(one.Label)).ToArray();
         var description = (curves[0].Points[0].Estimate.Count > 1 ? "Means with 95 % intervals." : "Means.")
             + (omitted is "" ? "" : $" Off the scale: {omitted}.");
-        var x = new FigureAxis("design", "Design", "1") { Names = [.. designs.Select(_legend.Label)] };
+        var x = _legend.CreateAxis("design", designs);
         return CurveChart.WithBars(CurveChart.Create(id, title, description, x, y, curves)) with
         {
             BarColors = [.. designs.Select(design => _legend.Style(design).Color)],

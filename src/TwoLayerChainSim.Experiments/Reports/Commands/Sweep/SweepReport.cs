@@ -38,6 +38,7 @@ internal sealed class SweepReport(
     private static readonly string[] DashPatterns = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
 
     private readonly Legend _legend = labels.Legend;
+    private readonly SweepColumns _columns = new(axes, labels.Legend);
 
     /// <summary>The values of the first axis, as text. Each is one place on the x axis.</summary>
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
@@ -193,12 +194,8 @@ internal sealed class SweepReport(
         string.Join(" and ", named.Select(axis => labels.Describe(run, axis)));
 
     /// <summary>Names a run's value on one axis by its key, such as <c>rate 1 Gbit/s</c>.</summary>
-    private string DescribeWithUnit(RunKey run, string axis)
-    {
-        var value = GetValue(run, axis);
-        var number = axis == Scheme ? null : CsvNumbers.TryParse(value);
-        return DescribeValue(axis, number is null ? value : FormatQuantity(number.Value, GetUnit(axis)), _legend);
-    }
+    private string DescribeWithUnit(RunKey run, string axis) =>
+        DescribeValue(axis, GetValueWithUnit(run, axis), _legend);
 
     /// <summary>True if the first two axes are both categorical, so that shares are drawn as heat maps.</summary>
     private bool HasCategoricalAxes => !IsNumeric && axes.Count > 1
@@ -206,8 +203,7 @@ internal sealed class SweepReport(
 
     /// <summary>Draws a heat map over the first two axes for each combination of the remaining axes.</summary>
     private IEnumerable<Figure> DrawHeatMaps(Metric metric, SweptRun[][] curves) => curves
-        .GroupBy(
-            runs => string.Join(", ", axes.Skip(2).Select(axis => DescribeValue(axis, GetValue(runs[0].Key, axis)))))
+        .GroupBy(runs => _columns.NameHeatMap(runs[0].Key))
         .Select(map => DrawHeatMap(metric, map.Key, [.. map.Reverse()]));
 
     /// <param name="otherValues">The values of the third and further axes; empty if there are none.</param>
@@ -262,6 +258,7 @@ internal sealed class SweepReport(
             new FigureAxis(axes[0], Title(axes[0]), GetUnit(axes[0]), isLogarithmicX)
             {
                 Names = IsNumeric ? [] : [.. _places.Select(GetPlaceName)],
+                Labels = axes[0] == Scheme && !IsNumeric ? [.. _places.Select(_legend.Label)] : [],
             },
             FigureAxis.Of(metric, Title(metric)) with { IsLogarithmic = isLogarithmicY },
             curves) with
@@ -283,16 +280,11 @@ internal sealed class SweepReport(
         const int lineStyles = 3;
         var line = (CurveLine)(index / colors % lineStyles);
 
-        // The names of CSV columns derive from this id, and from the label if two ids are alike.
-        var id = DescribeCurve(runs, (run, axis) => DescribeValue(axis, GetValue(run, axis), _legend));
-        var curve = CurveChart.Curve(id, index % colors, line, Array.Empty<(double, double)>());
-
-        // With variants, the curve's id in files is built from the raw values, not from the label.
-        var otherValues = axes.Skip(1).Select(axis => GetValue(runs[0].Key, axis));
-        return curve with
+        var label = DescribeCurve(runs, DescribeWithUnit);
+        var curve = CurveChart.Curve(label, index % colors, line, Array.Empty<(double, double)>());
+        return _columns.NameCurve(curve, runs[0].Key) with
         {
-            Scheme = _legend.HasVariants && axes.Count > 1 ? string.Join('-', otherValues) : curve.Scheme,
-            Style = ChooseStyle(runs[0].Key, curve.Style with { Label = DescribeCurve(runs, DescribeWithUnit) }),
+            Style = ChooseStyle(runs[0].Key, curve.Style),
             Points =
             [
                 .. from run in runs
@@ -383,7 +375,7 @@ internal sealed class SweepReport(
         return axes[0] == Scheme ? "every design" : DescribeValue(Scheme, runs[0].Key.Scheme);
     }
 
-    private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Label(place) : place;
+    private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Identify(place) : place;
 
     private double GetX(RunKey run) => IsNumeric
         ? CsvNumbers.TryParse(GetValue(run, axes[0]))!.Value

@@ -24,6 +24,15 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>The label, colour, dash pattern and marker. Default: the style of the scheme.</summary>
     public PlotStyle Style { get; init; } = SchemeStyle.Get(Scheme);
 
+    /// <summary>
+    /// The name from which CSV columns derive if the ASCII letters of <see cref="Scheme"/> do not tell two curves
+    /// apart. Null if the label is a name that the user gave, which then serves.
+    /// </summary>
+    internal string? FullName { get; init; }
+
+    /// <summary>Another released name. The CSV file repeats the curve's columns under it, after all others.</summary>
+    internal string? Alias { get; init; }
+
     /// <summary>True if the values are computed instead of estimated from runs.</summary>
     internal bool IsExact { get; init; }
 
@@ -51,6 +60,9 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// <summary>Returns the point at an x value; null if there is none.</summary>
     public CurvePoint? At(double x) =>
         Points.Where(point => point.X == x).Select(point => (CurvePoint?)point).FirstOrDefault();
+
+    /// <summary>Returns the curve with other words in legends and tables. Its name in files stays.</summary>
+    internal Curve WithLabel(string label) => this with { Style = Style with { Label = label } };
 }
 
 /// <summary>An axis of a figure: the quantity, its unit and its scale.</summary>
@@ -73,7 +85,11 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     public bool? IsBetterMore { get; init; }
 
     /// <summary>The category names of the positions 1, 2 and so on; empty (default) for a numeric axis.</summary>
+    /// <remarks>They identify the rows of the figure's CSV file.</remarks>
     public ImmutableArray<string> Names { get; init; } = [];
+
+    /// <summary>The displayed words for each of the <see cref="Names"/>. Default: the names themselves.</summary>
+    internal ImmutableArray<string> Labels { get; init; } = [];
 
     /// <summary>Creates the axis of a metric. A fraction is limited to [0, 1], and a time cannot be negative.</summary>
     public static FigureAxis Of(Metric metric, string title) => new(metric.Name, title, metric.Unit)
@@ -107,7 +123,11 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// Returns the tick label of a position. The label of a rate, frequency or size includes its unit, as in
     /// <c>20 Mbit/s</c>.
     /// </summary>
-    public string TextOf(double position)
+    public string TextOf(double position) =>
+        SchemeStyle.Display(Labels.IsEmpty ? Identify(position) : Labels[(int)position - 1]);
+
+    /// <summary>Returns the text of a position in a CSV file.</summary>
+    internal string Identify(double position)
     {
         var name = Cell(position).Text; // The category name; null on a numeric axis.
 
@@ -118,6 +138,6 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
             return Swept.FormatQuantity(number.Value, Unit);
         }
 
-        return name is null ? FigureText.FormatTick(position) : SchemeStyle.Display(name);
+        return name ?? FigureText.FormatTick(position);
     }
 }

@@ -54,32 +54,36 @@ internal static class CurveChart
     };
 
     /// <summary>Creates a curve of exact values.</summary>
-    /// <param name="label">The displayed name. In files, it is written in lower case with hyphens.</param>
+    /// <param name="name">
+    /// The identifier, which files have in lower case with hyphens. A released one must stay. It is also displayed,
+    /// unless <see cref="Figures.Curve.WithLabel"/> gives other words.
+    /// </param>
     /// <param name="color">
     /// The index of the colour and the marker, 0 to 4. Curves that show the same quantity should share an index.
     /// </param>
-    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, double Y)> points)
+    public static Curve Curve(string name, int color, CurveLine line, IEnumerable<(double X, double Y)> points)
     {
         static Estimate WithoutInterval(double value) =>
             new(Count: 1, Mean: value, StandardDeviation: null, Low: null, High: null);
-        return Curve(label, color, line, points.Select(point => (point.X, WithoutInterval(point.Y)))) with
+        return Curve(name, color, line, points.Select(point => (point.X, WithoutInterval(point.Y)))) with
         {
             IsExact = true,
         };
     }
 
     /// <summary>Creates a curve of means with confidence intervals.</summary>
-    public static Curve Curve(string label, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>
-        new(ToSlug(label), [.. points.Select(point => new CurvePoint(point.X, point.Y, Censored: 0))])
+    public static Curve Curve(string name, int color, CurveLine line, IEnumerable<(double X, Estimate Y)> points) =>
+        new(ToSlug(name), [.. points.Select(point => new CurvePoint(point.X, point.Y, Censored: 0))])
         {
+            FullName = name,
             Style = new PlotStyle(
-                label, SchemeStyle.Colors[color], Dashes[(int)line], (Marker)color, IsOpen: line != CurveLine.Solid),
+                name, SchemeStyle.Colors[color], Dashes[(int)line], (Marker)color, IsOpen: line != CurveLine.Solid),
         };
 
-    /// <summary>Returns the words of a label in lower case, joined by hyphens.</summary>
-    private static string ToSlug(string label)
+    /// <summary>Returns the words of a name in lower case, joined by hyphens.</summary>
+    public static string ToSlug(string name)
     {
-        var kept = label.ToLowerInvariant().Select(character => char.IsAsciiLetterOrDigit(character) ? character : ' ');
+        var kept = name.ToLowerInvariant().Select(character => char.IsAsciiLetterOrDigit(character) ? character : ' ');
         return string.Join('-', string.Concat(kept).Split(' ', StringSplitOptions.RemoveEmptyEntries));
     }
 }

@@ -16,8 +16,8 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     public bool HasVariants => !variants.IsEmpty;
 
-    /// <summary>The label of a study's only design, which may be a variant under its scheme's id; else null.</summary>
-    public string? SoleLabel { get; init; }
+    /// <summary>The name of a study's only design, which may be a variant under its scheme's id; else null.</summary>
+    public string? SoleDesign { get; init; }
 
     /// <summary>
     /// A list with one table, which gives each variant's id, name and settings; an empty list without variants.
@@ -42,7 +42,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         var index = IndexOf(id);
         if (index < 0)
         {
-            return SoleLabel is null ? SchemeStyle.Get(id) : SchemeStyle.Get(id) with { Label = SoleLabel };
+            return SchemeStyle.Get(id) with { Label = SchemeStyle.Get(SoleDesign ?? id).Label };
         }
 
         // There are five colours, five dash patterns and five markers, so the colours repeat after five variants. In
@@ -62,6 +62,24 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     public string Label(string id) => Style(IndexOf(id) < 0 ? LimitPlan.RemovePrefix(id) : id).Label;
 
+    /// <summary>Returns the word for a variant or a scheme in the CSV file of a figure.</summary>
+    public string Identify(string id)
+    {
+        if (IndexOf(id) < 0)
+        {
+            id = LimitPlan.RemovePrefix(id);
+        }
+
+        return IndexOf(id) < 0 ? FileWords.Identify(SoleDesign ?? id) : variants[IndexOf(id)].Name;
+    }
+
+    /// <summary>Creates an axis with one category for each design.</summary>
+    public FigureAxis CreateAxis(string column, IReadOnlyList<string> designs) => new(column, "Design", Unit: "1")
+    {
+        Names = [.. designs.Select(Identify)],
+        Labels = [.. designs.Select(Label)],
+    };
+
     /// <summary>Returns a variant or a scheme as the user writes it.</summary>
     public string Name(string id) => IndexOf(id) < 0 ? id : Label(id);
 
@@ -69,7 +87,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     public int Rank(string id) => variants.IsEmpty ? SchemeStyle.Rank(id) : IndexOf(id);
 
     /// <summary>Returns the figure with its curves in the styles and the order of the variants.</summary>
-    public Figure Apply(Figure figure) => variants.IsEmpty && SoleLabel is null ? figure : figure with
+    public Figure Apply(Figure figure) => variants.IsEmpty && SoleDesign is null ? figure : figure with
     {
         Curves =
         [

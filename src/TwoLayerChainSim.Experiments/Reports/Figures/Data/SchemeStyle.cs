@@ -81,7 +81,7 @@ internal static class SchemeStyle
         return index < 0 ? Known.Length : index;
     }
 
-    /// <summary>Renames the central server in a text for people. Its released label is part of CSV files.</summary>
+    /// <summary>Renames the central server in a text for people. Its style keeps the released label.</summary>
     public static string Display(string text) => text
         .Replace(VanillaFl.Plain.Style.Label, "Central server", StringComparison.Ordinal)
         .Replace(VanillaFl.Ideal.Style.Label, "Ideal server", StringComparison.Ordinal);

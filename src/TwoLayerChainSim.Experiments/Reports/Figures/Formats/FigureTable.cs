@@ -5,7 +5,10 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>Builds the CSV table of a figure, which the figure's LaTeX source reads.</summary>
-/// <remarks>Column names end in the unit, e.g. <c>two_layer_delay_s</c>.</remarks>
+/// <remarks>
+/// Column names end in the unit, e.g. <c>two_layer_delay_s</c>. Columns and cells come from the names of curves and
+/// categories, so that their labels can be reworded without breaking a script.
+/// </remarks>
 internal static class FigureTable
 {
     /// <summary>The column that numbers the categories of a categorical x axis.</summary>
@@ -69,6 +72,9 @@ internal static class FigureTable
             columns.Add(new Column<CurveRow>(PositionColumn, "number", "place of the name on the axis", row => row.X));
         }
 
+        var aliases = sources.Select(SelectAliases).SelectMany(CreateColumns);
+        columns = [.. columns.UnionBy(aliases, column => column.Name)];
+
         int CountRows(double x) => figure.Curves.Max(
             curve => curve.HasLine ? 1 : Math.Max(1, curve.Points.Count(point => point.X == x)));
         var rows = figure.Positions.SelectMany(x => Enumerable.Range(0, CountRows(x)), (x, i) => new CurveRow(x, i));
@@ -82,7 +88,7 @@ internal static class FigureTable
             double GetX(CurveRow row) => axis == figure.X ? row.X : positions[row.X];
             Column<CurveRow> xColumn = axis.Names.IsEmpty
                 ? new(GetColumnName(axis), "number", axis.TitleWithUnit, row => GetX(row))
-                : new(GetColumnName(axis), "string", axis.Title, row => MakeSafeForLatex(axis.TextOf(row.X)));
+                : new(GetColumnName(axis), "string", axis.Title, row => MakeSafeForLatex(axis.Identify(row.X)));
             var estimates = source.Curves.SelectMany(curve => EstimateColumns<CurveRow>(
                 name: GetMeanColumn(source, curve),
                 title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
@@ -91,6 +97,12 @@ internal static class FigureTable
             return estimates.Prepend(xColumn);
         }
     }
+
+    /// <summary>Returns the figure with each curve under its other released name, if it has one.</summary>
+    private static Figure SelectAliases(Figure figure) => figure with
+    {
+        Curves = [.. figure.Curves.Select(curve => curve with { Scheme = curve.Alias ?? curve.Scheme })],
+    };
 
     private static ResultTable BuildCellTable(Figure figure, FigureAxis vertical) =>
         ResultTable.Of<(Curve Row, CurvePoint Point)>(
@@ -167,7 +179,8 @@ internal static class FigureTable
     private static string GetCurveName(Figure figure, Curve curve)
     {
         static string FromId(Curve one) => ToColumnName(one.Scheme);
-        static string FromLabel(Curve one) => NameRule.JoinWords(one.Style.Label.ToLowerInvariant()).Replace('-', '_');
+        static string FromName(Curve one) =>
+            NameRule.JoinWords((one.FullName ?? one.Style.Label).ToLowerInvariant()).Replace('-', '_');
         bool IsUnique(Func<Curve, string> getName) => figure.Curves.Count(one => getName(one) == getName(curve)) <= 1;
 
         if (IsUnique(FromId))
@@ -175,16 +188,16 @@ internal static class FigureTable
             return FromId(curve);
         }
 
-        // Only ASCII letters and digits of an id are kept, so ids in Greek or Chinese can collide. Try the label next.
-        // If the labels collide too (both "-3" and "3" become "3"), append the curve's position in the figure.
+        // Only ASCII letters and digits of an id are kept, so ids in Greek or Chinese can collide. Try the full name.
+        // If those names collide too (both "-3" and "3" become "3"), append the curve's position in the figure.
         var position = figure.Curves.TakeWhile(other => other.Style != curve.Style).Count() + 1;
         if (figure.Companion is { } companion)
         {
-            // A companion's labels may differ, and a curve has one name in the file.
+            // A companion's names may differ, and a curve has one name in the file.
             return GetCurveName(companion, companion.Curves[position - 1]);
         }
 
-        return IsUnique(FromLabel) ? FromLabel(curve) : FormattableString.Invariant($"{FromLabel(curve)}_{position}");
+        return IsUnique(FromName) ? FromName(curve) : FormattableString.Invariant($"{FromName(curve)}_{position}");
     }
 
     private static string ToColumnName(string name) =>

@@ -5,6 +5,7 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>One way to run an operator's system, such as "as planned" or "4-bit updates", with its runs.</summary>
+/// <param name="Label">Its words. They also identify its row in the figure's CSV file, so they must stay.</param>
 internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> Samples)
 {
     /// <summary>Splits the delay at the deadline's quantile, such as the 95th percentile, into stages.</summary>
@@ -47,7 +48,8 @@ internal static class DeadlineFigure
             if (seconds.Zip(totals, (part, total) => part / total).Max() >= MinimumShare)
             {
                 var color = StageFigures.Colors[index % StageFigures.Colors.Length];
-                curves.Add(new Curve(stage.ToLowerInvariant(), [.. seconds.Select(CreatePoint)])
+                var name = FileWords.IdentifyStage(StageFigures.AllStages[index]);
+                curves.Add(new Curve(name, [.. seconds.Select(CreatePoint)])
                 {
                     Style = new PlotStyle(stage, color, Dash: "", Marker.Square, IsOpen: false),
                 });

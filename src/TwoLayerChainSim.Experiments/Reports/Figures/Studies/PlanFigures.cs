@@ -45,11 +45,12 @@ internal static class PlanFigures
         [
             .. Merge(
                 id: "busy", title: "How busy the busiest station of each kind is", yTitle: "Busy share",
-                DrawSweep(table.Rows, LoadMetrics.Busy), getLabel: index => Enum.GetName((StationKind)index)!),
+                DrawSweep(table.Rows, LoadMetrics.Busy),
+                nameCurve: index => new($"{(StationKind)index}", Label: $"{(StationKind)index}")),
             .. Merge(
                 id: "capture", CaptureTitle, yTitle: "Probability",
                 DrawSweep(table.Rows.Concat(leftOutCaptures), LoadMetrics.Captures),
-                getLabel: index => $"{index + 1} Byzantine").Select(DrawAskedRisk),
+                nameCurve: index => new($"{index + 1}-byzantine", $"{index + 1} Byzantine")).Select(DrawAskedRisk),
         ];
         if (FindKnee(speedFigures[0]) is not { } knee)
         {
@@ -75,9 +76,9 @@ internal static class PlanFigures
                 return fewNodes;
             }
 
-            var label = PlanWords.CountFaultySites([.. known.Select(one => one.Safety!)]);
+            var words = NameRiskCurve([.. known.Select(one => one.Safety!)]);
             var yTitle = known.Any(one => one.Safety!.Risk.IsUpperBound) ? "Probability, at most" : "Probability";
-            var asked = Merge("risk", CaptureTitle, yTitle, DrawSweep(rows, [AskedRisk]), _ => label).First();
+            var asked = Merge("risk", CaptureTitle, yTitle, DrawSweep(rows, [AskedRisk]), _ => words).First();
             return asked with { Id = fewNodes.Id, Companion = fewNodes };
         }
 
@@ -143,9 +144,9 @@ internal static class PlanFigures
     /// Merges figures of one curve each into one figure. If any has several curves, returns only the figure with the
     /// largest value.
     /// </summary>
-    /// <param name="getLabel">Returns the label for the figure with the given index.</param>
+    /// <param name="nameCurve">Returns the words for the figure with the given index.</param>
     private static IEnumerable<Figure> Merge(
-        string id, string title, string yTitle, ImmutableArray<Figure> figures, Func<int, string> getLabel)
+        string id, string title, string yTitle, ImmutableArray<Figure> figures, Func<int, CurveWords> nameCurve)
     {
         var highest = figures.MaxBy(figure => figure.Curves.Max(curve => curve.Points.Max(point => point.Y)));
         if (highest is null)
@@ -154,8 +155,9 @@ internal static class PlanFigures
         }
 
         var y = new FigureAxis(id, yTitle, Unit: "1") { Lowest = 0, Highest = 1 };
+        var highestLabel = nameCurve(figures.IndexOf(highest)).Label;
         yield return figures.Any(figure => figure.Curves.Count > 1)
-            ? highest with { Y = y, Title = $"{title}: {getLabel(figures.IndexOf(highest)).ToLowerInvariant()}" }
+            ? highest with { Y = y, Title = $"{title}: {highestLabel.ToLowerInvariant()}" }
             : highest with
             {
                 // Keep the end of the id, from "by-" on, which names the x axis.
@@ -163,13 +165,30 @@ internal static class PlanFigures
                 Title = title,
                 Description = $"{title}, by {highest.X.Title.ToLowerInvariant()}.",
                 Y = y,
-                Curves =
-                [
-                    .. figures.Select((figure, i) => CurveChart.Curve(
-                        getLabel(i), color: i, (CurveLine)(i % 3),
-                        figure.Curves[0].Points.Select(point => (point.X, point.Estimate)))),
-                ],
+                Curves = [.. figures.Select(CreateCurve)],
             };
+
+        Curve CreateCurve(Figure figure, int index)
+        {
+            var words = nameCurve(index);
+            var points = figure.Curves[0].Points.Select(point => (point.X, point.Estimate));
+            var curve = CurveChart.Curve(words.Name, color: index, (CurveLine)(index % 3), points);
+            return curve.WithLabel(words.Label) with { Alias = words.Alias };
+        }
+    }
+
+    private static CurveWords NameRiskCurve(ChainSafety[] safeties)
+    {
+        var name = Phrases.Count(safeties.Select(one => one.Compromised), "compromised-site");
+        var words = new CurveWords(name, PlanWords.CountFaultySites(safeties));
+        var down = safeties.Max(one => one.Down);
+        if (down == 0)
+        {
+            return words;
+        }
+
+        // The columns of release 0.6.0 also count the failed sites.
+        return words with { Alias = CurveChart.ToSlug($"{name}-and-{Phrases.Count([down], "failed-site")}") };
     }
 
     /// <summary>Finds the knee; null for a categorical axis, several curves, or a knee at the last point.</summary>
@@ -184,4 +203,7 @@ internal static class PlanFigures
         var knee = points.First(point => point.Y <= SurveyDecision.SimilarDelayRatio * minimum);
         return knee == points[^1] ? null : new FigureMark(knee.X, "knee");
     }
+
+    /// <summary>A curve's name in files, its label, and any <see cref="Curve.Alias"/>.</summary>
+    private sealed record CurveWords(string Name, string Label, string? Alias = null);
 }

@@ -22,7 +22,8 @@ internal static class ShardFigure
         var delays = rows.Select(row => (X: (double)SurveyDecision.CountShards(row), Y: survey.EstimateDelay(row)));
         var delay = CreatePanel(
             "(a) Time of one round of learning", new FigureAxis("delay", "Episode", "s") { Lowest = 0 },
-            CurveChart.Curve("Delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null)));
+            CurveChart.Curve("delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null))
+                .WithLabel("Delay"));
         var mark = chosen is null
             ? null
             : new FigureMark(SurveyDecision.CountShards(chosen), $"use {PlanWords.Names(chosen)}");
@@ -49,17 +50,18 @@ internal static class ShardFigure
             TargetName = "accepted:",
             LinearLimit = Math.Pow(10, Math.Floor(Math.Log10(100 * limit)) - 1),
         };
-        var curve = CreateCurve("Risk", rows, safety => 100 * safety.Risk.Probability);
+        var curve = CreateCurve("risk", rows, safety => 100 * safety.Risk.Probability).WithLabel("Risk");
         return CreatePanel($"(b) Risk that a shard breaks, with {sites}", axis, curve) with { Targets = [100 * limit] };
     }
 
     private static Figure DrawSitesToBreak(PlanCandidate[] rows) => CreatePanel(
         "(b) Sites that an attacker needs to break a shard", new FigureAxis("sites_to_break_one", "Sites", Unit: "1"),
-        CreateCurve("Sites to break one", rows, safety => safety.Capture.NodesToBreakOne));
+        CreateCurve("sites-to-break-one", rows, safety => safety.Capture.NodesToBreakOne)
+            .WithLabel("Sites to break one"));
 
-    private static Curve CreateCurve(string label, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>
+    private static Curve CreateCurve(string name, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>
         CurveChart.Curve(
-            label, color: 1, CurveLine.Solid,
+            name, color: 1, CurveLine.Solid,
             rows.Select(row => ((double)SurveyDecision.CountShards(row), measure(row.Safety!))));
 
     private static Figure CreatePanel(string title, FigureAxis y, Curve curve) =>

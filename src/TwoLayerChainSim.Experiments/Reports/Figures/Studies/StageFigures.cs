@@ -18,18 +18,19 @@ internal static class StageFigures
     /// The metrics that measure a stage, in the order of an episode. A stage's index determines its colour in every
     /// figure.
     /// </summary>
-    private static readonly Metric<EpisodeReport>[] AllStages =
+    public static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
         [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
 
     /// <summary>The cases in which a scheme does other work in a stage than the stage's usual label says.</summary>
     private static readonly SpecialStage[] SpecialStages =
     [
         // The devices are the validators, so each downloads all updates by radio before they agree on a block.
-        new(BlockFlBft.Entry.Name, "delay_cross_chain", "Download of all updates", "#EE8866"),
+        new(BlockFlBft.Entry.Name, "delay_cross_chain", "download of all updates", "Download of all updates",
+            "#EE8866"),
 
         // A single server needs no consensus.
-        new(VanillaFl.Ideal.Name, "delay_gmuc", "Aggregation", "#FFAABB"),
-        new(VanillaFl.Plain.Name, "delay_gmuc", "Aggregation", "#FFAABB"),
+        new(VanillaFl.Ideal.Name, "delay_gmuc", "aggregation", "Aggregation", "#FFAABB"),
+        new(VanillaFl.Plain.Name, "delay_gmuc", "aggregation", "Aggregation", "#FFAABB"),
     ];
 
     /// <summary>The colours of the stages, which differ from those of the schemes (Paul Tol's muted palette).</summary>
@@ -41,7 +42,7 @@ internal static class StageFigures
     /// <param name="schemeOfDesign">The scheme of each design. A design that is not listed is itself a scheme.</param>
     public static IEnumerable<Figure> Build(
         IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary,
-        IReadOnlyDictionary<string, string> schemeOfDesign)
+        IReadOnlyDictionary<string, string> schemeOfDesign, Legend legend)
     {
         foreach (var delay in delays)
         {
@@ -55,9 +56,9 @@ internal static class StageFigures
                 from design in delay.Curves
                 where design.At(x) is { Y: > 0 }
                 select new Bar(
-                    design.Style.Label, schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme),
+                    design.Scheme, schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme),
                     design.At(x)!.Value.Y, stage => points.GetValueOrDefault((design.Scheme, stage)));
-            if (Draw($"{delay.Id}-stages", delay.Words!.DescribePlace(x), [.. bars]) is { } chart)
+            if (Draw($"{delay.Id}-stages", delay.Words!.DescribePlace(x), [.. bars], legend) is { } chart)
             {
                 yield return chart;
             }
@@ -81,11 +82,11 @@ internal static class StageFigures
             let design = run.Key.Scheme
             let total = point.FindMean(design, Metrics.Delay)!.Value
             where total > 0
-            select new Bar(legend.Label(design), run.Scenario.Settings.Scheme, total, stage => Measure(design, stage));
-        return Draw("stages", $"with {point.Size}", [.. bars]);
+            select new Bar(design, run.Scenario.Settings.Scheme, total, stage => Measure(design, stage));
+        return Draw("stages", $"with {point.Size}", [.. bars], legend);
     }
 
-    private static Figure? Draw(string id, string place, Bar[] bars)
+    private static Figure? Draw(string id, string place, Bar[] bars, Legend legend)
     {
         double[] totals = [.. bars.Select(bar => bar.TotalSeconds)];
         string[] schemes = [.. bars.Select(bar => bar.Scheme)];
@@ -101,7 +102,7 @@ internal static class StageFigures
                 + "Each stage is counted from the end of the previous one.",
             WidthMillimetres = Figure.TwoColumns, // The width of two text columns of a printed paper.
             Form = FigureForm.Stacks,
-            X = new FigureAxis("scheme", "Design", Unit: "1") { Names = [.. bars.Select(bar => bar.Label)] },
+            X = legend.CreateAxis("scheme", [.. bars.Select(bar => bar.Design)]),
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
             Curves = [.. labelled.Where(stage => IsVisible(stage, totals))],
         };
@@ -137,7 +138,7 @@ internal static class StageFigures
         var metric = stage.Scheme;
         var parts = stage.Points
             .Zip(schemes, (point, scheme) => (Point: point, Special: FindSpecialStage(scheme, metric)))
-            .GroupBy(pair => pair.Special?.Label);
+            .GroupBy(pair => pair.Special?.Name);
 
         // The part with the usual label has the key null and comes first.
         foreach (var part in parts.OrderBy(part => part.Key is not null))
@@ -150,7 +151,7 @@ internal static class StageFigures
             {
                 curve = curve with
                 {
-                    Scheme = special.Label.ToLowerInvariant(),
+                    Scheme = special.Name,
                     Style = stage.Style with { Label = special.Label, Color = special.Color },
                 };
             }
@@ -175,8 +176,8 @@ internal static class StageFigures
         new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);
 
     /// <summary>The delay of one design, and the lookup of its stages.</summary>
-    private sealed record Bar(string Label, string Scheme, double TotalSeconds, Func<Metric, CurvePoint?> FindSeconds);
+    private sealed record Bar(string Design, string Scheme, double TotalSeconds, Func<Metric, CurvePoint?> FindSeconds);
 
-    /// <summary>The label and the colour that a stage's metric has in one scheme.</summary>
-    private sealed record SpecialStage(string Scheme, string Metric, string Label, string Color);
+    /// <summary>The name in files, the label and the colour that a stage's metric has in one scheme.</summary>
+    private sealed record SpecialStage(string Scheme, string Metric, string Name, string Label, string Color);
 }

@@ -1,0 +1,41 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using static TwoLayerChainSim.Experiments.Reports.Swept;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The names of a sweep's curves in CSV files. <see cref="SweepLabels"/> has the displayed words.</summary>
+/// <param name="axes">The swept keys, the horizontal axis first.</param>
+internal sealed class SweepColumns(IReadOnlyList<string> axes, Legend legend)
+{
+    /// <summary>Names a curve by its values on the other axes, or else by its scheme.</summary>
+    /// <param name="run">Any run of the curve.</param>
+    public Curve NameCurve(Curve curve, RunKey run)
+    {
+        if (axes is [Scheme])
+        {
+            return curve with { Scheme = "every-scheme", Alias = "every-design" };
+        }
+
+        if (axes.Count == 1)
+        {
+            return curve with { Scheme = CurveChart.ToSlug(FileWords.Identify(run.Scheme)) };
+        }
+
+        var id = legend.HasVariants
+            ? Join(axis => GetValue(run, axis))
+            : CurveChart.ToSlug(Join(axis => Identify(axis, GetValue(run, axis))));
+        return curve with { Scheme = id, FullName = Join(axis => Identify(axis, GetValueWithUnit(run, axis))) };
+    }
+
+    /// <summary>Names a run's values on the third and further axes, for the file name of its heat map.</summary>
+    public string NameHeatMap(RunKey run) =>
+        string.Join(", ", axes.Skip(2).Select(axis => Identify(axis, GetValue(run, axis), Legend.OfSchemes)));
+
+    private string Join(Func<string, string> nameAxis) => string.Join('-', axes.Skip(1).Select(nameAxis));
+
+    private string Identify(string axis, string value) => Identify(axis, value, legend);
+
+    private static string Identify(string axis, string value, Legend legend) =>
+        axis == Scheme ? legend.Identify(value) : $"{GetShortName(axis)} {value}";
+}
