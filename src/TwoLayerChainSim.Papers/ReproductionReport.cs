@@ -43,7 +43,7 @@ internal static class ReproductionReport
         const string Title = "The papers' claims, checked";
         const string Legend =
             "Where a paper can be read in several ways, a claim gets one check per reading. ± gives the 95 % interval.";
-        var html = ReportPage.BeginStyled(Title, Css, ReportScript.Text);
+        var html = ReportPage.Begin(Title, vocabulary: null, Css, ReportScript.Text);
         html.Add($"<header><h1>{Title}</h1><p class=\"soft\">TwoLayerChainSim {ToolVersion.Text}.")
             .Add($"This run: {Describe(settings)}.")
             // The recorded verdicts were computed with the default settings.

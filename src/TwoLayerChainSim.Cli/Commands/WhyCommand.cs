@@ -110,7 +110,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 EpisodePlayer.MaximumEvents,
                 interruption.Token));
             var player = new EpisodePlayer([.. recordings]) { Vocabulary = vocabulary };
-            var html = vocabulary.RewordHtml(ReportPage.WritePlayer(player, scenario.Name));
+            var html = ReportPage.WritePlayer(player, scenario.Name);
             Save(Play, playerPath, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
 
             // A script names its file or redirects the output, and must not open windows.

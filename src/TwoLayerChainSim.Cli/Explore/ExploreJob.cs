@@ -48,7 +48,7 @@ internal sealed class ExploreJob(
         var recordings = runs.Select(run => Explainer.Create(run.Scenario)
             .Record(legend.Label(run.Key.Scheme), number: 1, task: null, EpisodePlayer.MaximumEvents, cancellation));
         var player = new EpisodePlayer([.. recordings]) { Vocabulary = vocabulary };
-        return vocabulary.RewordHtml(ReportPage.WritePlayer(player, "Watch an episode"));
+        return ReportPage.WritePlayer(player, "Watch an episode");
     }
 
     public void Report(ExperimentProgress value) => show("status", new Html()

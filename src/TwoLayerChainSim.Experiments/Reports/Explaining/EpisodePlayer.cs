@@ -59,7 +59,8 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         var narration = Narration.Create(recording);
         var data = new PlayerData(recording, Vocabulary);
         var seconds = EstimateText.Significant(recording.Episode.Delay.Total.TotalSeconds, digits: 3);
-        html.Add($"<div class=\"episode\" data-episode=\"{data.Create(events, narration).ToJsonString()}\">")
+        var json = Markup.Quote(data.Create(events, narration).ToJsonString());
+        html.Add($"<div class=\"episode\" data-episode=\"{json}\">")
             .Add($"<h3>{recording.Label}: {seconds} s</h3>");
         AddLegend(html, recording.HasLocalChains);
         html.Add($"<div class=\"lanes\"></div>");
@@ -79,7 +80,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
 
     private static void AddLegend(Html html, bool hasReputations)
     {
-        html.Add($"<p class=\"legend soft\"><span>■ site</span> <span>● device</span> <span>▲ attacker</span>")
+        html.Add($"<p class=\"legend soft\"><span>{"■ site"}</span> <span>{"● device"}</span> <span>▲ attacker</span>")
             .Add($"<span><b>✕</b> update rejected</span>");
         if (hasReputations)
         {

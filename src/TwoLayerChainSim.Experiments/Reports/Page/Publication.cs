@@ -52,18 +52,18 @@ internal sealed class Publication
         var optional = new OptionalSections();
         var page = optional.TryBuild(
             "drawings and tables in report.html",
-            () => ReportPage.Write(_folder.Plan, _facts, Table, SummaryRows, content),
+            () => ReportPage.Write(_folder.Plan, _facts, Table, SummaryRows, content, Vocabulary),
             null);
         if (page is null)
         {
             string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
             var answer = content.Answer.With(StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut));
             content = new ReportContent(Figures: [], answer) { Tables = content.Tables, LeftOut = leftOut };
-            page = ReportPage.Write(_folder.Plan, _facts, Table, summary: [], content);
+            page = ReportPage.Write(_folder.Plan, _facts, Table, summary: [], content, Vocabulary);
         }
 
         RuleLogFile.WriteTo(_folder);
-        _folder.Write(ReportPage.FileName, Vocabulary.RewordHtml(page));
+        _folder.Write(ReportPage.FileName, page);
         _folder.Finish(_facts);
         return content;
     }

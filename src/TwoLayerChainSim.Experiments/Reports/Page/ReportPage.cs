@@ -14,9 +14,6 @@ internal static class ReportPage
 {
     public const string FileName = "report.html";
 
-    /// <summary>Starts a page, up to the opening body tag. Only the given scripts are allowed to run in it.</summary>
-    public static Html Begin(string title, params Markup[] scripts) => BeginStyled(title, css: default, scripts);
-
     /// <summary>Returns a content security policy that allows only these scripts, and no network access.</summary>
     public static string WritePolicy(params Markup[] scripts)
     {
@@ -25,11 +22,11 @@ internal static class ReportPage
         return $"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src {allowedScripts}";
     }
 
-    /// <summary>Starts a page like <see cref="Begin"/>, with additional style rules.</summary>
-    public static Html BeginStyled(string title, Markup css, params Markup[] scripts)
+    /// <summary>Starts a page, up to the opening body tag. Only the given scripts are allowed to run in it.</summary>
+    public static Html Begin(string title, Vocabulary? vocabulary, Markup css, params Markup[] scripts)
     {
         var policy = WritePolicy(scripts);
-        return new Html()
+        return new Html(vocabulary)
             .Add($"<!doctype html>")
             .Add($"<html lang=\"en\">")
             .Add($"<head>")
@@ -45,8 +42,8 @@ internal static class ReportPage
     /// <summary>Returns a page that has only an episode player, which starts by itself.</summary>
     public static string WritePlayer(EpisodePlayer player, string title)
     {
-        var html =
-            Begin(title, EpisodePlayer.Script).Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
+        var html = Begin(title, player.Vocabulary, css: default, EpisodePlayer.Script)
+            .Add($"<header><h1>{title}</h1></header><main class=\"autoplay\">");
         player.AddSection(html);
         return html.Add($"</main></body></html>").ToString();
     }
@@ -56,10 +53,10 @@ internal static class ReportPage
     /// <param name="summary">The rows of summary.csv.</param>
     public static string Write(
         ResultPlan plan, ExperimentFacts facts, MetricTable table, IReadOnlyList<SummaryRow> summary,
-        ReportContent content)
+        ReportContent content, Vocabulary? vocabulary = null)
     {
-        var html = Begin(
-            facts.Title, content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script]);
+        Markup[] scripts = content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script];
+        var html = Begin(facts.Title, vocabulary, css: default, scripts);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
         var answer = content.Answer;
@@ -170,7 +167,7 @@ internal static class ReportPage
     }
 
     private static void AddMap(Html html, IReportMap map) => AddDrawing(
-        html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(),
+        html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(html.Reword),
         ("csv", "text/csv", map.ToCsv()));
 
     /// <summary>Appends an SVG drawing, its caption, and links that download it and its other formats.</summary>
@@ -184,7 +181,8 @@ internal static class ReportPage
         foreach (var (extension, mediaType, content) in otherFormats.Prepend(("svg", "image/svg+xml", svg)))
         {
             var name = extension == "tex" ? "LaTeX" : extension.ToUpperInvariant();
-            html.Add($"<a download=\"{id}.{extension}\" href=\"{ToDataUrl(mediaType, content)}\">{name}</a>");
+            var address = Markup.Quote(ToDataUrl(mediaType, content));
+            html.Add($"<a download=\"{id}.{extension}\" href=\"{address}\">{name}</a>");
         }
 
         html.Add($"</figcaption></figure>");
@@ -201,7 +199,7 @@ internal static class ReportPage
             html.Add($"<li>Data set: {facts.DataSet}, SHA-256 <code>{facts.DataSetSha256}</code></li>");
         }
 
-        html.Add($"</ul><pre>{plan.ConfigYaml}</pre>");
+        html.Add($"</ul><pre>{Markup.Quote(plan.ConfigYaml)}</pre>");
     }
 
     public static string ToDataUrl(string mediaType, string content) =>

@@ -13,7 +13,7 @@ internal interface IReportMap
     string Description { get; }
 
     /// <summary>Draws the map.</summary>
-    string ToSvg();
+    string ToSvg(Func<string, string>? reword = null);
 
     /// <summary>Returns the drawn objects as a table.</summary>
     string ToCsv();
@@ -104,7 +104,7 @@ internal sealed class SiteMap : IReportMap
         ],
         _sites).ToCsv();
 
-    public string ToSvg()
+    public string ToSvg(Func<string, string>? reword = null)
     {
         var graph = _world.Topology.Backbone;
         var width = Figure.PointsOf(Figure.TwoColumns);
@@ -118,7 +118,7 @@ internal sealed class SiteMap : IReportMap
             ],
             _world.Options.Placement.CellRadiusMetres);
         var scale = Math.Min((width - (2 * Margin)) / area.WidthMetres, Height / area.HeightMetres);
-        var canvas = new SvgCanvas(WorldMap.Id, WorldMap.Title, Description, Figure.TwoColumns);
+        var canvas = new SvgCanvas(WorldMap.Id, WorldMap.Title, Description, Figure.TwoColumns) { Reword = reword };
 
         // Converts metres to points on the canvas, whose y axis points down.
         (double X, double Y) Place(Position at) => (
@@ -154,8 +154,10 @@ internal sealed class SiteMap : IReportMap
             DrawSite(canvas, site, Place(site.Cell.BaseStation));
         }
 
-        canvas.BeginGroup(string.Empty); // An empty name ends the group of the sites.
-        DrawLegend(canvas, scale);
+        // The scale bar is the largest power of ten in metres that fits into 100 points.
+        var metres = Math.Pow(10, Math.Floor(Math.Log10(100 / scale)));
+        PlotStyle[] styles = _sites.Any(site => site.IsDown) ? [UpStyle, TakenOverStyle, CutOffStyle] : [UpStyle];
+        MapLegend.Draw(canvas, Margin, styles, metres * scale, $"{metres / 1000} km");
         return canvas.ToString();
     }
 
@@ -199,28 +201,6 @@ internal sealed class SiteMap : IReportMap
         canvas.AddTooltip(at.X, at.Y, $"site {site.Cell.Id} at {node.Label ?? node.Name}, shard {site.Shard}"
             + (_world.Options.DeviceList is null ? "" : $", devices: {_world.Topology.DevicesOf(site.Cell.Id).Length}")
             + (site.IsDown ? $"; down: {site.TakenOver} devices taken over, {site.CutOff} cut off" : ""));
-    }
-
-    /// <summary>Draws the markers with their labels in one line, followed by a scale bar.</summary>
-    /// <param name="scale">Points per metre.</param>
-    private void DrawLegend(SvgCanvas canvas, double scale)
-    {
-        var x = Margin;
-        PlotStyle[] styles = _sites.Any(site => site.IsDown) ? [UpStyle, TakenOverStyle, CutOffStyle] : [UpStyle];
-        foreach (var style in styles)
-        {
-            // A label starts 6 points after its marker's centre, and the next marker follows 18 points after the label.
-            canvas.Marker(x, FigureText.Size, style);
-            canvas.CentredText(x + 6, FigureText.Size, style.Label, TextAnchor.Start);
-            x += 24 + FigureText.Width(style.Label);
-        }
-
-        // The scale bar is the largest power of ten in metres that fits into 100 points.
-        var metres = Math.Pow(10, Math.Floor(Math.Log10(100 / scale)));
-        canvas.Line(x, FigureText.Size, x + (metres * scale), FigureText.Size, SchemeStyle.Black);
-        canvas.CentredText(
-            x + (metres * scale) + 4, FigureText.Size, FormattableString.Invariant($"{metres / 1000} km"),
-            TextAnchor.Start);
     }
 
     private bool IsDown(int cell, int episode) => _world.Faults.IsDown(cell, episode, SimTime.Zero);

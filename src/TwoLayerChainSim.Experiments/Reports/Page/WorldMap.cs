@@ -116,9 +116,9 @@ internal sealed class WorldMap : IReportMap
                 ("device", device.Id, device.Cell, device.Position, _world.IsMalicious[device.Id])),
         ]).ToCsv();
 
-    public string ToSvg()
+    public string ToSvg(Func<string, string>? reword = null)
     {
-        var canvas = new SvgCanvas(Id, Title, Description, Figure.TwoColumns);
+        var canvas = new SvgCanvas(Id, Title, Description, Figure.TwoColumns) { Reword = reword };
         var top = 2.5 * FigureText.Size;
         canvas.Begin(_width, top + Height + Margin);
 
@@ -151,8 +151,6 @@ internal sealed class WorldMap : IReportMap
                 $"device {device.Id}, {metres:0} m from its base station{suffix}"));
         }
 
-        // An empty name ends the last group, so the legend belongs to no group.
-        canvas.BeginGroup(string.Empty);
         DrawLegend(canvas);
         return canvas.ToString();
     }
@@ -178,30 +176,12 @@ internal sealed class WorldMap : IReportMap
 
     private void DrawLegend(SvgCanvas canvas)
     {
-        var x = Margin;
-        List<(string Text, PlotStyle Style)> kinds =
-        [
-            ("site", CreateStyle(SchemeStyle.Black, Marker.Square)),
-            ("device", CreateStyle(SchemeStyle.Black, Marker.Circle)),
-        ];
-        if (_world.IsMalicious.Contains(true))
-        {
-            kinds.Add(("malicious device", CreateStyle(SchemeStyle.Black, Marker.Triangle)));
-        }
-
-        // A text starts 6 points after its marker. The next marker follows 18 points after the end of the text.
-        foreach (var (text, style) in kinds)
-        {
-            canvas.Marker(x, FigureText.Size, style);
-            canvas.CentredText(x + 6, FigureText.Size, text, TextAnchor.Start);
-            x += 24 + FigureText.Width(text);
-        }
-
+        (string Label, Marker Marker)[] kinds =
+            [("site", Marker.Square), ("device", Marker.Circle), ("malicious device", Marker.Triangle)];
+        var styles = kinds.Where(kind => kind.Marker != Marker.Triangle || _world.IsMalicious.Contains(true))
+            .Select(kind => CreateStyle(SchemeStyle.Black, kind.Marker) with { Label = kind.Label });
         var radius = _world.Options.Placement.CellRadiusMetres;
-        canvas.Line(x, FigureText.Size, x + (radius * _scale), FigureText.Size, SchemeStyle.Black);
-        canvas.CentredText(
-            x + (radius * _scale) + 4, FigureText.Size, FormattableString.Invariant($"{radius:0.##} m"),
-            TextAnchor.Start);
+        MapLegend.Draw(canvas, Margin, styles, radius * _scale, $"{radius:0.##} m");
     }
 
     /// <summary>Returns a marker style without a label or line. Only circles (honest devices) are open.</summary>

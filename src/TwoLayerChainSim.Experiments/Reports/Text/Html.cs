@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// An HTML builder that escapes every value inserted into an interpolated string, except <see cref="Markup"/>.
 /// </summary>
-internal sealed class Html
+/// <param name="vocabulary">The words in which the inserted values are written; null to keep them.</param>
+internal sealed class Html(Vocabulary? vocabulary = null)
 {
     private readonly StringBuilder _text = new();
 
@@ -15,13 +16,19 @@ internal sealed class Html
     {
         var values = piece.GetArguments().Select(value => value is Markup markup
             ? markup.Text
-            : WebUtility.HtmlEncode(Convert.ToString(value, CultureInfo.InvariantCulture)));
+            : WebUtility.HtmlEncode(Reword(FormattableString.Invariant($"{value}"))));
         _text.Append(string.Format(CultureInfo.InvariantCulture, piece.Format, [.. values])).Append('\n');
         return this;
     }
+
+    public string Reword(string text) => vocabulary?.Reword(text) ?? text;
 
     public override string ToString() => _text.ToString();
 }
 
 /// <summary>Text that is already HTML and must not be escaped.</summary>
-internal readonly record struct Markup(string Text);
+internal readonly record struct Markup(string Text)
+{
+    /// <summary>Escapes data whose words must stay, such as a file's content.</summary>
+    public static Markup Quote(string text) => new(WebUtility.HtmlEncode(text));
+}

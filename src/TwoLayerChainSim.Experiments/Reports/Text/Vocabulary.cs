@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -10,11 +9,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The nouns, in the singular, that an answer uses for the devices and MEC nodes of a study.</summary>
 /// <remarks>
-/// Reports are written in the terms of a mobile network. <see cref="Reword(string)"/> replaces these terms in the
-/// finished text, so that no sentence needs a version for each vocabulary. In every vocabulary it replaces "MEC node",
+/// Reports are written in the terms of a mobile network. <see cref="Reword(string)"/> replaces these terms when a
+/// text is shown, so that no sentence needs a version for each vocabulary. In every vocabulary it replaces "MEC node",
 /// which the causes of a delay keep because they are also values in CSV, JSON and traces.
 /// </remarks>
-internal sealed partial record Vocabulary(string Device, string Node)
+internal sealed record Vocabulary(string Device, string Node)
 {
     private const string MecNode = "MEC node";
 
@@ -91,13 +90,10 @@ internal sealed partial record Vocabulary(string Device, string Node)
         Subplots = [.. figure.Subplots.Select(Reword)],
     };
 
-    /// <summary>Rewords what a page shows, except its copy of config.yaml.</summary>
-    public string RewordHtml(string page) =>
-        HtmlText().Replace(page, match => match.Groups["text"].Success ? Reword(match.Value) : match.Value);
-
     private ResultCell Reword(ResultCell cell) => cell.Text is { } text ? Reword(text) : cell;
 
-    private FigureAxis Reword(FigureAxis axis) => axis with { Title = Reword(axis.Title) };
+    private FigureAxis Reword(FigureAxis axis) =>
+        axis with { Title = Reword(axis.Title), Labels = [.. axis.Names.Select((_, i) => Reword(axis.TextOf(i + 1)))] };
 
     private Curve Reword(Curve curve) => curve with { Style = curve.Style with { Label = Reword(curve.Style.Label) } };
 
@@ -110,7 +106,6 @@ internal sealed partial record Vocabulary(string Device, string Node)
     private static Regex CreatePattern(IEnumerable<string> replaced, IEnumerable<string> ownTexts)
     {
         var own = ownTexts.Distinct().Where(text => text.Length > 0)
-            .SelectMany(text => new[] { text, WebUtility.HtmlEncode(text) })
             .OrderByDescending(text => text.Length);
         var kept = string.Join('|', own.Select(Regex.Escape));
         var terms = string.Join('|', replaced);
@@ -143,8 +138,4 @@ internal sealed partial record Vocabulary(string Device, string Node)
         var hasCapital = char.IsUpper(term[0]) ? isOpening : char.IsUpper(found[0]);
         return (hasCapital ? Phrases.Capitalise(replacement) : replacement) + match.Groups["plural"].Value;
     }
-
-    [GeneratedRegex(@"<(script|style|pre)\b.*?</\1>|(?<text>(?<=>)[^<]+|(?<=aria-label="")[^""]+)",
-        RegexOptions.Singleline | RegexOptions.CultureInvariant)]
-    private static partial Regex HtmlText();
 }

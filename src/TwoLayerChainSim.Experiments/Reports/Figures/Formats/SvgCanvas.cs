@@ -18,6 +18,9 @@ internal sealed class SvgCanvas(string id, string title, string description, int
     /// <summary>The group of the curve being drawn; null outside a curve.</summary>
     private XElement? _group;
 
+    /// <summary>Changes the words of each text that is drawn.</summary>
+    public Func<string, string>? Reword { get; init; }
+
     public void Begin(double width, double height)
     {
         _root.Add(CreateAttributes(
@@ -28,7 +31,7 @@ internal sealed class SvgCanvas(string id, string title, string description, int
 
         // Screen readers find the title and the description through the ids in aria-labelledby.
         Add("title", title, ("id", $"{id}-title"));
-        Add("desc", description, ("id", $"{id}-desc"));
+        Add("desc", Show(description), ("id", $"{id}-desc"));
         this.Rectangle(0, 0, width, height, SchemeStyle.White);
     }
 
@@ -64,13 +67,15 @@ internal sealed class SvgCanvas(string id, string title, string description, int
     /// <summary>Adds an invisible circle whose title a browser shows as a tooltip.</summary>
     public void AddTooltip(double x, double y, string text) => (_group ?? _root).Add(new XElement(
         Svg + "circle", CreateAttributes(("cx", x), ("cy", y), ("r", 5.0), ("opacity", 0.0)),
-        new XElement(Svg + "title", text)));
+        new XElement(Svg + "title", Show(text))));
 
     public void Text(double x, double y, string text, TextAnchor anchor, string color, bool isVertical) =>
-        Add("text", text,
+        Add("text", Show(text),
             ("x", x), ("y", y), ("font-size", FigureText.Size), ("fill", color),
             ("text-anchor", anchor switch { TextAnchor.Start => "start", TextAnchor.Middle => "middle", _ => "end" }),
             ("transform", isVertical ? $"rotate(-90 {FormatNumber(x)} {FormatNumber(y)})" : null));
+
+    private string Show(string text) => Reword?.Invoke(text) ?? text;
 
     public override string ToString()
     {
