@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
-# What a promise of privacy costs in accuracy, and which schemes it hurts most. For the command sweep; README.md in this folder has all keys.
+# What privacy noise costs in accuracy, and which schemes it hurts most. For the command sweep; README.md in this folder has all keys.
 name: privacy
-description: Accuracy against the epsilon that a device may spend, with and without attackers
+description: Accuracy against the nominal epsilon that a device may spend, with and without attackers
 environment: feng2022
 seed: 1
 episodes: 15

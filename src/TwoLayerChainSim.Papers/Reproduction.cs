@@ -75,7 +75,11 @@ public sealed record ReproductionSettings
 /// <param name="Claims">The paper's claims with their verdicts.</param>
 /// <param name="Choices">Notes on the choices made where the paper is silent, one sentence each.</param>
 public sealed record ReproductionResult(
-    IReadOnlyList<Figure> Figures, IReadOnlyList<Claim> Claims, params IReadOnlyList<string> Choices);
+    IReadOnlyList<Figure> Figures, IReadOnlyList<Claim> Claims, params IReadOnlyList<string> Choices)
+{
+    /// <summary>What a reader must know before quoting the result. Even the short answer prints it.</summary>
+    internal IReadOnlyList<string> Caveats { get; init; } = [];
+}
 
 /// <summary>A reproduction together with its result.</summary>
 public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)

@@ -84,6 +84,7 @@ internal static class VerdictTables
             [
                 .. StudyFinding.From("missing-figure", Importance.Caveat, missing),
                 .. StudyFinding.From("changed-verdict", Importance.Caveat, runs.SelectMany(record.Changes)),
+                .. StudyFinding.From("figure", Importance.Caveat, runs.SelectMany(run => run.Result.Caveats)),
             ],
         };
     }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Papers.Ma2022;
@@ -44,9 +45,9 @@ internal sealed class Fig2() : Reproduction(
             [
                 CurveChart.Create(
                     "ma2022-fig2", "Accuracy by the privacy level",
-                    "Test accuracy after 15 rounds against the epsilon of a device, with noise that stays or decays. "
-                        + "Bands are 95 % intervals of the mean over replications.",
-                    new FigureAxis("epsilon", "Privacy level ε", Unit: "1"), TrainingRuns.Accuracy,
+                    "Test accuracy after 15 rounds against the nominal epsilon of a device, with noise that stays or "
+                        + "decays. Bands are 95 % intervals of the mean over replications.",
+                    new FigureAxis("epsilon", "Nominal privacy level ε", Unit: "1"), TrainingRuns.Accuracy,
                     readings.Select((reading, i) => CurveChart.Curve(
                         reading.Name, color: i, (CurveLine)i,
                         reading.Points.Select(point => (point.X, Estimate.OfMean(point.At)))))),
@@ -67,6 +68,10 @@ internal sealed class Fig2() : Reproduction(
             MaSetting.DescribeDeviations(settings),
             // T is the number of rounds, and updates are clipped to a norm of 10.
             "Noise by the formula of the released code, sqrt(2 T ln(1/δ)) / ε with δ = 0.01, for updates of length 10 "
-                + "at most; the paper has none. For such ε the formula promises more privacy than it gives.");
+                + "at most; the paper has none. For such ε the formula promises more privacy than it gives.",
+            NominalEpsilon.Caveat)
+        {
+            Caveats = [$"{Id}: {NominalEpsilon.Caveat}"],
+        };
     }
 }

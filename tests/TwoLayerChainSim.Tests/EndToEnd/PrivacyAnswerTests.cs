@@ -74,6 +74,43 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotContain(caveat, Execute($"{Timed} --set privacy.group=3", exitCode: 0));
     }
 
+    [Theory]
+    [InlineData("run", true)]
+    [InlineData("compare --designs two-layer,flchain", true)]
+    [InlineData("sweep --axis privacy.protects=device,sample", true)]
+    [InlineData("map --x privacy.epsilon=1,2 --y backhaul=1Gbit/s,2Gbit/s", true)]
+    [InlineData("run --set privacy.protects=device", false)]
+    public void An_epsilon_per_sample_is_called_nominal(string command, bool isNominal)
+    {
+        var text = Execute($"{command} --set privacy.noise=gaussian --set learning.model=softmax", exitCode: 0);
+
+        Assert.Equal(isNominal, text.Contains("! Epsilon per sample is nominal, not a guarantee"));
+    }
+
+    [Fact]
+    public void The_epsilon_of_a_paper_is_called_nominal() => Assert.Contains(
+        "! ma2022/fig2: Epsilon per sample is nominal",
+        InProcessCli.RunAsTyped(["reproduce", "ma2022/fig2", "--quick", "--output", study.NewFolder()]).Out);
+
+    [Fact]
+    public void The_suggested_limit_ends_the_clipping_and_its_caveat()
+    {
+        const string Trained = $"run {Masked} --set learning.model=softmax";
+
+        var clipped = Execute($"{Trained} --set privacy.clip=0.001", exitCode: 0);
+        var advice = Regex.Match(clipped, @"aggregation cut [\d,]+ .* to ±0.001.* Try (--set privacy.clip=\S+)\. ");
+
+        Assert.True(advice.Success, clipped);
+        Assert.DoesNotMatch("aggregation cut|nominal", Execute($"{Trained} {advice.Groups[1]}", exitCode: 0));
+    }
+
+    [Fact]
+    public void Clipped_noise_is_not_answered_with_a_larger_limit() => Assert.Contains(
+        "grows with privacy.clip; raise privacy.epsilon",
+        Execute(
+            $"run {Masked} --set learning.model=softmax --set privacy.noise=gaussian --set privacy.epsilon=0.01",
+            exitCode: 0));
+
     private string Execute(string command, int exitCode)
     {
         var result = InProcessCli.RunAsTyped(

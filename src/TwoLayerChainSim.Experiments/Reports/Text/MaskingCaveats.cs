@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -8,6 +10,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class MaskingCaveats
 {
     public const string LeakId = "lone-update";
+
+    public const string ClippingId = "values-clipped";
 
     /// <summary>The share of the groups from which their loss is worth a caveat.</summary>
     private const double NotableLoss = 0.1;
@@ -39,11 +43,42 @@ internal static class MaskingCaveats
             orderby lostDevices descending
             select $"{Name(point)}, {lost:0.#} groups per episode are lost for lack of members (movement.churn "
                 + $"{world.Movement.Churn}, collection.drop-out {world.Collection.DropOut}).";
+        var clippings =
+            from point in masked
+            let count = Read(point, PrivacyMetrics.ValuesClipped).Sum()
+            where count > 0
+            let perRun = Math.Ceiling(count / runs[point.Run.Key.Point].Count())
+            let largest = Read(point, PrivacyMetrics.LargestChange).DefaultIfEmpty().Max()
+            let privacy = point.Settings.World.Privacy
+            orderby largest descending
+            select $"In {point.Label}, secure aggregation cut {perRun:#,0} of a run's update values to "
+                + $"±{privacy.Clip}, which can cost accuracy. {AdviseOnClipping(privacy, largest)}";
         return
         [
+            .. StudyFinding.From(ClippingId, Importance.Caveat, clippings.Take(1)),
             .. StudyFinding.From(LeakId, Importance.Caveat, leaks.Take(1)),
             .. StudyFinding.From("groups-lost", Importance.Caveat, losses.Take(1)),
         ];
+    }
+
+    private static string AdviseOnClipping(PrivacyOptions privacy, double largestChange)
+    {
+        if (privacy.Noise != PrivacyNoise.None)
+        {
+            return "The noise causes this, and grows with privacy.clip; raise privacy.epsilon or set privacy.group=0.";
+        }
+
+        var maximum = double.Parse(ScenarioKeys.Get("privacy.clip").Maximum, CultureInfo.InvariantCulture);
+        if (largestChange >= maximum)
+        {
+            return "No privacy.clip is large enough; scale the data, or set privacy.group=0.";
+        }
+
+        // Training takes another course without clipping, so the limit has a margin. More would coarsen the rounding.
+        var needed = 2 * Math.Max(largestChange, privacy.Clip);
+        var powerOfTen = Math.Pow(10, Math.Floor(Math.Log10(needed)));
+        var rounded = Math.Ceiling(needed / powerOfTen) * powerOfTen;
+        return $"Try --set privacy.clip={Math.Min(rounded, maximum):0.######}.";
     }
 
     private static string Name(ObservedPoint point) =>

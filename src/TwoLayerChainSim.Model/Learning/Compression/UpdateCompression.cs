@@ -33,6 +33,7 @@ public sealed class UpdateCompression(CompressionOptions options)
 
         if (grid is { Clips: true })
         {
+            grid.Counter?.Add(update, sent, (float)grid.Limit);
             TensorPrimitives.Clamp(sent, (float)-grid.Limit, (float)grid.Limit, sent);
         }
 
@@ -105,4 +106,4 @@ public sealed class UpdateCompression(CompressionOptions options)
 
 /// <summary>Evenly spaced values between minus and plus a limit.</summary>
 /// <param name="Clips">False for a sender that continues the grid beyond the limit.</param>
-internal sealed record RoundingGrid(int Bits, double Limit, bool Clips);
+internal sealed record RoundingGrid(int Bits, double Limit, bool Clips, ClippingCounter? Counter = null);

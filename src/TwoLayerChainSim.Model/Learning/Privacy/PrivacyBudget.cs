@@ -113,8 +113,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     }
 
     /// <summary>
-    /// Returns the true epsilon of a whole run. It exceeds the configured one if the chosen formula adds too little
-    /// noise.
+    /// Returns the exactly accounted epsilon of a whole run. It exceeds the configured one if the chosen formula adds
+    /// too little noise. For <see cref="PrivacyUnit.Sample"/>, both are nominal.
     /// </summary>
     public static double RealEpsilon(PrivacyOptions options, int episodes) =>
         new PrivacyBudget(options, episodes).Epsilon(ComputeTotalCost(options, episodes));

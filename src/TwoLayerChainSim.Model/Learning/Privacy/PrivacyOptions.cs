@@ -17,9 +17,9 @@ public enum PrivacyNoise
 /// <summary>The unit of data that differential privacy protects.</summary>
 public enum PrivacyUnit
 {
-    // The guarantee hides whether a device holds a given sample. It is proved only for local training that consists of
-    // one gradient step on all of the device's samples. Papers nevertheless claim it for any local training.
-    [Choice("Whether a device holds a given sample; proved for one full-batch step, and what papers use", "Ma 2022")]
+    // The noise assumes that a sample moves an update by at most 2 clip / samples. Only the whole update is clipped, so
+    // an unusual sample can move it much further, even in one full-batch step.
+    [Choice("One sample, as papers assume; epsilon is nominal, because no single sample is clipped", "Ma 2022")]
     Sample,
 
     [Choice("Anything about a device: any two updates look alike", "McMahan 2018, arXiv 1710.06963")]
@@ -57,8 +57,8 @@ public sealed record PrivacyOptions
         When = "privacy.noise!=none or privacy.group!=0 and learning.mode=real")]
     public double Clip { get; init; } = 2;
 
-    [Setting("A device's privacy budget for the whole run; sets the noise", "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6,
-        When = "privacy.noise!=none")]
+    [Setting("A device's privacy budget for the whole run; sets the noise; nominal if privacy.protects is sample",
+        "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6, When = "privacy.noise!=none")]
     public double Epsilon { get; init; } = 60;
 
     // The code of Ma 2022 uses 0.01. The smaller default is this project's choice.
@@ -92,7 +92,7 @@ public sealed record PrivacyOptions
     /// <summary>
     /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device). Two clipped
     /// updates differ by at most twice <see cref="Clip"/>. For one sample, that bound is divided by the device's number
-    /// of samples.
+    /// of samples, which is the papers' assumption and no bound.
     /// </summary>
     /// <param name="samples">Samples of the device.</param>
     public double Sensitivity(int samples) => 2 * Clip / (Protects == PrivacyUnit.Sample ? samples : 1);

@@ -225,7 +225,7 @@ public sealed class Episode
         var sent = Attacks.Tamper(prepared, Participation.TrainingTime, Task.Learning, model);
         sent = Groups is null
             ? SentUpdates.Compress(World, Task, Number, sent)
-            : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups.ValueBits, Attacks.Strikes);
+            : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups, Attacks.Strikes);
         Work = Work with { Updates = sent };
         return Work.Updates;
     }

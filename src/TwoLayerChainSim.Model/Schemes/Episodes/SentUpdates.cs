@@ -61,11 +61,12 @@ internal static class SentUpdates
 
     /// <summary>Rounds all updates to one grid, on which their masks cancel. Attackers exceed its limits.</summary>
     public static IReadOnlyList<LocalUpdate> RoundForMasking(
-        SimulatedWorld world, FederatedTask task, int episode, IReadOnlyList<LocalUpdate> updates, int bits,
+        SimulatedWorld world, FederatedTask task, int episode, IReadOnlyList<LocalUpdate> updates, MaskingGroups groups,
         Func<int, bool> isAttacking) =>
     [
         .. from update in updates
-           let grid = new RoundingGrid(bits, world.Options.Privacy.Clip, Clips: !isAttacking(update.Device))
+           let grid = new RoundingGrid(
+               groups.ValueBits, world.Options.Privacy.Clip, Clips: !isAttacking(update.Device), groups.Clipping)
            select Compress(world, task, episode, update, world.Topology.Devices[update.Device].StableId, grid),
     ];
 

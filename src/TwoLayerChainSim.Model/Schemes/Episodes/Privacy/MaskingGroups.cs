@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Compression;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A task's groups of secure aggregation, with their state in one episode.</summary>
@@ -41,6 +43,8 @@ internal sealed class MaskingGroups
 
     public SecureSumCosts Costs { get; }
 
+    public ClippingCounter Clipping { get; } = new();
+
     /// <summary>Returns a device's group; null if its collector has too few devices for one.</summary>
     public MaskingGroup? Find(int device) => _groupByDevice.GetValueOrDefault(device);
 
@@ -50,7 +54,9 @@ internal sealed class MaskingGroups
     /// <summary>Returns the episode's outcome. A sum of attackers alone reveals nobody, and so is left out.</summary>
     public MaskingReport Summarise() => new(
         GroupsLost: All.Count(group => group.HonestInSum is null),
-        SmallestSum: All.Select(group => group.HonestInSum).Where(honest => honest > 0).Min());
+        SmallestSum: All.Select(group => group.HonestInSum).Where(honest => honest > 0).Min(),
+        Clipping.Clipped,
+        Clipping.LargestChange);
 }
 
 /// <summary>Devices whose masks cancel in their sum, and the MEC node that computes it.</summary>
@@ -68,4 +74,4 @@ internal sealed class MaskingGroup(int collector, int[] members)
 }
 
 /// <param name="SmallestSum">The fewest honest devices in an unmasked sum; null if there is no such sum.</param>
-internal sealed record MaskingReport(int GroupsLost, int? SmallestSum);
+internal sealed record MaskingReport(int GroupsLost, int? SmallestSum, long? ValuesClipped, double? LargestChange);

@@ -18,8 +18,16 @@ internal static class PrivacyMetrics
         "smallest_sum", "Fewest honest devices in an unmasked sum that has any.",
         report => report.Masking?.SmallestSum);
 
+    public static Metric<EpisodeReport> ValuesClipped { get; } = Define(
+        "values_clipped", "Values in honest updates that secure aggregation cut to privacy.clip.",
+        report => report.Masking?.ValuesClipped);
+
+    public static Metric<EpisodeReport> LargestChange { get; } = Define(
+        "largest_change", "Largest absolute value in an honest update before secure aggregation clips it.",
+        report => report.Masking?.LargestChange);
+
     public static ImmutableArray<Metric<EpisodeReport>> All { get; } =
-        [SeenByDevices, SeenByNodes, GroupsLost, SmallestSum];
+        [SeenByDevices, SeenByNodes, GroupsLost, SmallestSum, ValuesClipped, LargestChange];
 
     private static Metric<EpisodeReport> Define(string name, string meaning, Func<EpisodeReport, double?> getValue) =>
         new(name, "1", meaning, getValue) { HasMean = true };

@@ -29,7 +29,7 @@ public class SecureSumTests
         var errors = plain.Model().Parameters!.Zip(masked.Model().Parameters!, (a, b) => Math.Abs(a - b));
         Assert.InRange(errors.Max(), 0, 1e-6);
         Assert.Equal(plain.Last.Accuracy, masked.Last.Accuracy);
-        Assert.Equal(new(GroupsLost: 0, SmallestSum: 3), masked.Last.Masking);
+        Assert.True(masked.Last.Masking is { GroupsLost: 0, SmallestSum: 3, ValuesClipped: 0, LargestChange: > 0 });
         Assert.True(masked.Last.EndedAt > plain.Last.EndedAt);
     }
 
