@@ -93,7 +93,9 @@ internal sealed class CommandLine(
 
             root.Options.Remove(root.Options.OfType<HelpOption>().Single());
             root.Add(new HelpOption("--help", "-h") { Action = new HelpWithExample(commands) });
-            return Parse(root, args);
+            var parsed = Parse(root, args);
+            var respelled = OptionWords.Respell(parsed.CommandResult.Command, args);
+            return respelled.SequenceEqual(args) ? parsed : Parse(root, respelled);
         }
     }
 

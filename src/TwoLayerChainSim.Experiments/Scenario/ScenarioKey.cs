@@ -126,6 +126,15 @@ internal sealed record ScenarioKey
     /// <summary>Returns whether a word is one of the key's choices.</summary>
     public bool IsChoice(string word) => Choices.Any(choice => choice.Name == word);
 
+    /// <summary>Returns the key's own spelling of a word in any case, and any other text as it is.</summary>
+    /// <remarks>A key that also takes names is left alone, because a site may be called "Random".</remarks>
+    public string Respell(string text) => Kind switch
+    {
+        KeyKind.Choice or KeyKind.ChoiceList => Spelling.MatchCase(text, Choices.Select(choice => choice.Name)),
+        KeyKind.WholeOrWord => Spelling.MatchCase(text, [Unset]),
+        _ => text,
+    };
+
     private string ChoiceNames => string.Join(", ", Choices.Select(choice => choice.Name));
 }
 

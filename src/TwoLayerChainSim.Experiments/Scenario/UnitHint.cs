@@ -46,17 +46,11 @@ internal static partial class UnitHint
         return dimension.Units.Select(unit => unit.Symbol).FirstOrDefault(symbol => IsSame(meant, symbol));
     }
 
-    /// <summary>Rewrites spellings such as <c>Mb</c> and <c>Mbps</c> as <c>Mbit</c> and <c>Mbit/s</c>.</summary>
+    /// <summary>Rewrites a spelling such as <c>Mb</c> as <c>Mbit</c>.</summary>
     private static string NormaliseBitUnit(string written)
     {
         var match = Bits().Match(written);
-        if (!match.Success)
-        {
-            return written;
-        }
-
-        var isRate = match.Groups["unit"].Value is not ("b" or "bit" or "bits");
-        return match.Groups["prefix"].Value + (isRate ? "bit/s" : "bit");
+        return match.Success ? match.Groups["prefix"].Value + "bit" : written;
     }
 
     /// <summary>
@@ -74,8 +68,7 @@ internal static partial class UnitHint
         return !confusesMilliAndMega && !confusesBitAndByte;
     }
 
-    /// <summary>Matches a unit of bits or bits per second.</summary>
-    [GeneratedRegex(
-        @"\A(?<prefix>[kKMGT]?)(?<unit>b|bits?|bps|b/s|bits?/s|bits?/sec)\z", RegexOptions.CultureInvariant)]
+    /// <summary>Matches a unit of bits.</summary>
+    [GeneratedRegex(@"\A(?<prefix>[kKMGT]?)(b|bits?)\z", RegexOptions.CultureInvariant)]
     private static partial Regex Bits();
 }

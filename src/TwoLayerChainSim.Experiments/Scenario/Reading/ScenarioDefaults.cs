@@ -62,7 +62,7 @@ internal sealed class ScenarioDefaults
     private string? GetWrittenText(string key) => _written[_table.IndexOf(key)]?.Node switch
     {
         null => null,
-        TextNode text => text.Value,
+        TextNode text => ScenarioKeys.Get(key).Respell(text.Value),
         _ => "",
     };
 }

@@ -52,7 +52,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             KeyKind.Whole => ParseNumber(key, text, isWhole: true),
             // Unset is the word that the key accepts in place of a number, such as "all".
             KeyKind.WholeOrWord =>
-                text.Value == key.Unset ? CreateWord(key.Unset) : ParseNumber(key, text, isWhole: true),
+                key.Respell(text.Value) == key.Unset ? CreateWord(key.Unset) : ParseNumber(key, text, isWhole: true),
             KeyKind.Boolean => ParseBoolean(key, text),
             KeyKind.Choice => ParseChoice(key, text),
             KeyKind.Name when key.IsChoice(text.Value) => CreateWord(text.Value),
@@ -81,7 +81,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, node, reason);
         }
 
-        var unit = key.Dimension!.Units.FirstOrDefault(unit => unit.Symbol == symbol);
+        var unit = key.Dimension!.Units.FirstOrDefault(unit => unit.Symbol == Spelling.NormaliseRate(symbol));
         if (unit is null)
         {
             var meant = symbol.Length == 0 ? null : UnitHint.Suggest(symbol, key.Dimension);
@@ -152,9 +152,10 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseChoice(ScenarioKey key, TextNode node)
     {
-        if (key.IsChoice(node.Value))
+        var word = key.Respell(node.Value);
+        if (key.IsChoice(word))
         {
-            return CreateWord(node.Value);
+            return CreateWord(word);
         }
 
         if (DesignNames.AreChoicesOf(key) && DesignNames.FindId(node.Value) is { } design)

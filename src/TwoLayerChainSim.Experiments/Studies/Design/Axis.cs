@@ -35,7 +35,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
             throw CreateError(invalid, $"{keyCount} values joined by +, one for each of {axis.Key}");
         }
 
-        return axis.WithCurrentNames(origin);
+        return axis.WithCurrentNames(origin).WithSharedUnit(origin);
 
         InputException CreateError(string found, string allowed) =>
             new([new ScenarioDiagnostic(Severity.Error, origin, list, $"found '{found}'", allowed)]);
@@ -58,7 +58,13 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         {
             var index = ScenarioKeys.IndexOf(key);
             value = key == DesignNames.Key ? DesignNames.FindId(value) ?? value : value;
-            return index < 0 ? value : Rename(value, key, ScenarioKeys.All[index].IsChoice);
+            if (index < 0)
+            {
+                return value;
+            }
+
+            var known = ScenarioKeys.All[index];
+            return Rename(known.Respell(value), key, known.IsChoice);
         }
 
         string Rename(string word, string key, Func<string, bool> isKnown)
@@ -76,7 +82,26 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         }
     }
 
-    /// <summary>Warnings about former names that the user wrote.</summary>
+    /// <summary>Applies a single unit at the end to all values, unless they have a meaning without it.</summary>
+    private Axis WithSharedUnit(ValueOrigin origin)
+    {
+        var shared = Spelling.ShareUnit([.. Values]);
+        if (Key == Flag.ModelSize.Name || (ScenarioKeys.IsKey(Key) && ScenarioKeys.Get(Key).Kind == KeyKind.Quantity))
+        {
+            return this with { Values = [.. shared] };
+        }
+
+        var bare = Values.Except(shared).FirstOrDefault(value => value != "0");
+        if (bare is null || FlagAxes.Find(Key) is null)
+        {
+            return this;
+        }
+
+        var problem = $"{bare} has no unit and is read as a count; otherwise write {string.Join(',', shared)}";
+        return this with { Remarks = Remarks.Add(new(Severity.Warning, origin, Key, problem)) };
+    }
+
+    /// <summary>Warnings about former names and doubtful values that the user wrote.</summary>
     public ImmutableArray<ScenarioDiagnostic> Remarks { get; private init; } = [];
 
     /// <summary>Returns this axis if a study can vary its key, and throws otherwise.</summary>

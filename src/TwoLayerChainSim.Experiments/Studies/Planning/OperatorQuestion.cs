@@ -53,7 +53,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     /// <summary>Adds the keys of the section <c>plan</c> that record the flags.</summary>
     public static Question MoveFlagsToKeys(Question question)
     {
-        var rate = question.Flags.GetValueOrDefault(Flag.Backhaul);
+        var rate = question.Flags.TryGetValue(Flag.Backhaul, out var text) ? Spelling.MatchCase(text, ["least"]) : null;
         if (rate is not (null or "least" or [>= '0' and <= '9', ..]))
         {
             throw Question.Reject(Flag.Backhaul, rate, "least, or a rate such as 100Mbit/s");

@@ -54,10 +54,10 @@ internal sealed partial record Question
         get
         {
             // The comma of 0,2 or 12,5% may be a decimal one, and 20,40% may mean two shares.
-            Amount[] amounts = [.. Split(Flag.Attackers).Select(text => Amount.Parse(Flag.Attackers, text))];
+            Amount[] amounts = [.. SplitWithUnit(Flag.Attackers).Select(text => Amount.Parse(Flag.Attackers, text))];
             var isMixed = amounts.Where(one => one.Value > 0).DistinctBy(one => one.IsShare).Count() > 1;
             return isMixed || (amounts is [_, { IsShare: false }] && Flags[Flag.Attackers] is ['0', ',', ..])
-                ? throw Reject(Flag.Attackers, Flags[Flag.Attackers], "shares as in 0,12.5%, or numbers as in [0,2]")
+                ? throw Reject(Flag.Attackers, Flags[Flag.Attackers], "shares as in 5%,12.5%, or numbers as in [0,2]")
                 : amounts;
         }
     }
@@ -81,7 +81,8 @@ internal sealed partial record Question
         :
         [
             .. Split(Flag.Parameters).Select(ParseParameters),
-            .. Split(Flag.ModelSize).Select(size => CountParameters(Parse(Flag.ModelSize, size, "plan.model-size"))),
+            .. SplitWithUnit(Flag.ModelSize)
+                .Select(size => CountParameters(Parse(Flag.ModelSize, size, "plan.model-size"))),
         ];
 
     /// <summary>The deadlines of the tasks, if <c>--deadline</c> was a list.</summary>
@@ -95,7 +96,7 @@ internal sealed partial record Question
             return this;
         }
 
-        var times = Split(given.Value);
+        var times = SplitWithUnit(given.Value);
         var shortest = times.MinBy(time => Parse(Deadline, time, like: Deadline.Key))!;
         return With(given with { Value = shortest }) with { Deadlines = [.. times] };
     }
@@ -165,6 +166,12 @@ internal sealed partial record Question
     private int? ParseCount(Flag flag, string like) => Has(flag) ? (int)Parse(flag, Flags[flag], like) : null;
 
     private string[] Split(Flag flag) => Split(Flags.GetValueOrDefault(flag));
+
+    private string[] SplitWithUnit(Flag flag) => Has(flag) ? SplitWithUnit(Flags[flag]) : [];
+
+    /// <summary>Splits a list that may have its unit only at the end.</summary>
+    private static string[] SplitWithUnit(string list) =>
+        Spelling.MayHaveDecimalComma(list) ? Split(list) : Spelling.ShareUnit(Split(list));
 
     /// <summary>Splits a list. One from Python has brackets.</summary>
     private static string[] Split(string? list) =>
