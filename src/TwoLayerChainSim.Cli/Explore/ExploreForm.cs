@@ -118,7 +118,8 @@ internal sealed class ExploreForm
                 (_, "") => throw new InputException(
                     [new(Severity.Error, ValueOrigin.Default, control.Key, "choose at least one")]),
                 ({ Id: ModelControls.SizeId or ModelControls.TypeId }, _) => question,
-                (_, ExplorePresets.PaperSetting) => ExplorePresets.ApplyPaperSetting(question, values),
+                (_, ExplorePresets.PaperSetting) =>
+                    ExplorePresets.ApplyPaperSetting(question, values, hasTasks: Base.Settings.World.Load.Tasks > 0),
                 ({ Kind: ControlKind.Boxes }, var names) => (question.Sets(control.Key)
                     ? SetDesigns(question, names).With(new(Variant.Key, "{}"))
                     : question.With(Flag.Designs, names)) with { Variants = [] },

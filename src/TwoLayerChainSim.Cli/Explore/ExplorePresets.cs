@@ -35,13 +35,14 @@ internal static class ExplorePresets
     ];
 
     /// <summary>Adds the conditions of Fig. 5b of Feng et al., as in the scenario <c>overview</c>.</summary>
-    public static Question ApplyPaperSetting(Question question, Dictionary<string, string> values)
+    public static Question ApplyPaperSetting(Question question, Dictionary<string, string> values, bool hasTasks)
     {
         question = question.With(Flag.Environment, ComparisonTerms.PaperEnvironment)
             .With(new("delays", "stated")).With(new("flchain.transfer", "separate"));
 
-        // Several shards of one task cannot leave sites idle.
-        return values["shards"] == "1" && int.Parse(values["sites"], CultureInfo.InvariantCulture) > PaperSites
+        // Neither several shards of one task nor tasks that share the sites can leave any idle.
+        var mayIdle = values["shards"] == "1" && !hasTasks;
+        return mayIdle && int.Parse(values["sites"], CultureInfo.InvariantCulture) > PaperSites
             ? question.With(new("gmuc.shard-mec-nodes", $"{PaperSites}"))
             : question;
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Web;
 using TwoLayerChainSim.Cli.Explore;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;
 
@@ -81,6 +82,18 @@ public sealed class ExplorePresetTests : IDisposable
             .Scenario.Settings.World.DeviceCount;
 
         Assert.Equal([15, 10, 60], new[] { "sites=12", "sites=2", "sites=12&shards=4" }.Select(CountDevices));
+    }
+
+    [Fact]
+    public void Every_preset_works_with_several_tasks()
+    {
+        var form = new ExploreForm(new Question().With(Flag.Tasks, "2"));
+
+        Assert.All(ExplorePresets.All, preset =>
+        {
+            var values = form.ReadValues(HttpUtility.ParseQueryString(preset.Values))!;
+            Assert.Equal(2, form.AskComparison(values, trains: false).Scenario.Settings.World.Load.Tasks);
+        });
     }
 
     [Fact]
