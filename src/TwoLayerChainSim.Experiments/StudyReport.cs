@@ -30,10 +30,10 @@ internal sealed class StudyReport(
     private readonly string[] _schemeWarnings =
         [.. prepared.Factories.Values.Select(factory => factory.SchemeWarning?.Problem).OfType<string>().Distinct()];
 
-    private readonly StudyFinding[] _networkCaveats =
+    private readonly (ResolvedScenario Scenario, WorldOptions World)[] _networks =
     [
-        .. NetworkCaveats.List(prepared.Runs.Where(run => !run.IsAside).DistinctBy(run => run.Scenario)
-            .Select(run => (run.Scenario, prepared.Factories[run.Scenario].World))),
+        .. prepared.Runs.Where(run => !run.IsAside).DistinctBy(run => run.Scenario)
+            .Select(run => (run.Scenario, prepared.Factories[run.Scenario].World)),
     ];
 
     private LedgerVerdicts Ledgers => field ??=
@@ -193,7 +193,8 @@ internal sealed class StudyReport(
             .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
             .. StudyFinding.From("real-limit", Importance.Caveat, _schemeWarnings),
-            .. _networkCaveats,
+            .. NetworkCaveats.List(_networks.Where(
+                network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
             .. MaskingCaveats.List(points, _ended),
             .. StudyFinding.From("overhearing", Importance.Caveat, ReportLimitations.DescribeOverhearing(points)),
             .. StudyFinding.From(

@@ -43,6 +43,18 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
             File.ReadAllText(Path.Combine(again.Folder, "metrics.csv")));
     }
 
+    [Theory]
+    [InlineData("least", false)]
+    [InlineData("100Gbit/s", true)]
+    public void The_tcp_window_is_named_only_if_it_limits_the_advice(string backhaul, bool isNamed)
+    {
+        var (_, answer, _) = Plan(
+            [.. Small, "--model-size", "10MB", "--deadline", "5min", "--backhaul", backhaul, "--quick", "--verbose"]);
+
+        Assert.Contains("meets your", answer);
+        Assert.Equal(isNamed, answer.Contains("TCP window"));
+    }
+
     [Fact]
     public void The_least_backhaul_meets_the_deadline_and_the_next_slower_one_does_not()
     {
