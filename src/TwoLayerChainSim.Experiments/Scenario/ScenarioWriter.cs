@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The writer of short scenario files, which have only the keys that were set.</summary>
@@ -36,6 +38,7 @@ internal static class ScenarioWriter
         };
 
         string LocateWord(ResolvedValue command, string word) => Path.Combine(command.Value.Folder, word) is var path
+            && !values.Any(one => one.Key.Path == ProgramRules.DirectoryKey && one.Value.Text == command.Value.Folder)
             && File.Exists(path) ? locate(command.Key, Path.GetFullPath(path)) : word;
     }
 

@@ -140,6 +140,11 @@ public sealed record LearningOptions
         "[P] a model of your own")]
     public ProgramCommand Program { get; init; } = ProgramCommand.None;
 
+    [Setting(
+        "Folder in which learning.program runs and finds its files, in place of the scenario's folder",
+        "[P] a scenario may be stored apart from its program", Form = TextForm.Folder)]
+    public string? ProgramDirectory { get; init; }
+
     // The hash ensures that a repeated study uses the same program. The value "any" turns this check off.
     [Setting(
         "SHA-256 of the files in learning.program, as recorded in results; other files are refused",

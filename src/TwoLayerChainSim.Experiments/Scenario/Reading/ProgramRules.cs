@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
+    public const string DirectoryKey = "learning.program-directory";
+
     private const string Program = "learning.program";
 
     public override void Check()
@@ -15,5 +17,8 @@ internal sealed class ProgramRules(ResolvedScenario scenario, IReadOnlySet<strin
         Demand(
             holds: learning.Data != ImageOrigin.Program || !learning.Program.IsNone, key: Program,
             problem: "learning.data is program", allowed: "the program that has the data", others: "learning.data");
+        Demand(
+            holds: !File.Exists(learning.ProgramDirectory), key: DirectoryKey, problem: "a file",
+            allowed: "the folder in which the program runs");
     }
 }

@@ -45,6 +45,7 @@ internal static class FixedSettings
             "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites",
             "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
+            "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "device-rules",
         ]),

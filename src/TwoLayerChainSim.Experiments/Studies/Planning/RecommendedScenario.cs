@@ -16,7 +16,7 @@ internal static class RecommendedScenario
 
     public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
     {
-        var planned = study.ScenarioOf(advice);
+        var planned = PortableScenario.KeepProgramDirectory(study.ScenarioOf(advice));
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
         var hasVoters = SchemeCatalog.Find(planned.Settings.Scheme).Reads(Flag.Voters.Key);
         var runs = study.Survey == SurveyKind.Shards

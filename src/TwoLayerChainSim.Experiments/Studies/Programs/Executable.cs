@@ -8,6 +8,9 @@ internal static class Executable
     /// <summary>The variable in which the Python package passes its own interpreter, such as a notebook's.</summary>
     private const string PythonVariable = "TWOLAYERCHAIN_PYTHON";
 
+    /// <summary>The launcher, which is all that Python's installer for Windows puts on the PATH by default.</summary>
+    private const string PythonLauncher = "py";
+
     /// <summary>Interchangeable names of the Python interpreter; many systems have only one of them.</summary>
     private static readonly string[] PythonNames = ["python", "python3"];
 
@@ -30,10 +33,19 @@ internal static class Executable
             return python;
         }
 
-        // For Python, try the given name first and then the other one. The repeated name does no harm.
-        string[] names = PythonNames.Contains(word) ? [word, .. PythonNames] : [word];
-        return names.Select(FindOnPath).FirstOrDefault(path => path is not null);
+        return PythonNames.Contains(word) || word == PythonLauncher ? FindPython(word) : FindOnPath(word);
     }
+
+    /// <summary>Tries the given name first, and then Python's other names.</summary>
+    private static string? FindPython(string name)
+    {
+        string[] names = [name, .. PythonNames, PythonLauncher];
+        var paths = names.Select(FindOnPath).OfType<string>();
+        return paths.FirstOrDefault(path => !IsStoreAlias(path)) ?? paths.FirstOrDefault();
+    }
+
+    /// <summary>Returns whether a path is one of Windows's aliases, which exist even without their program.</summary>
+    private static bool IsStoreAlias(string path) => Path.GetFileName(Path.GetDirectoryName(path)) == "WindowsApps";
 
     /// <summary>Returns the first file with the given name in the folders of the PATH, or null.</summary>
     public static string? FindOnPath(string name)

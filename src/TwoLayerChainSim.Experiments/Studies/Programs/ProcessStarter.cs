@@ -189,6 +189,10 @@ internal sealed class ProcessStarter(ProgramCommand command, TimeSpan timeout, C
         {
             // A fixed hash seed makes Python order its sets the same way in every process.
             ["PYTHONHASHSEED"] = Environment.GetEnvironmentVariable("PYTHONHASHSEED") ?? "0",
+
+            // On Windows, Python would print to a pipe in a code page that lacks most characters. PYTHONUTF8 would also
+            // change how the program reads its own files.
+            ["PYTHONIOENCODING"] = "utf-8:backslashreplace",
         };
 
         // Several processes work in parallel, so numerical libraries get one thread each.

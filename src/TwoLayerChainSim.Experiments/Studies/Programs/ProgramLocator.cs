@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// <remarks>
 /// A program normally runs in the folder of its scenario file. The config.yaml in a result folder is an exception: it
 /// is stored apart from the program and holds only the program's hash, not its path. The program is then looked for in
-/// the folders above the result, and in and below the current folder.
+/// the folders above the result, and in and below the current folder. <c>learning.program-directory</c> replaces
+/// the search.
 /// </remarks>
 internal static class ProgramLocator
 {
@@ -20,8 +21,29 @@ internal static class ProgramLocator
     public static ProgramCommand Locate(ResolvedScenario scenario)
     {
         var command = scenario.Settings.World.Learning.Program;
-        var expectedHash = ProgramRecord.FindExpectedHash(scenario);
+        if (scenario.Settings.World.Learning.ProgramDirectory is { } directory)
+        {
+            // An option or a variant may name another program, whose files are not in that folder.
+            var moved = command with { Folder = directory };
+            return CountFiles(moved) >= CountFiles(command) ? moved : command;
+        }
 
+        var found = Search(scenario, command);
+
+        // A script with an absolute path is found from the result folder too, but the data that it reads are not.
+        var script = command.Words.Skip(1).FirstOrDefault(word => Path.IsPathRooted(word) && File.Exists(word));
+        if (found == command && script is not null && IsFromResultFolder(scenario))
+        {
+            var beside = command with { Folder = Path.GetDirectoryName(script)! };
+            return CountFiles(beside) == CountFiles(command) ? beside : command;
+        }
+
+        return found;
+    }
+
+    private static ProgramCommand Search(ResolvedScenario scenario, ProgramCommand command)
+    {
+        var expectedHash = ProgramRecord.FindExpectedHash(scenario);
         var isOwnFolderRight = expectedHash is null ? !IsFromResultFolder(scenario) : HasHash(command, expectedHash);
         if (isOwnFolderRight)
         {
@@ -48,13 +70,13 @@ internal static class ProgramLocator
                 .Where(candidate => CountFiles(candidate) > ownCount);
     }
 
-    /// <summary>Returns whether the program's command was read from the config.yaml of a result folder.</summary>
+    /// <summary>Returns whether the program's command was read from a scenario that a study wrote.</summary>
     private static bool IsFromResultFolder(ResolvedScenario scenario)
     {
         var folder = scenario.Settings.World.Learning.Program.Folder;
         var scenarioFile = scenario[ProgramRecord.ProgramKey].Origin.Source;
         return ResultMarkers.Any(name => File.Exists(Path.Combine(folder, name)))
-            && Path.GetFileName(scenarioFile) == ResultFolder.ConfigName;
+            && Path.GetFileName(scenarioFile) is ResultFolder.ConfigName or "recommended.yaml" or "calibrated.yaml";
     }
 
     private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using TwoLayerChainSim.Model.Learning;
@@ -278,6 +279,7 @@ internal sealed class ProgramProcess : IDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardErrorEncoding = Encoding.UTF8,
         };
         foreach (var (name, value) in environment)
         {

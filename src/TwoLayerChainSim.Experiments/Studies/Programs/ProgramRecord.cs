@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
@@ -31,7 +32,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
     private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
 
     /// <summary>Each program is located and hashed once, however many runs use it.</summary>
-    private readonly Dictionary<(ProgramCommand, string? ExpectedHash), VerifiedProgram> _verified = [];
+    private readonly Dictionary<(ProgramCommand, string? Directory, string? Hash), VerifiedProgram> _verified = [];
 
     /// <summary>Returns the hash that a scenario requires of its program, or null if it accepts any.</summary>
     public static string? FindExpectedHash(ResolvedScenario scenario)
@@ -58,7 +59,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
     /// <exception cref="InputException">The program is unreadable or is not the recorded one.</exception>
     public ResolvedScenario VerifyAndRecord(ResolvedScenario scenario)
     {
-        var key = (scenario.Settings.World.Learning.Program, FindExpectedHash(scenario));
+        var learning = scenario.Settings.World.Learning;
+        var key = (learning.Program, learning.ProgramDirectory, FindExpectedHash(scenario));
         if (!_verified.TryGetValue(key, out var program))
         {
             program = _verified[key] = Verify(scenario);
@@ -115,7 +117,8 @@ internal sealed class ProgramRecord(ResultLocation? location)
         var (key, acceptAny) = IsRecordedInItem(scenario) ? (InputFiles.Key, "[]") : (HashKey, AnyHash);
         var problem = SeemsMissing(command, files)
             ? $"the files of '{command}' are missing or changed: the recorded ones were not found in {command.Folder}, "
-                + "above it or below the current folder; run this command from the program's folder"
+                + "above it or below the current folder; run this command from the program's folder, or name it with "
+                + $"--set {ProgramRules.DirectoryKey}=PATH"
             : $"'{command}' in {command.Folder} is not the program that produced the results: it or a module that it "
                 + $"imports has changed, and its SHA-256 is now {files.ComputeHash()}; "
                 + $"restore it, or accept it with --set {key}={acceptAny}";
