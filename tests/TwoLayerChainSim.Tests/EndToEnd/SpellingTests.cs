@@ -19,7 +19,7 @@ public class SpellingTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare --designs central --attackers ", "[10,20%]", "10%,20%")]
     [InlineData("compare --designs central --attackers ", "0.1,0.2,30%", "10%,20%,30%")]
     [InlineData("run --tasks 3 --model-size ", "1,2,5MB", "1MB,2MB,5MB")]
-    [InlineData("plan --quick --tasks 3 --model-size 1MB,2MB,3MB --deadline ", "1,2,3h", "1h,2h,3h")]
+    [InlineData("plan --tasks 3 --model-size 1MB,2MB,3MB --deadline ", "1,2,3h", "1h,2h,3h")]
     [InlineData("run --voters ", "ALL", "all")]
     [InlineData("run --environment ", "Public-5G", "public-5g")]
     [InlineData("run --set radio.rate-model=", "Practical", "practical")]
@@ -27,7 +27,7 @@ public class SpellingTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --format=", "JSON", "json")]
     [InlineData("sweep --axis gmuc.consensus=", "PBFT,Raft", "pbft,raft")]
     [InlineData("sweep --axis voters=2,All --metric ", "Delay,FORKS", "delay,forks")]
-    [InlineData("plan --quick --deadline 1h --backhaul ", "LEAST", "least")]
+    [InlineData("plan --deadline 1h --backhaul ", "LEAST", "least")]
     public void Both_spellings_give_the_same_runs(string command, string typed, string documented) =>
         Assert.Equal(ReadMetrics(command + documented), ReadMetrics(command + typed));
 

@@ -92,7 +92,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         }
 
         var bare = Values.Except(shared).FirstOrDefault(value => value != "0");
-        if (bare is null || FlagAxes.Find(Key) is null)
+        if (bare is null || Flag.Find(Key) is null)
         {
             return this;
         }

@@ -19,7 +19,7 @@ internal static class PrivacyMetrics
         report => report.Masking?.SmallestSum);
 
     public static Metric<EpisodeReport> ValuesClipped { get; } = Define(
-        "values_clipped", "Values in honest updates that secure aggregation cut to privacy.clip.",
+        "values_clipped", "Values in honest updates that secure aggregation cut to its limit.",
         report => report.Masking?.ValuesClipped);
 
     public static Metric<EpisodeReport> LargestChange { get; } = Define(
