@@ -13,8 +13,19 @@ internal static class BuiltInVariants
         .. Read("attack-suite"),
         Read("attack-suite-v1").Single() with { Id = FormerId, Name = "Two-layer hardened v1" },
         .. Read("bad-sites").Where(variant => variant.Sets("aggregation.rule")),
-        .. Parse("compare.variants: "
-            + "{FLchain hardened: {scheme: flchain, aggregation: {check: reference, rule: median}}}"),
+        .. Parse("""
+            compare.variants:
+              FLchain hardened: {scheme: flchain, aggregation: {check: reference, rule: median}}
+              Two-layer robust:
+                scheme: two-layer
+                two-layer.lmuc-committee: 3
+                compression.bits: 8
+                aggregation: {cell-rule: median, rule: median}
+              FLchain robust:
+                scheme: flchain-edge
+                compression.bits: 8
+                aggregation: {check: reference, cell-rule: median, rule: median}
+            """),
     ]);
 
     public static ImmutableArray<Variant> All => Variants.Value;

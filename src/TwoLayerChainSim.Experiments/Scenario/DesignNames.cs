@@ -33,9 +33,10 @@ internal static class DesignNames
 
     /// <summary>Returns the id of the built-in variant that a scenario amounts to, or else its scheme.</summary>
     public static string Identify(ResolvedScenario scenario) =>
-        (scenario.HasDefault("aggregation.rule") ? [] : BuiltInVariants.All).FirstOrDefault(variant =>
-            variant.Sets("aggregation.rule")
-            && variant.Changes.All(change => scenario[change.Key.Path].Value.Yaml == change.Value.Yaml))?.Id
+        (scenario.HasDefault("aggregation.rule") ? [] : BuiltInVariants.All)
+            .Where(variant => variant.Sets("aggregation.rule"))
+            .Where(variant => variant.Changes.All(change => scenario[change.Key.Path].Value.Yaml == change.Value.Yaml))
+            .MaxBy(variant => variant.Changes.Length)?.Id
         ?? scenario.Settings.Scheme;
 
     private static string? FindScheme(string name) =>

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
