@@ -2,13 +2,14 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The command <c>stress</c> for a plain scenario: the limits of each design, beside the trials.</summary>
 internal sealed class LimitExperiment : Experiment
 {
+    private const int TypicalSearchRuns = 25;
+
     private readonly ResolvedScenario _published;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
@@ -26,14 +27,11 @@ internal sealed class LimitExperiment : Experiment
 
     public override bool ReportsFailures => true;
 
+    /// <remarks>The first attack of each question stands for its search.</remarks>
     public override IReadOnlyList<PlannedRun> Runs =>
-    [
-        .. _trials, .. _plan.Baselines,
-        .. _plan.Questions.SelectMany(question => question.Series).SelectMany(one => one.Steps, (_, step) => step.Run),
-    ];
+        [.. _trials, .. _plan.Baselines, .. _plan.Questions.Select(one => one.Plan(new(one.Attacks[0], Count: 1)))];
 
-    /// <remarks>The search skips about as many runs as it repeats.</remarks>
-    public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ");
+    public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns);
 
     public override Preparation Prepare(StudyRunner runner)
     {
@@ -48,51 +46,61 @@ internal sealed class LimitExperiment : Experiment
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
-        var (search, part) = (new LimitSearch(Scenario.Settings.Stress, runner.Folder.Find), runner.Part);
-        LimitQuestion[] own = [.. _plan.Questions.GroupBy(question => question.Design)
-            .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design)];
-        var timed =
-            from run in _plan.Baselines
-            where !run.Trains && own.Any(question => LimitPlan.Prefix + question.Design == run.Key.Scheme)
-            from replication in Enumerable.Range(0, Scenario.Settings.Replications)
+        if (Scenario.Former.StressAddsNoRuns)
+        {
+            return true;
+        }
+
+        var part = runner.Part;
+        var own = _plan.Questions.GroupBy(question => question.Design)
+            .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();
+        var searches = own.ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
+        var baselines =
+            from question in own.DistinctBy(one => one.Design)
+            from run in _plan.Baselines.Where(run => run.Key.Scheme == LimitPlan.Prefix + question.Design)
+            let replications = run.Trains || run.IsAside ? question.Replications : Scenario.Settings.Replications
+            from replication in Enumerable.Range(0, replications)
             select run.WithReplication(replication);
-        PlannedRun[] fixedRuns = [.. part.Count == 1 ? _trials : part.SelectRuns(_trials), .. timed];
-        var expected = Runs.Sum(run => run.Work) / part.Count;
-        runner.RunSearch(Scenario, isStored: null, planRound: done => new(
-            [.. fixedRuns, .. own.SelectMany(question => search.Evaluate(question).Next)],
-            Math.Max(0, expected - done)));
+
+        // The runs that the answer does not use come last.
+        IEnumerable<PlannedRun>[] stages =
+        [
+            baselines,
+            searches[false].SelectMany(search => search.PlanRound()),
+            searches[true].SelectMany(search => search.PlanRound()),
+            part.Count == 1 ? _trials : part.SelectRuns(_trials),
+        ];
+        var expected = Runs.Sum(run => CountTypicalRuns(run) * run.Work) / part.Count;
+        runner.RunSearch(Scenario, isStored: null, planRound: done =>
+        {
+            var runs = stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
+                .FirstOrDefault(missing => !missing.IsEmpty, []);
+            return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
+        });
         return true;
     }
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
-        var stress = Scenario.Settings.Stress;
-        var baselines = results.Runs.IntersectBy(_plan.Baselines.Select(run => run.Key), run => run.Key).ToArray();
-        ImmutableArray<ObservedPoint> Observe(bool trains) =>
-            results.Observe(baselines.Where(run => run.Trains == trains), Legend);
-        double? Measure(string design, Metric metric) => baselines
-            .Where(run => run.Key.Scheme == LimitPlan.Prefix + design && run.Trains == (metric == Metrics.Accuracy))
-            .SelectMany(run => results.Results.Where(result => result.Run.Point == run.Key.Point))
-            .Average(result => Measurement.GetFinal(result.Measurements, metric));
+        var decision = new LimitDecision(_plan, results.Folder, results.Statuses);
+        foreach (var limit in decision.Breaks)
+        {
+            AttackScenario.Write(results.Folder, limit);
+        }
 
+        var shown = _plan.Baselines.Where(run => !run.IsAside).Select(run => run.Key);
+        var baselines = results.Runs.IntersectBy(shown, run => run.Key).ToArray();
         return new StudyAnalysis((_, summary) =>
         {
-            var limits = new LimitAnswer(_plan, new(stress, results.Folder.Find), stress, Legend, Measure).Build();
-            var searched = baselines.Select(run => run.Key.Scheme).ToHashSet();
+            var limits = new LimitAnswer(decision, Legend).Build(
+                trained: results.Observe(baselines.Where(run => run.Trains), Legend),
+                timed: results.Observe(baselines.Where(run => !run.Trains), Legend));
+            var searched = _plan.Baselines.Select(run => run.Key.Scheme).ToHashSet();
             var trials = StressAnswer.BuildReport(
                 [.. summary.Where(row => !searched.Contains(row.Scheme))], Legend, Scenario.Settings);
-            var (trained, timed) = (Observe(trains: true), Observe(trains: false));
-            var training = trained is [var first, ..]
-                ? $"Attacked: {(_plan.IsModelSmall ? "the suite's small" : "your")} model, for "
-                    + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}."
-                : string.Empty;
-            var hardened = _plan.Questions.Any(one => one.Design.EndsWith("-hardened", StringComparison.Ordinal))
-                && Scenario.Settings.Compare.Variants.IsEmpty ? BuiltInVariants.HardenedText : string.Empty;
-            var setup = StudyFinding.From(
-                StudyAnswer.SetupId, Importance.Setup, hardened, training, SetupText.Describe(timed, "Delays"));
             var note = ReportContent.FromDetails(
                 "stress", "The further figures try one attack and single committees, under compare.defence.");
-            return ReportContent.Join(limits.About(trained.IsEmpty ? timed : trained).With(setup), note, trials);
+            return ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder), note, trials);
         })
         {
             CoversBackdoors = true,
@@ -100,10 +108,13 @@ internal sealed class LimitExperiment : Experiment
         };
     }
 
+    /// <summary>Returns the number of runs for which a planned run stands. A long run counts several times.</summary>
+    private static int CountTypicalRuns(PlannedRun run) => run.StopsWhenRuined ? TypicalSearchRuns : 1;
+
     private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
     {
         var plan = new LimitPlan(_published, introduce);
-        var trials = new StressPlan(Scenario).Runs;
-        return (plan, plan.IsModelSmall ? [.. SmallModel.Apply(trials, introduce)] : trials);
+        var trials = new StressPlan(Scenario).Runs.Where(run => run.Key.Replication < plan.AsideReplications);
+        return (plan, [.. plan.IsModelSmall ? SmallModel.Apply(trials, introduce) : trials]);
     }
 }

@@ -14,6 +14,17 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
         example: "stress --sites 10 --devices 100",
         QuestionOptions.All);
 
-    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
-        StressExperiment.Create(scenario);
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
+    {
+        var experiment = StressExperiment.Create(scenario);
+        if (experiment is not LimitExperiment && (question.Has(Flag.Attackers) || question.Has(Flag.Compromised)))
+        {
+            Log.Warning(
+                "--attackers and --compromised have no effect on the numbers of attackers that this study tries, "
+                + "which its section stress lists. To ask who survives them, use a scenario without stress.suite, "
+                + "and add --set \"compare.designs=[two-layer, flchain-robust]\"");
+        }
+
+        return experiment;
+    }
 }

@@ -90,13 +90,14 @@ internal static class AttackSuite
         + "within-bounds, on-off, whitewashing, sybils, arrive-first, mec-nodes, collusion]";
 
     public const string PlantBackdoor = "attacks.label-attack=backdoor";
+    public const string IdentitiesKey = "attacks.sybil-identities";
+    public const string Sybils = $"{IdentitiesKey}=3";
 
     private const string FlipLabels = "attacks.label-attack=flip";
     private const string KeepLabels = "attacks.label-attack=none";
     private const string KeepUpdate = "attacks.update-attack=none";
     private const string InnerProduct = "attacks.update-attack=ipm";
     private const string StayInBounds = "attacks.update-attack=within-bounds";
-    private const string Sybils = "attacks.sybil-identities=3";
     private const string Collude = "attacks.mec-attack=collude";
 
     /// <summary>The attacks, in the order of the chart's columns. IPM is inner-product manipulation.</summary>

@@ -34,6 +34,12 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool StressRunsOnlyTrials => OldestRevision < 5;
 
+    /// <summary>The rows that the answer does not use have all of <c>stress.replications</c>.</summary>
+    public bool StressRepeatsAllRows => OldestRevision < 6;
+
+    /// <summary>Another search made the runs, so the limits are those that its runs show.</summary>
+    public bool StressAddsNoRuns => ResumedRevision < 6;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -1,216 +1,173 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The answer on how many malicious devices and compromised sites each design can take.</summary>
-/// <param name="measure">Returns a design's mean of a metric without attackers; null if it was not measured.</param>
-internal sealed class LimitAnswer(
-    LimitPlan plan, LimitSearch search, StressSettings stress, Legend legend, Func<string, Metric, double?> measure)
+internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 {
-    private const string Id = "limits";
+    private readonly LimitPlan _plan = decision.Plan;
+    private readonly StressSettings _stress = decision.Plan.Questions[0].System.Settings.Stress;
 
-    private readonly Limit[] _limits = [.. plan.Questions.Select(search.Evaluate)];
+    private bool HasModels => _plan.Questions.Any(question => question.IsOfModel);
 
-    private string[] Designs => [.. _limits.Select(limit => limit.Question.Design).Distinct()];
-
-    private bool HasModels => _limits.Any(limit => limit.Question.IsOfModel);
-
-    public ReportContent Build()
+    /// <param name="trained">The designs without attackers, with the attacked model.</param>
+    /// <param name="timed">The same without training.</param>
+    public ReportContent Build(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
     {
-        var all = BuildCsvTable();
-        var attacks = plan.Questions.SelectMany(one => one.Series, (_, one) => one.Case.Attack).Distinct().ToArray();
-        string[] caveats =
-        [
-            HasModels ? "" : "No model was attacked; add --set learning.mode=real --episodes 8 to train one.",
-            HasModels && !plan.TriesBackdoors ? "No backdoor was tried: its trigger needs images from --data." : "",
-            stress.Replications == 1 ? "Each number rests on one run." : "",
-            HasModels ? $"A design holds only against the {attacks.Length} attacks tried, for this many episodes." : "",
-        ];
-        var meaning = $"A model is broken if it loses over {stress.MaxAccuracyLoss} of accuracy in its last "
-            + $"{RunHealth.LastEpisodes} episodes, or if a backdoor then succeeds above {stress.MaxBackdoorSuccess}. "
-            + "A ledger is broken if it stalls, splits or takes a forged block; for devices, a local chain counts. "
-            + "Each site that attacks the model has a malicious device of its own.";
-        var definitions = new StudyAnswer(meaning, all) { Question = "What counts as broken?" }.With(
+        var tables = new LimitTables(decision, legend);
+        var attacks = decision.Rows.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
+            .Select(sample => sample.Attack.Definition).DistinctBy(attack => attack.Name).ToArray();
+        var meaning = $"A model is broken if it loses over {_stress.MaxAccuracyLoss} of accuracy in its last "
+            + $"{RunHealth.LastEpisodes} episodes, or if a backdoor then succeeds above {_stress.MaxBackdoorSuccess}. "
+            + "A ledger is broken if it splits or takes a forged block, or if over "
+            + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
+            + "local chain counts. Each site that attacks the model has a malicious device of its own.";
+        var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }.With(
             StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
-        var help = plan.Given.Sites > 0 && plan.Questions.Any(one => !one.IsOfSites)
-            ? "In the column 'Devices', the sites help them."
-            : null;
-        var answer = new StudyAnswer(Conclude(), BuildTable())
+        var answer = new StudyAnswer(string.Join(' ', ListVerdicts()), tables.Rounded)
         {
-            Explanation = [.. Designs.Select(DescribeLedgerBreak).Append(help).OfType<string>()],
+            Explanation = [.. ListExplanations()],
             IsTableWhole = true,
-            Findings = [.. StudyFinding.From(Id, Importance.Caveat, caveats)],
+            FigureId = LimitTables.Id,
+            ScenarioFile = decision.FirstBreak is { } first ? AttackScenario.GetPath(first) : null,
+            Points = trained.IsEmpty ? timed : trained,
+            Findings =
+            [
+                .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
+                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained, timed)),
+            ],
             Sections = [definitions],
         };
-        return new ReportContent([.. Draw()], answer) { Tables = new([all], []) };
+        return new ReportContent(Figures: [], answer) { Tables = new([tables.Exact], []) };
     }
 
-    private static string NameHarm(Limit limit) => limit.Break switch
-    {
-        null or { Outcome: AttackOutcome.Stalled } => "stalls",
-        { Outcome: AttackOutcome.Backdoored } => "backdoor",
-        { Outcome: AttackOutcome.Inaccurate } => "accuracy",
-        { Series.Case.Attack.Fault: not null } => "split chain",
-        _ => "forged",
-    };
-
-    private static string CountAttackers(IEnumerable<int> counts, bool areSites) =>
+    public static string CountAttackers(IEnumerable<int> counts, bool areSites) =>
         Phrases.Count(counts, areSites ? "compromised site" : "malicious device");
 
-    /// <summary>Returns the lowest of a design's limits of some kinds; null if none was asked.</summary>
-    private Limit? Find(string design, Func<LimitQuestion, bool> isWanted) => _limits
-        .Where(limit => limit.Question.Design == design && isWanted(limit.Question))
-        .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
-
-    private Limit? Find(string design, bool ofSites) => Find(design, question => question.IsOfSites == ofSites);
-
-    private string Name(IEnumerable<string> designs) => Phrases.JoinFirst(designs.Select(legend.Label), limit: 5);
-
-    private string Conclude()
-    {
-        string[] known = [.. Designs.Where(design => Find(design, _ => true) is { IsUnknown: false })];
-        string[] robust =
-        [
-            .. from design in known
-               let sites = Find(design, ofSites: true)?.Count ?? int.MaxValue
-               let devices = Find(design, ofSites: false)?.Count ?? int.MaxValue
-               where Math.Min(sites, devices) > (plan.IsSearch ? 1 : int.MaxValue - 1)
-               orderby sites descending, devices descending, measure(design, Metrics.Delay)
-               select design,
-        ];
-        string Describe(string[] designs, Func<Limit, int?> read, string conjunction) => Phrases.Join(
+    private static string ListAttackers(DesignLimits[] designs, Func<Limit, int?> read, string conjunction) =>
+        Phrases.Join(
             from ofSites in new[] { false, true }
-            let counts = designs.Select(design => Find(design, ofSites)).OfType<Limit>().Select(read).OfType<int>()
+            let counts = designs.Select(design => design.Find(ofSites)).OfType<Limit>().Select(read).OfType<int>()
             where counts.Any()
-            select CountAttackers(counts, ofSites), conjunction);
-        if (known is [])
+            select CountAttackers(counts, ofSites),
+            conjunction);
+
+    /// <summary>Returns some designs with a verb that agrees with them.</summary>
+    private string Say(DesignLimits[] designs, string verb) =>
+        $"{Phrases.JoinFirst(designs.Select(one => legend.Label(one.Id)), limit: 5)} {verb}"
+        + (designs is [_] ? "s" : "");
+
+    private IEnumerable<string> ListVerdicts()
+    {
+        var (survivors, fallen) = (decision.Survivors, decision.Fallen);
+        var given = ListAttackers([.. survivors, .. fallen], limit => limit.MostTried, "with");
+        if (_plan.IsSearch && fallen is not [])
         {
-            return string.Empty;
+            yield return $"{Say(fallen, "fall")} to {ListAttackers(fallen, limit => limit.Count, "or")}.";
+        }
+        else if (!_plan.IsSearch && survivors is not [])
+        {
+            yield return $"{Say(survivors, "survive")} {given}.";
         }
 
-        if (!plan.IsSearch)
+        if (decision.Choice is { } choice)
         {
-            var attack = Describe(known, limit => limit.MostTried, "with");
-            return robust is [] ? $"No design survives {attack}."
-                : $"{Name(robust)} {(robust is [_] ? "survives" : "survive")} {attack}.{Recommend(robust[0], "")}";
+            yield return Recommend(choice);
         }
-
-        string[] weak = [.. known.Except(robust)];
-        var fall = weak is [] ? ""
-            : $"{Name(weak)} {(weak is [_] ? "falls" : "fall")} to {Describe(weak, limit => limit.Count, "or")}.";
-        return (fall + (robust is [var best, ..]
-            ? Recommend(best, $": it holds against {Describe([best], limit => limit.Held, "or")}")
-            : " None survives: one attacker of some kind suffices for each.")).Trim();
-    }
-
-    /// <summary>Names a design with its price, against its own scheme if that is a row, and else the fastest.</summary>
-    private string Recommend(string design, string reason)
-    {
-        var other = Designs.Where(one => one != design)
-            .MinBy(one => (one != DesignNames.GetScheme(design), measure(one, Metrics.Delay)));
-        string? FormatTime(string id) => ComparisonTable.Format(measure(id, Metrics.Delay), "s");
-        var price = other is null ? ""
-            : $" Unattacked, it reaches an accuracy of {measure(design, Metrics.Accuracy):0.00} "
-            + $"and takes {FormatTime(design)} per episode ({legend.Label(other)}: "
-            + $"{measure(other, Metrics.Accuracy):0.00} and {FormatTime(other)}).";
-        return HasModels ? $" Choose {legend.Label(design)}{reason}.{price}"
-            : $" {legend.Label(design)} has the safest ledger{reason}.";
-    }
-
-    /// <summary>Gives the limit of the model where the table shows a lower one of the ledger.</summary>
-    private string? DescribeLedgerBreak(string design) =>
-        Find(design, ofSites: false) is { Question.IsOfModel: false, Count: not null }
-        && Find(design, one => one.Kind == LimitKind.DevicesModel) is { Held: > 0 } model
-            ? $"In {legend.Label(design)}, the devices first break a ledger; its model holds against {model.Held}."
-            : null;
-
-    private ResultTable BuildTable()
-    {
-        string Format(Limit? limit) => limit switch
+        else if (fallen is not [])
         {
-            null => CurveTable.Missing,
-            { IsUnknown: true } => "failed runs",
-            { Count: null } => plan.IsSearch ? $"over {limit.MostTried}{Mark(limit)}" : $"holds{Mark(limit)}",
-            _ => $"{(plan.IsSearch ? limit.Count : "falls")}{Mark(limit)} ({NameHarm(limit)})",
+            yield return _plan.IsSearch
+                ? "None survives: one attacker of some kind suffices for each."
+                : $"No design survives {given}.";
+        }
+    }
+
+    private string Recommend(DesignLimits choice)
+    {
+        var reason = _plan.IsSearch ? $": it holds against {ListAttackers([choice], limit => limit.Held, "or")}" : "";
+        var name = legend.Label(choice.Id);
+        static string? FormatDelay(DesignLimits design) => ComparisonTable.Format(design.DelaySeconds, "s");
+        return decision.Rival switch
+        {
+            _ when !HasModels => $"{name} has the safest ledger{reason}.",
+            null => $"Choose {name}{reason}.",
+            var rival => $"Choose {name}{reason}. Unattacked, it reaches an accuracy of {choice.Accuracy:0.00} and "
+                + $"takes {FormatDelay(choice)} per episode ({legend.Label(rival.Id)}: {rival.Accuracy:0.00} and "
+                + $"{FormatDelay(rival)}).",
         };
-        static string Mark(Limit limit) => limit.IsUncertain ? SuiteWords.UncertainMark : "";
-        (string Name, Func<LimitQuestion, bool> IsShown)[] columns =
-        [
-            ("Devices", one => !one.IsOfSites), ("Sites: model", one => one.Kind == LimitKind.SitesModel),
-            ("Sites: ledger", one => one.Kind == LimitKind.SitesLedger),
-        ];
-        return ResultTable.Of(
-            "answer", $"{(plan.IsSearch ? "Fewest attackers that break" : "Outcome of")} most runs; ? if runs disagree",
-            [
-                new("Design", design => legend.Label(design)),
-                .. columns.Where(column => plan.Questions.Any(column.IsShown))
-                    .Select(column => new Column<string>(column.Name, design => Format(Find(design, column.IsShown)))),
-            ],
-            Designs);
     }
 
-    private ResultTable BuildCsvTable() => ResultTable.Of(
-        Id, "The fewest attackers that break each design",
-        [
-            new("scheme", "string", "scheme or variant", one => one.Question.Design),
-            new("attackers", "string", "devices or sites", one => one.Question.IsOfSites ? "sites" : "devices"),
-            new("target", "string", "model or ledger", one => one.Question.IsOfModel ? "model" : "ledger"),
-            new("breaks_at", "integer", "fewest attackers that break most runs; empty if none did", one => one.Count),
-            new("holds_up_to", "integer", "the step below; empty if a run failed",
-                one => one.IsUnknown ? null : (int?)one.Held),
-            new("attack", "string", "the attack that broke it", one => one.Break?.Series.Case.Attack.Name),
-            new("harm", "string", "what it did", one => one.Count is null ? null : NameHarm(one)),
-            new("uncertain", "integer", "1 if the runs disagree", one => one.IsUncertain ? 1 : 0),
-        ],
-        _limits) with
+    private IEnumerable<string> ListExplanations()
     {
-        KeyColumns = 3,
-    };
+        if (decision.ListSaferShards().Select(one => $"{one.Sites} sites with {Phrases.Count([one.Shards], "shard")}")
+            .ToArray() is [_, ..] safer)
+        {
+            yield return $"Fewer shards are safer: the ledger would break only at {Phrases.Join(safer, "or")}.";
+        }
 
-    private IEnumerable<Figure> Draw()
+        // The table shows only the lower of the devices' two limits.
+        foreach (var design in decision.Designs.Eligible)
+        {
+            if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: not null }
+                && design.Find(one => one.Kind == LimitKind.DevicesModel) is { Held: > 0 } model)
+            {
+                yield return $"In {legend.Label(design.Id)}, devices first break a ledger; its model holds against "
+                    + $"{model.Held}.";
+            }
+        }
+
+        if (_plan.Given is { Devices: > 0, Sites: > 0 })
+        {
+            yield return "In the column 'Devices', the sites help them.";
+        }
+    }
+
+    private IEnumerable<string> ListCaveats(int attacks)
     {
-        const string Description = "Harm is the accuracy that an attack costs, or the success of its backdoor if that "
-            + "is larger. A point shows the worst attack that ran there, often once. Attacks on ledgers are not drawn.";
-        var y = new FigureAxis("harm", "Harm", "1") { Includes = [0, 1] };
-        var harms = plan.Questions.Where(one => one.IsOfModel)
-            .Select(one => (one.Design, one.IsOfSites, Points: search.MeasureHarm(one).ToArray()))
-            .Where(one => one.Points.Length > 0).ToArray();
-        Figure DrawPanel(bool ofSites, string title) => CurveChart.Create(
-            Id, ofSites ? "(b) Lost accuracy" : "(a) Lost accuracy, or a backdoor's success", Description,
-            new FigureAxis(ofSites ? "sites" : "devices", title, "1", IsLogarithmic: !ofSites),
-            y with { TargetName = ofSites ? "limit" : "backdoor limit" },
-            from harm in harms
-            where harm.IsOfSites == ofSites
-            let curve = CurveChart.Curve(harm.Design, 0, CurveLine.Solid, harm.Points)
-            select curve with { Style = legend.Style(harm.Design) }) with
+        if (!HasModels)
         {
-            Targets = [ofSites ? stress.MaxAccuracyLoss : stress.MaxBackdoorSuccess],
-            HasSummaryTable = false,
+            yield return "No model was attacked; add --set learning.mode=real --episodes 8 to train one.";
+        }
+        else if (!_plan.TriesBackdoors)
+        {
+            yield return "No backdoor was tried: its trigger needs images from --data.";
+        }
+
+        var tried = decision.Designs.All.SelectMany(design => design.Limits)
+            .SelectMany(limit => limit.Samples.Select(sample => (limit.Question, sample.Trial)))
+            .DistinctBy(one => (one.Trial.Attack!.Name, one.Trial.IsLong))
+            .Select(one => one.Question.Plan(one.Trial).Scenario.Settings).ToArray();
+        var identities = tried.Select(run => run.World.Attacks.SybilIdentities).Distinct().Order().ToArray() switch
+        {
+            [.., var each, LimitAttacks.ManyIdentities] =>
+                $" A device has up to {each} identities, or {LimitAttacks.ManyIdentities} if it attacks alone.",
+            [.., > 1 and var each] => $" A device has up to {each} identities.",
+            _ => " A device has one identity.",
         };
-        if (plan.IsSearch && harms.DistinctBy(harm => harm.IsOfSites).Count() == 2)
+        var episodes = Phrases.Count([tried.Select(run => run.Episodes).DefaultIfEmpty().Max()], "episode");
+        yield return $"A design holds only against the {attacks} attacks tried, for up to {episodes}.{identities}";
+        if (_stress.Replications == 1)
         {
-            var devices = DrawPanel(ofSites: false, "Malicious devices");
-            yield return devices with
-            {
-                Title = "Harm to the model",
-                Curves = [.. devices.Curves.Select(curve => curve with { Points = [] })],
-                Subplots = [devices, DrawPanel(ofSites: true, "Compromised sites")],
-            };
+            yield return "Each number rests on one run.";
         }
-        else if (!plan.IsSearch
-            && harms.GroupBy(one => one.Design, one => one.Points[0].Harm).ToArray() is [_, ..] rows)
+    }
+
+    private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
+    {
+        if (!legend.HasVariants
+            && decision.Designs.All.Any(one => one.Id.EndsWith("-hardened", StringComparison.Ordinal)))
         {
-            var x = legend.CreateAxis("design", [.. rows.Select(row => row.Key)]);
-            var bars = CurveChart.Curve("Harm", 0, CurveLine.Solid, rows.Select((row, i) => (i + 1.0, row.Max())));
-            yield return CurveChart.WithBars(CurveChart.Create(Id, "Harm to the model", Description, x, y, bars)) with
-            {
-                BarColors = [.. rows.Select(row => legend.Style(row.Key).Color)],
-                HasSummaryTable = false,
-            };
+            yield return BuiltInVariants.HardenedText;
         }
+
+        if (trained is [var first, ..])
+        {
+            yield return $"Attacked: {(_plan.IsModelSmall ? "a small" : "your")} model, for "
+                + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}.";
+        }
+
+        yield return SetupText.Describe(timed, "Delays");
     }
 }

@@ -25,6 +25,7 @@ internal sealed class DependentDefaults
     private const string StackelbergPace = "stackelberg.pace";
     private const string ContractFrequencyUnit = "contract.frequency-unit";
     private const string BladeBlockTime = "blade-fl.block-time";
+    private const string ViewsMax = "consensus.views-max";
     private const string TrainSamples = "learning.train-samples";
 
     private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
@@ -43,7 +44,7 @@ internal sealed class DependentDefaults
     [
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
-        StackelbergPace, ContractFrequencyUnit, BladeBlockTime, "radio.fading",
+        StackelbergPace, ContractFrequencyUnit, BladeBlockTime, ViewsMax, "radio.fading",
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
     ];
@@ -106,6 +107,9 @@ internal sealed class DependentDefaults
         FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
         FitIncentives(world);
         FitTrainingSamples(world);
+
+        // All compromised sites may lead in a row, and the cap must not stop a committee that outlasts them.
+        Set(ViewsMax, Math.Max(Number(ViewsMax), world.Attacks.MaliciousMecNodes));
         if (!world.Load.Parameters.IsEmpty)
         {
             // Estimates and checks before a run are then made for the largest task.

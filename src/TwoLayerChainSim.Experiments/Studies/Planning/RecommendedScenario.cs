@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -11,14 +10,10 @@ internal static class RecommendedScenario
 {
     public const string FileName = "recommended.yaml";
 
-    private static readonly string[] AlwaysWritten =
-        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key];
-
     public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
     {
-        var planned = PortableScenario.KeepProgramDirectory(study.ScenarioOf(advice));
+        var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
-        var hasVoters = SchemeCatalog.Find(planned.Settings.Scheme).Reads(Flag.Voters.Key);
         var runs = study.Survey == SurveyKind.Shards
             ? new SurveyDecision(study, state.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
@@ -31,14 +26,6 @@ internal static class RecommendedScenario
                 : Array.Empty<ScenarioOverride>(),
         ];
 
-        // The sections of commands would change the deployment.
-        var wanted = planned.Changed(changes).Values
-            .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
-                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
-            .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
-            .Select(one => one with { Origin = new ValueOrigin(FileName) }).ToArray();
-        var reduced = ChosenKeys.Reduce(wanted, AlwaysWritten.Contains);
-
         var headline = "The advice of plan, for run, compare, why, stress and explore.";
         if (study.HasAttackers && world.Attacks.MaliciousMecNodes == 0)
         {
@@ -46,7 +33,7 @@ internal static class RecommendedScenario
             headline += $"\n# No site attacks here, because plan only computed the risk. Add --compromised {sites}.";
         }
 
-        PortableScenario.Write(folder, FileName, headline, reduced.Values, ScenarioTemplate.GetComment);
+        PortableScenario.WriteDeployment(folder, FileName, headline, planned.Changed(changes));
     }
 
     /// <summary>Returns the other chain in the same form, such as tuned, because it inherits the file's keys.</summary>

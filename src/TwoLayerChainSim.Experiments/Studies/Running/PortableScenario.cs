@@ -2,19 +2,38 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The writer of a scenario into a result folder, with copies of its input files.</summary>
 internal static class PortableScenario
 {
+    private static readonly string[] AlwaysWritten =
+        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key];
+
+    /// <summary>Writes the fewest keys with which <c>run</c> repeats one point of a study.</summary>
+    public static void WriteDeployment(ResultFolder folder, string name, string headline, ResolvedScenario point)
+    {
+        // The sections of commands would change the deployment.
+        var hasVoters = SchemeCatalog.Find(point.Settings.Scheme).Reads(Flag.Voters.Key);
+        var wanted = KeepProgramDirectory(point).Values
+            .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
+                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
+            .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
+            .Select(one => one with { Origin = new ValueOrigin(name) });
+        var reduced = ChosenKeys.Reduce([.. wanted], AlwaysWritten.Contains);
+        Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
+    }
+
     public static void Write(
         ResultFolder folder, string name, string headline, IEnumerable<ResolvedValue> values,
         Func<string, string> comment)
     {
-        string Locate(ScenarioKey key, string path) => key.Kind == KeyKind.File
-            ? folder.Write($"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(path)}", File.ReadAllBytes(path)).Path
-            : path;
+        var toRoot = string.Concat(name.Where(character => character == '/').Select(_ => "../"));
+        string Copy(ScenarioKey key, string path) =>
+            folder.Write($"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(path)}", File.ReadAllBytes(path)).Path;
+        string Locate(ScenarioKey key, string path) => key.Kind == KeyKind.File ? toRoot + Copy(key, path) : path;
         folder.Write(name, $"# {headline}\n{ScenarioWriter.Format(values, Locate, comment)}");
     }
 

@@ -24,6 +24,8 @@ internal sealed record Preparation(
         "network.hot-spot-radius", "network.hot-spot-distance-min", "network.hot-spot-distance-max",
     ];
 
+    private Func<ResolvedScenario, DataSource?> FindData { get; init; } = _ => null;
+
     /// <summary>Returns the warnings and notes about the input files, from the first point that reads each.</summary>
     public ScenarioDiagnostic[] ListFileWarnings() =>
     [
@@ -36,13 +38,15 @@ internal sealed record Preparation(
     /// <param name="calendar">The factory of each run's event calendar; null for the built-in calendar.</param>
     /// <param name="programs">The user's training programs. Null if the caller only checks the input.</param>
     /// <param name="isDryRun">True to skip large generated data, without which the runs cannot train.</param>
+    /// <param name="earlier">A preparation of the same study, whose data need not be loaded again.</param>
     /// <exception cref="InputException">A run is too large or cannot be built from the scenario.</exception>
     public static Preparation Create(
         ResolvedScenario scenario,
         IReadOnlyList<PlannedRun> runs,
         Func<Engine.IEventCalendar>? calendar = null,
         LearningPrograms? programs = null,
-        bool isDryRun = false)
+        bool isDryRun = false,
+        Preparation? earlier = null)
     {
         WorkLimits.Check(scenario, runs);
 
@@ -52,7 +56,7 @@ internal sealed record Preparation(
             .Select(run => run.Scenario)
             .Where(point => !(isDryRun && DataSource.IsSlowToGenerate(point)))
             .DistinctBy(point => DataSource.GetIdentity(point))
-            .ToDictionary(DataSource.GetIdentity, LoadData);
+            .ToDictionary(DataSource.GetIdentity, point => earlier?.FindData(point) ?? LoadData(point));
 
         var sharing = SelectPointsThatShareTraining(runs);
         var cache = CommonTraining.CreateForStudy();
@@ -77,7 +81,10 @@ internal sealed record Preparation(
             throw Overload.CreateError(firstPoint, factories[firstPoint].OverloadReason!);
         }
 
-        return new Preparation(runs, [.. data.Values], factories);
+        return new Preparation(runs, [.. data.Values], factories)
+        {
+            FindData = point => data.GetValueOrDefault(DataSource.GetIdentity(point)),
+        };
     }
 
     public static DataSource LoadData(ResolvedScenario point) =>

@@ -20,6 +20,7 @@ internal sealed class StudyRunner(
 
     private readonly Dictionary<ResolvedScenario, RunFactory> _factories = [];
     private readonly Dictionary<RunKey, ReplicationResult> _computedAhead = [];
+    private Preparation? _prepared;
 
     /// <summary>Creates a runner without a folder, programs or progress.</summary>
     public StudyRunner(int threads = 1, CancellationToken cancellation = default)
@@ -78,11 +79,15 @@ internal sealed class StudyRunner(
             _factories[point] = factory;
         }
 
-        return prepared;
+        return _prepared = prepared;
     }
 
     /// <summary>Frees the training data, because tables and figures need the memory.</summary>
-    public void ReleaseData() => _factories.Clear();
+    public void ReleaseData()
+    {
+        _factories.Clear();
+        _prepared = null;
+    }
 
     /// <summary>Returns the results of runs in their order, and stores those that it had to execute.</summary>
     /// <param name="scenario">The scenario from which the runs derive, for error messages.</param>
@@ -158,11 +163,11 @@ internal sealed class StudyRunner(
             return;
         }
 
-        // A search may visit thousands of scenarios, so the data of unprepared ones are loaded for this batch only.
+        // A search may visit thousands of scenarios, so unprepared ones are prepared for this batch only.
         runs = Introduce(runs);
         var factories = runs.All(run => _factories.ContainsKey(run.Scenario))
             ? _factories
-            : Preparation.Create(scenario, runs, settings.Calendar, programs).Factories;
+            : Preparation.Create(scenario, runs, settings.Calendar, programs, earlier: _prepared).Factories;
         new RunBatch(factories, runs, batchProgress, measure) { RecordsDevices = RecordsDevices }
             .Execute(store, Threads, cancellation);
     }

@@ -1,103 +1,104 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The fewest attackers of one kind that break most runs of a design.</summary>
-/// <param name="Points">The result of each attack. The last that broke the design needed the fewest.</param>
-/// <param name="Next">The runs that the search needs. It has ended once all of them are stored.</param>
-internal sealed record Limit(LimitQuestion Question, BreakingPoint[] Points, PlannedRun[] Next)
+/// <summary>The choice of the runs that one question needs next. It follows from the stored runs alone.</summary>
+/// <remarks>
+/// The first attack climbs the counts until it breaks the design. Every attack must then fail one step below the
+/// limit, or it lowers the limit. So must the most harmful attacks in longer runs.
+/// </remarks>
+internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, ReplicationResult?> find)
 {
-    public SeriesResult? Break => Points.LastOrDefault(point => point.Result.IsBroken)?.Result;
+    /// <summary>The number of backdoors, and of other attacks, that get longer runs.</summary>
+    private const int ConfirmedAttacks = 2;
 
-    /// <summary>The number of attackers; null if none that was tried breaks the design.</summary>
-    public int? Count => Break?.Percent ?? (Question.Bound <= MostTried ? Question.Bound : null);
+    private readonly LimitJudge _judge = new(question, find);
+    private bool _hasEnded;
 
-    public int MostTried => Question.Series[0].Steps[^1].Percent;
-
-    /// <summary>The most attackers that the design withstood.</summary>
-    public int Held => Question.Series[0].Steps.LastOrDefault(step => !(step.Percent >= Count))?.Percent ?? 0;
-
-    public bool IsUnknown => Points.Any(point => point.Result.Outcome == AttackOutcome.Unknown);
-
-    /// <summary>True if the runs beside the limit disagree with each other, or with the protocol's bound.</summary>
-    public bool IsUncertain => (Question.Bound <= MostTried && !(Break?.Percent >= Question.Bound))
-        || Points.SelectMany(point => point.Samples)
-            .Where(sample => sample.Percent == Held || (Break is not null && sample.Results.Contains(Break)))
-            .Any(sample => sample.Results.DistinctBy(result => result.IsBroken).Count() > 1);
-}
-
-/// <summary>The suite's search, in which each attack is tried only below the smallest breaking point so far.</summary>
-internal sealed class LimitSearch
-{
-    private readonly Dictionary<LimitKind, BreakingSearch> _judges;
-    private readonly int _replications;
-
-    public LimitSearch(StressSettings stress, Func<RunKey, ReplicationResult?> find)
+    /// <summary>Returns the next runs, with their unattacked partners; none once the search has ended.</summary>
+    public PlannedRun[] PlanRound()
     {
-        var model = new BreakingSearch(stress, find, MeasureModel);
-        _replications = stress.Replications;
-        _judges = new()
+        var needs = _hasEnded ? [] : ListNeeds(_judge.Conclude());
+        foreach (var (sample, runs) in needs.Where(need => need.Sample.Runs.Length < need.Runs))
         {
-            [LimitKind.DevicesModel] = model,
-            [LimitKind.SitesModel] = model,
-            [LimitKind.DevicesLedger] = new(stress, find),
-            [LimitKind.SitesLedger] = new(stress, find, MeasureGlobalLedger),
-        };
-    }
-
-    public Limit Evaluate(LimitQuestion question)
-    {
-        var search = new ProbabilitySearch(_judges[question.Kind], _ => _replications);
-        var limit = new Limit(question, Points: [], Next: []);
-        foreach (var whole in question.Series)
-        {
-            var series = whole with { Steps = whole.Steps.RemoveAll(step => step.Percent >= limit.Break?.Percent) };
-            if (series.Steps.IsEmpty)
-            {
-                break;
-            }
-
-            if (search.PlanRound(series).Runs is [_, ..] runs)
-            {
-                return limit with { Next = [.. runs] };
-            }
-
-            limit = limit with { Points = [.. limit.Points, search.Conclude([series])] };
+            return
+            [
+                .. from first in new[] { question.Plan(sample.Trial), question.Plan(sample.Trial.Baseline) }
+                   from replication in Enumerable.Range(first.Key.Replication, runs)
+                   select first.WithReplication(replication),
+            ];
         }
 
-        // The chart follows the breaking attack further, with one run per step.
-        var drawn = question.Series.Where(series => question.IsOfModel && series.Case == limit.Break?.Series.Case);
-        return limit with { Next = [.. drawn.SelectMany(series => series.Runs)] };
+        _hasEnded = true;
+        return [];
     }
 
-    /// <summary>Returns the mean harm of the worst attack that ran, by the number of attackers.</summary>
-    /// <remarks>Harm is the accuracy that a run lost, or the success of its backdoor if that is larger.</remarks>
-    public IEnumerable<(double Count, double Harm)> MeasureHarm(LimitQuestion question) =>
-        from series in question.Series
-        from step in series.Steps
-        let harm = Enumerable.Range(0, _replications)
-            .Select(replication => _judges[question.Kind].Evaluate(series.Select(step, replication)))
-            .Where(run => run is { Health: not null, Percent: > 0 })
-            .Average(run =>
-                (double?)Math.Max(run.Baseline!.Accuracy - run.Health!.Accuracy, run.Health.BackdoorSuccess ?? 0))
-        where harm is not null
-        group harm.Value by step.Percent into attacks
-        orderby attacks.Key
-        select ((double)attacks.Key, attacks.Max());
-
-    private static RunHealth MeasureModel(ReplicationResult run) =>
-        RunHealth.Measure(run) with { UndecidedShare = 0, DelaySeconds = 0, IsUnsafe = false };
-
-    /// <remarks>One stopped shard breaks the ledger, but one site's own chain does not.</remarks>
-    private static RunHealth MeasureGlobalLedger(ReplicationResult run)
+    /// <summary>Lists the trials with the runs that each needs, in the order in which they are tried.</summary>
+    private IEnumerable<(TrialSample Sample, int Runs)> ListNeeds(Limit limit)
     {
-        var (health, status) = (RunHealth.Measure(run), PointStatuses.Judge(run));
-        return health with
-        {
-            UndecidedShare = status == DesignStatus.Stopped ? 1 : health.UndecidedShare,
-            DelaySeconds = 0,
-            IsUnsafe = status == DesignStatus.Captured,
-        };
+        var reached = question.Counts.Where(count => !(count > limit.Count));
+        var held = question.Counts.Where(count => count <= limit.Held);
+        var alone = question.Attacks.Where(attack => attack.IsTriedAlone || attack == LimitAttacks.OneWithMany);
+
+        // More sites can do less harm, because they stall the chain, so each attack gets all of their counts.
+        var climbing = question.IsOfSites ? question.Attacks : question.Attacks[..1];
+        IEnumerable<(TrialSample, int)>[] steps =
+        [
+            limit.Samples.Where(one => one.Broken.Length > 0 && reached.Contains(one.Trial.Count)).Select(Settle),
+            TryOnce(alone, held.Take(1)),
+            TryOnce(climbing, limit.Break is null ? reached : held),
+            ListUnrefuted(limit, question.Attacks, isLong: false),
+            ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true),
+            TryOnce(SelectForChart(limit), question.Counts),
+        ];
+        return limit is { IsUnknown: true, Samples: not [] } ? [] : steps.SelectMany(step => step);
+    }
+
+    private IEnumerable<(TrialSample, int)> TryOnce(IEnumerable<LimitAttack> attacks, IEnumerable<int> counts) =>
+        from count in counts
+        from attack in attacks
+        select (_judge.Read(new(attack, count)), 1);
+
+    /// <summary>Lists the attacks that have not yet failed with the attackers below the limit, or with more.</summary>
+    private IEnumerable<(TrialSample, int)> ListUnrefuted(Limit limit, IEnumerable<LimitAttack> attacks, bool isLong) =>
+        from attack in attacks
+        where limit.Held > 0
+        let trial = new AttackTrial(attack, attack == LimitAttacks.OneWithMany ? 1 : limit.Held, isLong)
+        let withMore = limit.Samples.Where(one => one.Attack == attack && one.Trial.IsLong == isLong)
+            .Where(one => one.Trial.Count > trial.Count)
+        where question.IsOfSites || !withMore.Any(one => one.Broken is [] && Settle(one).Runs <= one.Runs.Length)
+        select attack == limit.Break?.Attack ? RequireMajority(_judge.Read(trial)) : Settle(_judge.Read(trial));
+
+    private IEnumerable<LimitAttack> SelectForConfirmation(Limit limit)
+    {
+        var hasFallen = question.Given != (0, 0) && limit.Count is not null;
+        var mostHarmful = limit.Samples.Where(one => !one.Trial.IsLong)
+            .Where(one => one.Trial.Count >= limit.Held || one.Attack == LimitAttacks.OneWithMany)
+            .DistinctBy(one => one.Attack)
+            .OrderByDescending(one => (one.Attack == limit.Break?.Attack, one.Harm))
+            .GroupBy(one => one.Attack.Definition.PlantsBackdoor, one => one.Attack)
+            .SelectMany(kind => kind.Take(ConfirmedAttacks));
+        return question.IsAside || question.IsCensored || hasFallen ? [] : mostHarmful;
+    }
+
+    /// <summary>The chart follows the breaking attack over all counts, which also tries it with fewer.</summary>
+    private IEnumerable<LimitAttack> SelectForChart(Limit limit) => limit.Break switch
+    {
+        _ when !question.IsOfModel => [],
+        { Attack: var attack } when attack != LimitAttacks.OneWithMany => [attack],
+        _ => question.Attacks[..1],
+    };
+
+    /// <summary>Asks for a third of the replications if those are harmless, and otherwise for a majority.</summary>
+    private (TrialSample Sample, int Runs) Settle(TrialSample sample) => sample.Runs.All(run => run.IsFarFromBreak)
+        ? (sample, Rounding.Up(question.Replications / 3.0))
+        : RequireMajority(sample);
+
+    /// <summary>Asks for the fewest runs after which the remaining replications may not change the outcome.</summary>
+    private (TrialSample Sample, int Runs) RequireMajority(TrialSample sample)
+    {
+        var missingToBreak = (question.Replications / 2) + 1 - sample.Broken.Length;
+        var missingToHold = Rounding.Up(question.Replications / 2.0) - (sample.Runs.Length - sample.Broken.Length);
+        return (sample, sample.Runs.Length + Math.Min(missingToBreak, missingToHold));
     }
 }

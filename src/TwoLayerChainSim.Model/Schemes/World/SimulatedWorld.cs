@@ -37,8 +37,8 @@ public sealed class SimulatedWorld
         // Layout.
         _tasksByCell = FederatedTask.TasksOfCells(options);
         topology ??= WorldLayout.CreateTopology(options, streams);
-        var isMalicious =
-            options.Attacks.DrawMalicious(topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, streams);
+        var isMalicious = options.Attacks.DrawMalicious(
+            topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, options.MecNodes, streams);
         Topology = SybilIdentities.Add(topology, isMalicious, options.Attacks);
         _reachMetres = options.HasCellsAtSites
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.

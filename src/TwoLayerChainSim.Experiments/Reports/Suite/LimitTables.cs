@@ -1,0 +1,89 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The table of a <see cref="LimitDecision"/>: limits.csv and its displayed form.</summary>
+internal sealed class LimitTables(LimitDecision decision, Legend legend)
+{
+    public const string Id = "limits";
+
+    private static readonly (string Name, Func<LimitQuestion, bool> IsShown)[] Columns =
+    [
+        ("Devices", one => !one.IsOfSites), ("Sites: model", one => one.Kind == LimitKind.SitesModel),
+        ("Sites: ledger", one => one.Kind == LimitKind.SitesLedger),
+    ];
+
+    public ResultTable Rounded => ResultTable.Of<DesignLimits>(
+        "answer", "Fewest attackers that break most runs, and how; ? if runs disagree",
+        [
+            new("Design", design => legend.Label(design.Id)),
+            .. Columns.Where(column => decision.Plan.Questions.Any(column.IsShown))
+                .Select(column => new Column<DesignLimits>(column.Name, row => Format(row, row.Find(column.IsShown)))),
+        ],
+        [.. decision.Designs.Eligible, .. decision.Designs.Excluded]);
+
+    public ResultTable Exact => ResultTable.Of(
+        Id, "The fewest attackers that break each design",
+        [
+            new("scheme", "string", "scheme or variant", one => one.Question.Design),
+            new("attackers", "string", "devices or sites", one => one.Question.IsOfSites ? "sites" : "devices"),
+            new("target", "string", "model or ledger", one => one.Question.IsOfModel ? "model" : "ledger"),
+            new("breaks_at", "integer", "fewest attackers that break most runs; empty if none did", one => one.Count),
+            new("holds_up_to", "integer", "the step below; empty if a run failed, or the model without attackers",
+                one => FindHeld(one)),
+            new("attack", "string", "the attack that broke it", one => one.Break?.Attack.Name),
+            new("harm", "string", "what it did", one => NameHarm(one)),
+            new("uncertain", "integer", "1 if the runs disagree", one => one.IsUncertain ? 1 : 0),
+            new("confirmed", "integer", "1 if holds_up_to also stood in longer runs with new random numbers",
+                one => one.IsConfirmed && FindHeld(one) is not null ? 1 : 0),
+            new("scenario", "string", "the file with which run repeats the attack",
+                one => decision.Breaks.Contains(one) ? AttackScenario.GetPath(one) : null),
+        ],
+        decision.Rows.SelectMany(design => design.Limits)) with
+    {
+        KeyColumns = 3,
+    };
+
+    /// <summary>Names the way in which a design was broken, in a few plain words.</summary>
+    public static string NameAttack(Limit limit) => limit switch
+    {
+        { Count: 0 } => "no attack",
+        { Question.IsCensored: true } => "censorship",
+        { Break: null } => "protocol's bound",
+        { Question.Kind: LimitKind.SitesModel, Break.Typical.HasStopped: true } => "chain stops",
+        _ => limit.Break.Attack.Words,
+    };
+
+    private static string? NameHarm(Limit limit) => limit.Break switch
+    {
+        _ when limit.Count is null => null,
+        _ when limit is { Question.IsCensored: true, Count: > 0 } => "censored",
+        null or { Typical.Outcome: AttackOutcome.Stalled } => "stalls",
+        { Typical.Outcome: AttackOutcome.Backdoored } => "backdoor",
+        { Typical.Outcome: AttackOutcome.Inaccurate } => "accuracy",
+        { Attack.Definition.Fault: not null } => "split chain",
+        _ => "forged",
+    };
+
+    private int? FindHeld(Limit limit)
+    {
+        var status = decision.Rows.First(design => design.Id == limit.Question.Design).Status;
+        return limit.IsUnknown || (limit.Question.IsOfModel && status.HasFailed()) ? null : limit.Held;
+    }
+
+    private string Format(DesignLimits design, Limit? limit)
+    {
+        var mark = limit is { IsUncertain: true } ? SuiteWords.UncertainMark : "";
+        return limit switch
+        {
+            null => CurveTable.Missing,
+            _ when design.Status.HasFailed() => design.Status.ToWords(),
+            { IsUnknown: true } => "failed runs",
+            { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{mark}",
+            { Count: null } => $"holds{mark}",
+            _ => $"{limit.Count}{mark}: {NameAttack(limit)}",
+        };
+    }
+}

@@ -1,0 +1,25 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The scenario with which <c>run</c> repeats the attack that broke a design.</summary>
+internal static class AttackScenario
+{
+    public static string GetPath(Limit limit) =>
+        $"attacks/{limit.Question.Design}-{KeyChoice.Word($"{limit.Question.Kind}")}.yaml";
+
+    public static void Write(ResultFolder folder, Limit limit)
+    {
+        var sample = limit.Break!;
+        var attacked = limit.Question.Plan(sample.Trial).Scenario;
+        var point = attacked.Changed(
+            new("name", sample.Attack.Name), new("replications", $"{sample.Runs[^1].Key.Replication + 1}"),
+            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"), Flag.AsPublished.Set("own"));
+        var broken = string.Join(", ", sample.Broken.Select(run => run.Key.Replication));
+        var headline = $"{sample.Attack.Definition.Meaning}.\n"
+            + $"# Attackers: {sample.Trial.Count}. Broken replications, counted from 0: {broken}.\n"
+            + "# For the runs without attackers, add --attackers 0 --compromised 0.";
+        PortableScenario.WriteDeployment(folder, GetPath(limit), headline, point);
+    }
+}

@@ -1,0 +1,62 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>An attacked run, judged against the same run without attackers.</summary>
+/// <param name="Harm">The accuracy that the run lost, or the success of its backdoor if that is larger.</param>
+internal sealed record JudgedRun(RunKey Key, AttackOutcome Outcome, double Harm)
+{
+    public bool IsBroken => Outcome is not (AttackOutcome.Holds or AttackOutcome.Unknown);
+
+    /// <summary>True if the model stayed within half of the harm that would break it.</summary>
+    public bool IsFarFromBreak { get; init; }
+
+    public bool HasStopped { get; init; }
+
+    public bool IsBrokenUnattacked { get; init; }
+}
+
+/// <summary>The stored runs of a trial, in the order of their replications.</summary>
+internal sealed record TrialSample(AttackTrial Trial, JudgedRun[] Runs)
+{
+    public LimitAttack Attack => Trial.Attack!;
+
+    public JudgedRun[] Broken { get; } = [.. Runs.Where(run => run.IsBroken)];
+
+    public bool BreaksMostRuns => 2 * Broken.Length > Runs.Length;
+
+    public bool IsDisputed => Broken.Length > 0 && Broken.Length < Runs.Length;
+
+    public bool IsUnknown => Runs.Any(run => run.Outcome == AttackOutcome.Unknown);
+
+    public double Harm => Runs.Average(run => run.Harm);
+
+    /// <summary>A broken run with the most frequent outcome; of equally frequent ones, the most severe.</summary>
+    public JudgedRun Typical => Broken.GroupBy(run => run.Outcome).MaxBy(same => (same.Count(), same.Key))!.First();
+}
+
+/// <summary>The fewest attackers of one kind with which any tried attack breaks most runs of a design.</summary>
+/// <param name="Samples">Everything that was tried, the fewest attackers first.</param>
+internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
+{
+    public TrialSample? Break { get; } = Samples.FirstOrDefault(sample => sample.BreaksMostRuns);
+
+    /// <summary>The number of attackers; null if none that was tried breaks the design.</summary>
+    public int? Count => Break is { Typical.IsBrokenUnattacked: true }
+        ? 0
+        : new[] { Break?.Trial.Count, Question.Bound }.Where(count => count <= MostTried).Min();
+
+    public int MostTried => Question.Counts[^1];
+
+    /// <summary>The most attackers that the design withstood.</summary>
+    public int Held => Question.Counts.LastOrDefault(count => !(count >= Count));
+
+    public bool IsUnknown => Samples is [] || Samples.Any(sample => sample.IsUnknown && !(sample.Trial.Count >= Count));
+
+    /// <summary>True if runs up to the limit disagree with each other, or with the protocol's bound.</summary>
+    public bool IsUncertain => (Question.Bound <= MostTried && Break?.Trial.Count != Question.Bound)
+        || Samples.Any(sample => sample.IsDisputed && (sample == Break || sample.Trial.Count <= Held));
+
+    /// <summary>True if longer runs with new random numbers withstood <see cref="Held"/> attackers.</summary>
+    public bool IsConfirmed => Held > 0 && Samples.Any(sample => sample.Trial.IsLong);
+}

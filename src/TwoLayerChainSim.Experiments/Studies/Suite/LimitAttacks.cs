@@ -1,0 +1,82 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>An attack of the suite, or a stronger form of one, as the search for limits uses it.</summary>
+/// <param name="Words">The attack in a cell of the answer's table.</param>
+internal sealed record LimitAttack(SuiteAttack Definition, string Words)
+{
+    public string Name => Definition.Name;
+
+    /// <summary>True if it is tried with one attacker before the search, because that often suffices.</summary>
+    public bool IsTriedAlone { get; init; }
+}
+
+/// <summary>The attacks of each kind, the most dangerous first, so that the later ones need few runs.</summary>
+internal static class LimitAttacks
+{
+    public const int ManyIdentities = 100;
+
+    /// <summary>The attack of a single device, which is never tried with more.</summary>
+    public static LimitAttack OneWithMany { get; } = Extend(
+        Get("bounded-backdoor", $"{ManyIdentities} identities"), "many-identities",
+        $"{AttackSuite.IdentitiesKey}={ManyIdentities}");
+
+    private static readonly LimitAttack[] OnModel =
+    [
+        Get("sybil-backdoor", "hidden backdoor") with { IsTriedAlone = true },
+        Get("replacement", "scaled backdoor") with { IsTriedAlone = true },
+        Get("overstated", "overstated samples") with { IsTriedAlone = true },
+        OneWithMany,
+        AddSybils(Get("within-bounds", "hidden label flips")),
+        AddSybils(Get("alie", "small shifts")),
+        AddSybils(Get("fang", "extreme values")),
+        AddSybils(Get("min-max", "distant updates")),
+        AddSybils(Get("ipm-strong", "reversed updates")),
+        Get("sybils", "flipped labels"),
+        Place(Get("sybil-backdoor", "hidden backdoor"), "half-cells"),
+        Get("bounded-backdoor-placed", "hidden backdoor"),
+        Get("alie", "small shifts"),
+    ];
+
+    private static readonly LimitAttack[] OnLocalLedger =
+    [
+        Get("equivocation-placed", "double votes"),
+        Get("sybil-voters", "fake voters"),
+        Place(Get("sybil-voters", "fake voters"), "together"),
+        Get("voters-placed", "false votes"),
+    ];
+
+    private static readonly LimitAttack BadSite =
+        Extend(Get("bad-site", "huge update"), "bad-site", "attacks.placement=with-sites");
+
+    private static readonly LimitAttack Sites = Get("mec-nodes", "false votes");
+
+    /// <remarks>Sites that are together can stall the shard that would carry their poison.</remarks>
+    public static LimitAttack[] List(LimitKind kind) => kind switch
+    {
+        LimitKind.DevicesModel => OnModel,
+        LimitKind.DevicesLedger => OnLocalLedger,
+        LimitKind.SitesModel => [BadSite, Place(BadSite, "spread", suffix: "spread")],
+        _ => [Place(Sites, "together"), Place(Sites, "spread", suffix: "spread")],
+    };
+
+    private static LimitAttack Get(string name, string words) =>
+        new(AttackSuite.Attacks.First(attack => attack.Name == name), words);
+
+    private static LimitAttack Place(LimitAttack attack, string placement, string suffix = "placed") =>
+        Extend(attack, $"{attack.Name}-{suffix}", $"attacks.placement={placement}");
+
+    private static LimitAttack AddSybils(LimitAttack attack) =>
+        Extend(attack, $"sybil-{attack.Name}", AttackSuite.Sybils);
+
+    private static LimitAttack Extend(LimitAttack attack, string name, string setting) => attack with
+    {
+        Definition = attack.Definition with
+        {
+            Name = name,
+            Meaning = $"{attack.Definition.Meaning} ({setting})",
+            Settings = attack.Definition.Settings.Add(setting),
+        },
+    };
+}

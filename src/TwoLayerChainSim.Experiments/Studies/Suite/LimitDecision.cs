@@ -1,0 +1,84 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The limits of one design, with its status, accuracy and delay without attackers.</summary>
+internal sealed record DesignLimits(
+    string Id, DesignStatus Status, Limit[] Limits, double? Accuracy, double? DelaySeconds) : IOption
+{
+    /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
+    public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
+        .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
+
+    public Limit? Find(bool ofSites) => Find(question => question.IsOfSites == ofSites);
+}
+
+/// <summary>The limits of all designs of a plain <c>stress</c>, and the design to choose.</summary>
+internal sealed class LimitDecision
+{
+    public LimitDecision(LimitPlan plan, ResultFolder folder, PointStatuses statuses)
+    {
+        var results = folder.Results().ToLookup(result => result.Run.Point);
+        double? Measure(IEnumerable<PlannedRun> points, Metric metric) => points
+            .SelectMany(point => results[point.Key.Point])
+            .Average(result => Measurement.GetFinal(result.Measurements, metric));
+        Plan = plan;
+        Rows =
+        [
+            .. from question in plan.Questions
+               group new LimitJudge(question, folder.Find).Conclude() by question.Design into design
+               let baselines = plan.Baselines.Where(run => run.Key.Scheme == LimitPlan.Prefix + design.Key)
+               select new DesignLimits(
+                   design.Key, baselines.Max(run => statuses[run.Key]), [.. design],
+                   Measure(baselines.Where(run => run.Trains), Metrics.Accuracy),
+                   Measure(baselines.Where(run => !run.Trains), Metrics.Delay)),
+        ];
+        Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));
+
+        // In a search, a design survives unless a single attacker breaks it.
+        var survives = Designs.Eligible.Where(design => !design.Limits.Any(limit => limit.IsUnknown))
+            .ToLookup(design => design.Limits.All(limit => limit.Count is null || (plan.IsSearch && limit.Count > 1)));
+        Fallen = [.. survives[false]];
+        Survivors = [.. survives[true].OrderByDescending(design =>
+            (design.Find(ofSites: true)?.Held, design.Find(ofSites: false)?.Held, -design.DelaySeconds))];
+    }
+
+    public LimitPlan Plan { get; }
+
+    /// <summary>The designs of the result files.</summary>
+    public DesignLimits[] Rows { get; }
+
+    /// <summary>The designs of the answer.</summary>
+    public Contest<DesignLimits> Designs { get; }
+
+    /// <summary>The survivors: those that take the most sites first, then the most devices, then the fastest.</summary>
+    public DesignLimits[] Survivors { get; }
+
+    public DesignLimits[] Fallen { get; }
+
+    public DesignLimits? Choice => Survivors.FirstOrDefault();
+
+    /// <summary>The design that shows the price of the choice: its published form, or else the fastest.</summary>
+    public DesignLimits? Rival => Designs.Eligible.Where(design => design != Choice)
+        .MinBy(design => (!Choice!.Id.StartsWith($"{design.Id}-", StringComparison.Ordinal), design.DelaySeconds));
+
+    /// <summary>The limits that an attack shows, in the order of the designs.</summary>
+    public IEnumerable<Limit> Breaks => new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
+        .Where(limit => limit is { Break: not null, Count: > 0 });
+
+    /// <summary>The break of the first design that falls, by the fewest attackers; null if none falls.</summary>
+    public Limit? FirstBreak => Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)
+        .FirstOrDefault()?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
+
+    /// <summary>Lists the fewest sites that would break the first sharded ledger with fewer shards.</summary>
+    public IEnumerable<(int Shards, int Sites)> ListSaferShards() =>
+        from question in Plan.Questions.Where(one => one is { Bound: not null, System.Settings.HasAreaShards: true })
+            .Take(1)
+        from shards in new[] { question.System.Settings.World.Shards / 2, 1 }.Distinct()
+        let fewer = question.System.With(Flag.Shards.Set(shards)).Scenario
+        let bound = fewer is null ? null : LimitPlan.FindBound(fewer)
+        where bound > question.Bound
+        select (shards, bound.Value);
+}

@@ -1,0 +1,115 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>Who attacks, and what is to break.</summary>
+internal enum LimitKind
+{
+    DevicesModel,
+    DevicesLedger,
+    SitesModel,
+    SitesLedger,
+}
+
+/// <summary>An attack by a number of devices or sites.</summary>
+/// <param name="Attack">Null for the runs without attackers.</param>
+/// <param name="IsLong">True for a confirmation, which has more episodes and other random numbers.</param>
+internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong = false)
+{
+    /// <summary>The factor by which a confirmation is longer.</summary>
+    public const int LongFactor = 5;
+
+    public AttackTrial Baseline => new(Attack: null, Count: 0, IsLong);
+}
+
+/// <summary>The question of how many attackers of one kind a design takes, and the runs that can answer it.</summary>
+/// <remarks>The runs fill only the columns of <see cref="StressPlan"/>, with a prefix before the design.</remarks>
+/// <param name="System">The design in the user's deployment.</param>
+/// <param name="Given">The scenario's attackers. Those of the other kind help.</param>
+internal sealed record LimitQuestion(
+    string Design, LimitKind Kind, ResolvedScenario System, (int Devices, int Sites) Given)
+{
+    public LimitAttack[] Attacks { get; init; } = [];
+
+    /// <summary>The numbers of attackers to try, in increasing order.</summary>
+    public int[] Counts { get; init; } = [];
+
+    /// <summary>The fewest sites that break the ledger by its protocol; null if only runs can tell.</summary>
+    public int? Bound { get; init; }
+
+    /// <summary>True for a ledger whose miners cannot forge updates, but leave them out of their own blocks.</summary>
+    public bool IsCensored { get; init; }
+
+    /// <summary>True for a design that only the files have, and whose limit is not confirmed.</summary>
+    public bool IsAside { get; init; }
+
+    /// <summary>The number of runs of which most must break.</summary>
+    public int Replications { get; init; }
+
+    public bool IsOfModel => Kind is LimitKind.DevicesModel or LimitKind.SitesModel;
+
+    public bool IsOfSites => Kind >= LimitKind.SitesModel;
+
+    public PlannedRun PlanBaseline() => Plan(new(Attack: null, Count: 0));
+
+    /// <summary>Returns the key of a trial's first run.</summary>
+    public RunKey GetKey(AttackTrial trial)
+    {
+        var (share, sites) = CountAttackers(trial);
+        var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (System.Trains ? "" : "-without-training");
+        SweptValue[] swept =
+        [
+            new(StressPlan.Misbehaviours, trial.IsLong ? $"{name}-long" : name),
+            new(StressPlan.ByzantineMecNodes, $"{sites}"),
+            new(StressPlan.MaliciousDevices, $"{100 * share:0.######}"),
+        ];
+        return new(System.Name, LimitPlan.Prefix + Design, swept, trial.IsLong ? Replications : 0, System.Seed);
+    }
+
+    /// <summary>Plans a trial's first run.</summary>
+    public PlannedRun Plan(AttackTrial trial)
+    {
+        var (share, sites) = CountAttackers(trial);
+        var episodes = System.Settings.Episodes * (trial.IsLong ? AttackTrial.LongFactor : 1);
+
+        // The first two undo the attack that --compromised brings. A later setting replaces an earlier one.
+        string[] settings =
+        [
+            "attacks.placement=random", "attacks.update-strength=1", $"episodes={episodes}",
+            $"{Flag.Attackers.Key}={share}", $"{Flag.Compromised.Key}={sites}",
+            .. trial.Attack is null ? [] : ListSettings(trial.Attack.Definition),
+        ];
+        var point = System.Changed(settings.Select(ScenarioOverride.Parse).Reverse().DistinctBy(one => one.Key)
+            .Select(one => one with { Option = AttackSuite.Key }));
+        return new(GetKey(trial), point, WorkEstimate.EstimateRun(point))
+        {
+            SkipsSetUp = true,
+            StopsWhenRuined = trial.Attack is not null,
+        };
+    }
+
+    /// <remarks>Poisoners vote honestly, so that a stall does not hide their harm.</remarks>
+    private string[] ListSettings(SuiteAttack attack)
+    {
+        var faults = System.Settings.Faults.Select(one => one.Yaml).Append(attack.Fault).OfType<string>();
+        var hasOwnIdentities = System.IsChosen(AttackSuite.IdentitiesKey);
+        return
+        [
+            $"attacks.malicious-votes={(System.Trains ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
+            .. attack.Settings.Where(setting => setting != AttackSuite.Sybils || !hasOwnIdentities),
+        ];
+    }
+
+    private (double DeviceShare, int Sites) CountAttackers(AttackTrial trial)
+    {
+        var (devices, sites) = trial.Attack?.Definition switch
+        {
+            null => (0, 0),
+            { UsesMecNodes: false } => (trial.Count, Given.Sites),
+            { UsesDevices: false } => (0, trial.Count),
+            _ => (Math.Max(trial.Count, Given.Devices), trial.Count),
+        };
+        return (Math.Min(1, (double)devices / System.Settings.World.DeviceCount), sites);
+    }
+}
