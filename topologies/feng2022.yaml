@@ -42,17 +42,12 @@ compare:
   trade-off:                  # the rows of the answer's table; the verdict compares the first two pairs
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
-    Two-layer tuned:          # both tuned designs send 8-bit updates and take the median of one mean per cell
-      scheme: two-layer
-      two-layer.lmuc-committee: 3     # with the MEC node, the smallest committee that tolerates a liar
-      compression.bits: 8
-      aggregation: {cell-rule: fedavg, rule: median}
-    FLchain tuned:
-      scheme: flchain-edge    # a rejected update never leaves its site
-      compression.bits: 8
-      aggregation: {cell-rule: fedavg, rule: median}
+    Two-layer tuned: {scheme: two-layer-tuned, replications: 1}
+    FLchain tuned: {scheme: flchain-tuned, replications: 1}
     BlockFL (PoW): {scheme: blockfl-pow}
     Central server: {scheme: vanilla-plain}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
+    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these two replace the tuned rows, which run once
+    FLchain robust: {scheme: flchain-robust}
 
   studies:                    # its columns: the largest city in two networks, and a small attack
     public 5G: {environment: public-5g, episodes: 3}

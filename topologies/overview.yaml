@@ -13,13 +13,15 @@ compare:
   delay-replications: 0       # the studies below replace the built-in curves of delay
   warm-up: 2                  # in the city, nobody has a reputation at first
 
-  trade-off:                  # the rows of the table; tuned designs send 8-bit updates and take a median over the sites
+  trade-off:                  # the rows of the table; in the answer, the robust ones replace the tuned ones, which run once
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
-    Two-layer tuned: {scheme: two-layer-tuned, replications: 2}
-    FLchain tuned: {scheme: flchain-tuned, replications: 2}
+    Two-layer tuned: {scheme: two-layer-tuned, replications: 1}
+    FLchain tuned: {scheme: flchain-tuned, replications: 1}
     BlockFL (PoW): {scheme: blockfl, replications: 2}
     Central server: {scheme: central, replications: 2}
+    Two-layer robust: {scheme: two-layer-robust, replications: 2}
+    FLchain robust: {scheme: flchain-robust, replications: 2}
 
   studies:
     public 5G:                # the columns of the table

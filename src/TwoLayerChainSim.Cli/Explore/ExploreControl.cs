@@ -56,7 +56,7 @@ internal sealed record ExploreControl(
         var designs = !compare.Variants.IsEmpty ? [] : compare.HasDesigns ? compare.Designs : compare.DelaySchemes;
         string[] offered =
         [
-            TwoLayerScheme.Entry.Name, "two-layer-tuned", FlChainScheme.Entry.Name, "flchain-tuned",
+            TwoLayerScheme.Entry.Name, "two-layer-robust", FlChainScheme.Entry.Name, "flchain-robust",
             FlChainScheme.EdgeAveraging.Name, BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
         ];
         return

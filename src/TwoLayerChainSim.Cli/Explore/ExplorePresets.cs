@@ -31,7 +31,7 @@ internal static class ExplorePresets
         ("Two-layer loses", ChangeCity(("devices", "15"))),
         ("One compromised site", ChangeCity(
             ("sites", "8"), ("devices", "5"), ("attackers", "0%"), ("compromised", "1"),
-            ("designs", "two-layer,two-layer-tuned,flchain,flchain-tuned"))),
+            ("designs", "two-layer,two-layer-robust,flchain,flchain-robust"))),
     ];
 
     /// <summary>Adds the conditions of Fig. 5b of Feng et al., as in the scenario <c>overview</c>.</summary>

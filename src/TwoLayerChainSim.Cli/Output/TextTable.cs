@@ -39,7 +39,7 @@ internal static class TextTable
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
 
         return SplitIntoBlocks(columns, table.KeyColumns, width)
-            .SelectMany((block, index) => (index == 0 ? title : [""]).Concat(Render(CreateGrid(block), width)));
+            .SelectMany((block, index) => (index == 0 ? title : [""]).Concat(Render(CreateGrid(block, width), width)));
     }
 
     /// <summary>Returns the lines of a word-wrapped sentence.</summary>
@@ -86,8 +86,12 @@ internal static class TextTable
         yield return block;
     }
 
-    private static Table CreateGrid(IReadOnlyList<TextColumn> columns)
+    private static Table CreateGrid(IReadOnlyList<TextColumn> columns, int width)
     {
+        // The gap after the last column is blank, so it shrinks if that keeps a name on one line.
+        var cells = columns.Sum(column => column.IsNumeric ? column.MinimumWidth : column.FullWidth);
+        var excess = cells + (columns.Count * (Gap + Border)) + Border - width;
+        var lastGap = excess is > 0 and <= Gap ? Gap - excess : Gap;
         var grid = new Table { Border = TableBorder.Simple };
         foreach (var column in columns)
         {
@@ -95,7 +99,7 @@ internal static class TextTable
             {
                 Alignment = column.IsNumeric ? Justify.Right : Justify.Left,
                 Width = column.IsNumeric ? column.MinimumWidth : null,
-                Padding = new Padding(left: 0, top: 0, right: Gap, bottom: 0),
+                Padding = new Padding(left: 0, top: 0, right: column == columns[^1] ? lastGap : Gap, bottom: 0),
             });
         }
 

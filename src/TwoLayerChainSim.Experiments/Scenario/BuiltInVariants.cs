@@ -5,6 +5,8 @@ internal static class BuiltInVariants
 {
     public const string HardenedText = "Hardened: each update is checked, and a median replaces the mean.";
 
+    public const string TwoLayerRobustId = "two-layer-robust";
+
     private const string HardenedId = "two-layer-hardened";
     private const string FormerId = $"{HardenedId}-v1";
 
@@ -30,10 +32,17 @@ internal static class BuiltInVariants
 
     public static ImmutableArray<Variant> All => Variants.Value;
 
+    public static bool IsRobust(string id) => id is TwoLayerRobustId or "flchain-robust";
+
     /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
     public static string DescribeTuned(bool hasVoters) => hasVoters
         ? "Tuned: 8-bit updates, a median over the sites and, in two-layer, 3 voters."
         : "Tuned: 8-bit updates and a median over the sites.";
+
+    /// <param name="hasVoters">True if the robust two-layer design ran with its own number of voters.</param>
+    public static string DescribeRobust(bool hasVoters) => hasVoters
+        ? "Robust: update check, 8 bits, medians in and over sites; two-layer has 3 voters."
+        : "Robust: an update check, 8-bit updates, and medians in and over the sites.";
 
     /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>
     public static string Describe(Variant variant)

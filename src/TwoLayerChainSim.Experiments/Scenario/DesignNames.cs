@@ -35,9 +35,15 @@ internal static class DesignNames
     public static string Identify(ResolvedScenario scenario) =>
         (scenario.HasDefault("aggregation.rule") ? [] : BuiltInVariants.All)
             .Where(variant => variant.Sets("aggregation.rule"))
-            .Where(variant => variant.Changes.All(change => scenario[change.Key.Path].Value.Yaml == change.Value.Yaml))
+            .Where(variant => variant.Changes.All(change =>
+                scenario[change.Key.Path].Value.Yaml == change.Value.Yaml
+                || (change.Key.Path == Flag.Voters.Key && KeepsNameWithChosenVoters(variant.Id, scenario))))
             .MaxBy(variant => variant.Changes.Length)?.Id
         ?? scenario.Settings.Scheme;
+
+    /// <remarks>With other voters, the robust two-layer design would otherwise match the hardened one.</remarks>
+    public static bool KeepsNameWithChosenVoters(string id, ResolvedScenario scenario) =>
+        id == BuiltInVariants.TwoLayerRobustId && scenario.Settings.Compare.Overrides.Contains(Flag.Voters.Key);
 
     private static string? FindScheme(string name) =>
         new[] { name, name.ToLowerInvariant() }.FirstOrDefault(ScenarioKeys.Get(Key).IsChoice)

@@ -155,7 +155,7 @@ internal sealed record CompareSettings
     public ImmutableArray<double> MaliciousFractions { get; init; } = [];
 
     [Setting(
-        "Keys that keep the scenario's value in a named design such as two-layer-tuned, and in the columns of "
+        "Keys that keep the scenario's value in a named design such as two-layer-robust, and in the columns of "
             + "compare.trade-off; --voters adds its key",
         "[P]", Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Overrides { get; init; } = [];

@@ -13,6 +13,17 @@ public class TextTableTests
         [.. Enumerable.Range(1, 3).Select(row => ImmutableArray.CreateRange(
             Enumerable.Range(0, 13).Select(column => (ResultCell)(column == 0 ? row : Delay(row, column)))))]);
 
+    [Theory]
+    [InlineData(40)]
+    [InlineData(41)]
+    public void A_name_does_not_wrap_for_the_gap_after_the_last_column(int width)
+    {
+        const string Name = "A design with a very long name";
+        var table = new ResultTable("t", "", ["scheme", "delay"], [[Name, 12.25]]);
+
+        Assert.Equal($" {Name}   12.25", TextTable.ToLines(table, width).Last());
+    }
+
     [Fact]
     public void A_table_that_fits_is_shown_as_it_is()
     {

@@ -30,6 +30,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("flchain-tuned", "FLchain tuned", "Two-layer tuned")]
+    [InlineData("flchain-robust", "FLchain robust", "Two-layer robust")]
     [InlineData("flchain-hardened", "FLchain hardened", "Two-layer hardened")]
     public void A_recommended_design_keeps_its_name_and_says_what_it_leaves_out(string id, string name, string rival)
     {
@@ -44,6 +45,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("two-layer-tuned")]
+    [InlineData("two-layer-robust")]
     [InlineData("two-layer-hardened")]
     public void Compare_does_not_warn_of_a_key_that_a_recommended_variant_repeats(string id)
     {
@@ -53,6 +55,31 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, result.ExitCode);
         Assert.DoesNotContain("has no effect", result.Error);
+    }
+
+    [Theory]
+    [InlineData("two-layer-robust", "Two-layer robust", true)]
+    [InlineData("two-layer-robust --voters all", "Two-layer robust", false)]
+    [InlineData("flchain-robust", "FLchain robust", false)]
+    public void A_robust_design_is_named_and_explained(string design, string name, bool hasThreeVoters)
+    {
+        var text = Ask($"run --sites 4 --devices 24 --designs {design} {Timed}").Text;
+
+        Assert.StartsWith($"An episode of {name} ", text);
+        Assert.Contains("Robust: ", text);
+        Assert.Equal(hasThreeVoters, text.Contains("has 3 voters", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_recommended_robust_design_keeps_the_chosen_voters()
+    {
+        var (plan, folder) =
+            Ask("plan --sites 4 --devices 80 --environment public-5g --designs two-layer-robust --voters all");
+        var file = $"{folder}/recommended.yaml";
+
+        var advised = Find(plan, "takes");
+        Assert.Equal(advised, Find(Ask("run", file).Text, "Two-layer robust takes"), tolerance: 0.5);
+        Assert.Equal(advised, Find(Ask("compare", file).Text, "against"), tolerance: 0.5);
     }
 
     [Fact]

@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
+    private const string RobustRow = "FLchain robust: {scheme: flchain-robust}";
+
     private static readonly string[] Town =
     [
         "compare.city-sites=[6]", "compare.delay-devices=[2]", "compare.what-if={}", "compare.delay-replications=1",
@@ -19,15 +21,51 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6").ReplaceLineEndings(" "));
 
     [Fact]
-    public void One_bad_site_separates_the_published_designs_from_the_tuned_ones()
+    public void One_bad_site_separates_the_published_designs_from_the_robust_ones()
     {
         var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
 
         Assert.StartsWith("In the setting of Feng et al.", answer);
-        Assert.Matches("Neither survives one bad site.*Both survive one bad site", answer.ReplaceLineEndings(" "));
+        Assert.Matches(
+            @"Neither survives one bad site.*With one bad site, they lose at most 0\.0\d",
+            answer.ReplaceLineEndings(" "));
         Assert.Matches(@"\n Two-layer  .* 0\.1\d +[\d.]+\n", answer);
         Assert.Matches(@"without, 0\.[78]\d", answer.ReplaceLineEndings(" "));
         Assert.Contains("\n Central server ", answer);
+        Assert.Contains("Robust:", answer);
+        Assert.DoesNotContain("tuned", answer, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public void The_tuned_designs_of_an_own_table_survive_one_bad_site() => Assert.Contains(
+        "Both survive one bad site",
+        Ask(
+            "compare.trade-off={Two-layer tuned: {scheme: two-layer-tuned}, FLchain tuned: {scheme: flchain-tuned}}",
+            "episodes=1", "replications=1", "compare.city-devices=4").ReplaceLineEndings(" "));
+
+    [Theory]
+    [InlineData("FLchain tuned: {scheme: flchain-tuned, replications: 1}", "tuned")]
+    [InlineData($"FLchain tuned: {{scheme: flchain-tuned}}, {RobustRow}", "tuned")]
+    [InlineData($"FLchain tuned: {{scheme: flchain-tuned, replications: 1}}, {RobustRow}", "robust")]
+    public void A_robust_row_replaces_only_a_tuned_row_that_runs_once(string rows, string form)
+    {
+        var table = $"compare.trade-off={{FLchain: {{scheme: flchain}}, {rows}}}";
+
+        var answer = Ask(table, "learning.mode=timing-only", "replications=1", "compare.city-devices=4");
+
+        Assert.Contains($"Compared with FLchain {form}, FLchain ", answer.ReplaceLineEndings(" "));
+    }
+
+    [Fact]
+    public void The_figures_keep_the_tuned_rows_and_add_the_robust_ones_last()
+    {
+        var folder = scratch.NewFolder();
+
+        AskInto(folder, "learning.mode=timing-only", "replications=1", "compare.city-devices=4");
+
+        string[] designs = [.. ResultFolderCheck.Rows($"{folder}/figures/trade-off.csv").Select(row => row["design"])];
+        Assert.Equal(["Two-layer tuned", "FLchain tuned"], designs[2..4]);
+        Assert.Equal(["Central server", "Two-layer robust", "FLchain robust"], designs[^3..]);
     }
 
     [Theory]
@@ -44,10 +82,12 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("study-", other.Out);
     }
 
-    private string Ask(params string[] settings)
+    private string Ask(params string[] settings) => AskInto(scratch.NewFolder(), settings);
+
+    private static string AskInto(string folder, params string[] settings)
     {
         var options = Town.Concat(settings).SelectMany(setting => (string[])["--set", setting]);
-        var result = InProcessCli.RunAsTyped(["compare", "feng2022", "--output", scratch.NewFolder(), .. options]);
+        var result = InProcessCli.RunAsTyped(["compare", "feng2022", "--output", folder, .. options]);
         Assert.True(result.ExitCode == 0, result.Out + result.Error);
         return result.Out;
     }

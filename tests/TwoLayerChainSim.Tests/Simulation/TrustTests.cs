@@ -109,7 +109,8 @@ public class TrustTests
     {
         var rows = ScenarioReader.ReadFile("feng2022", []).Scenario!.Settings.Compare.TradeOff[2..4];
 
-        Assert.All(
-            rows, row => Assert.Equal(row.Settings, BuiltInVariants.All.Single(one => one.Id == row.Id).Settings));
+        Assert.All(rows, row => Assert.Equal(
+            BuiltInVariants.All.Single(one => one.Id == row.Id).Settings,
+            (row with { Changes = row.Changes.RemoveAll(change => change.Key.Path == "replications") }).Settings));
     }
 }

@@ -188,12 +188,20 @@ internal static class SetupText
     /// <summary>Says what the built-in variants that ran stand for.</summary>
     public static IEnumerable<string> DescribeVariants(ImmutableArray<ObservedPoint> points) => points
         .DistinctBy(point => point.Label)
-        .Select(point => DesignNames.Identify(point.Run.Scenario).EndsWith("-tuned", StringComparison.Ordinal)
-            ? BuiltInVariants.DescribeTuned(
-                hasVoters: points.Any(other => DesignNames.Identify(other.Run.Scenario) == "two-layer-tuned"))
-            : string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
-                .Select(BuiltInVariants.Describe)))
+        .Select(point => DesignNames.Identify(point.Run.Scenario) switch
+        {
+            "two-layer-tuned" or "flchain-tuned" =>
+                BuiltInVariants.DescribeTuned(HasThreeVoters(points, "two-layer-tuned")),
+            var id when BuiltInVariants.IsRobust(id) =>
+                BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
+            _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
+                .Select(BuiltInVariants.Describe)),
+        })
         .Distinct();
+
+    private static bool HasThreeVoters(ImmutableArray<ObservedPoint> points, string design) => points
+        .Select(point => point.Run.Scenario)
+        .Any(scenario => DesignNames.Identify(scenario) == design && scenario[Flag.Voters.Key].Value.Text == "3");
 
     /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
     private static string DescribeModel(ScenarioSettings settings)

@@ -39,7 +39,7 @@ internal static class ToleranceText
     public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings)
     {
         var advice = settings.SurvivesBadSite == false
-            ? "One compromised site can ruin this design's model; try --designs flchain-tuned or flchain-hardened."
+            ? "One compromised site can ruin this design's model; try --designs flchain-robust."
             : "The command stress also attacks the model.";
         return StudyFinding.From(
             "model-safety", Importance.Caveat,

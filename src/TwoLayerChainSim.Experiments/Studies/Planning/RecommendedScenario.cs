@@ -19,6 +19,7 @@ internal static class RecommendedScenario
         var planned = PortableScenario.KeepProgramDirectory(study.ScenarioOf(advice));
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
         var hasVoters = SchemeCatalog.Find(planned.Settings.Scheme).Reads(Flag.Voters.Key);
+        var overridesVoters = DesignNames.KeepsNameWithChosenVoters(design, planned);
         var runs = study.Survey == SurveyKind.Shards
             ? new SurveyDecision(study, state.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
@@ -34,7 +35,8 @@ internal static class RecommendedScenario
         // The sections of commands would change the deployment.
         var wanted = planned.Changed(changes).Values
             .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
-                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
+                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee"
+                || (overridesVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(FileName) }).ToArray();
         var reduced = ChosenKeys.Reduce(wanted, AlwaysWritten.Contains);
@@ -49,7 +51,7 @@ internal static class RecommendedScenario
         PortableScenario.Write(folder, FileName, headline, reduced.Values, ScenarioTemplate.GetComment);
     }
 
-    /// <summary>Returns the other chain in the same form, such as tuned, because it inherits the file's keys.</summary>
+    /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>
     private static string ChooseRival(string design)
     {
         var (twoLayer, flChain) = (TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name);

@@ -59,7 +59,7 @@ internal sealed class DelayVerdict
         {
             var advice = Point.GetSettings(best.Id) is { World.Attacks.MaliciousMecNodes: > 0, SurvivesBadSite: false }
                 && Ranking.Designs.Any(design => design.Status == DesignStatus.LearnedNothing)
-                ? " Against compromised sites, try --designs two-layer-hardened,flchain-hardened."
+                ? " Against compromised sites, try --designs two-layer-robust,flchain-robust."
                 : string.Empty;
             return $"No {(_rivals < Point.Designs.Length ? "blockchain" : "design")} worked{Place}, so none is ranked."
                 + advice;

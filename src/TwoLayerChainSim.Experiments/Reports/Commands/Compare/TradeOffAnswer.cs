@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -19,11 +20,14 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private readonly Legend _legend = new(results.Settings.TradeOff);
     private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
 
+    /// <summary>The rows of the verdict and the table. The figures have all, since scripts read their files.</summary>
+    private string[] Shown => field ??= [.. results.Settings.TradeOff.Select(ChooseShown).Distinct()];
+
     private StudyResult[] Timed => field ??= ListColumns(Metrics.Delay);
 
     private StudyResult[] Trained => field ??= ListColumns(Metrics.Accuracy);
 
-    private string[][] Pairs => [.. _designs.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
+    private string[][] Pairs => [.. Shown.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
 
     /// <summary>Returns null if the scenario has no trade-off, or a column lacks results.</summary>
     public static TradeOffAnswer? Create(ComparisonResult results) =>
@@ -36,14 +40,15 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     {
         var tradeOff = string.Join(' ', Pairs.Select((pair, index) =>
             DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Trained.Select(one => Judge(one, pair)))));
+        var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
         var setup = Trained.Select(DescribeAttack).Append(ComparisonTable.SeenByMeaning.Text)
-            .Append(SetupText.DescribeBriefly(Observe(Timed[0]), "Timed"));
+            .Append(SetupText.DescribeBriefly(points, "Timed"));
         return new StudyAnswer(paper is "" ? tradeOff : paper, BuildTable())
         {
             Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
             IsTableWhole = true,
             FigureId = "trade-off",
-            Points = Observe(Timed[0]),
+            Points = points,
             Findings = [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup)],
         };
     }
@@ -85,11 +90,19 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         (name, label, id => column.Points[0].Find(id, column.Study.Metric)
             ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
 
+    /// <summary>Returns a row's id, or that of its robust form if the row is tuned and runs only once.</summary>
+    private string ChooseShown(Variant row)
+    {
+        var robust = row.Id.Replace("-tuned", "-robust", StringComparison.Ordinal);
+        var runsOnce = row.Changes.Any(change => change is { Key.Path: "replications", Value.Number: 1 });
+        return runsOnce && _designs.Contains(robust) ? robust : row.Id;
+    }
+
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
 
     private string DescribeAttack(StudyResult column)
     {
-        var baselines = _designs.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
+        var baselines = Shown.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
         var range = Phrases.FormatRange(baselines.DefaultIfEmpty(double.NaN), "0.00");
         return $"* With {column.Study.Name} among {column.Points[0].Size}; without, {range}.";
     }
@@ -154,6 +167,9 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private string Judge(StudyResult column, string[] pair) => pair.Where(id => Survives(column, id)).ToArray() switch
     {
+        // On non-IID data, the robust designs lose about as much as survival allows, so the seed would decide.
+        _ when pair.All(id => BuiltInVariants.IsRobust(id) && Works(column, id)) =>
+            $" With {column.Study.Name}, they lose at most {MeasureLargestLoss(column, pair):0.00} of accuracy.",
         [] => $" Neither survives {column.Study.Name}.",
         [var only] => $" Only {_legend.Label(only)} survives {column.Study.Name}.",
         _ => $" Both survive {column.Study.Name}.",
@@ -180,8 +196,14 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private StudyResult FindBaseline(StudyResult column) =>
         results.List(StudyKind.TradeOffBaseline).First(baseline => baseline.Study.Name == column.Study.Name);
 
+    private double? MeasureLargestLoss(StudyResult column, string[] designs) =>
+        designs.Select(id => MeasureAccuracy(column, id)).Select(one => one.Baseline - one.Attacked).Append(0).Max();
+
+    private static bool Works(StudyResult column, string id) =>
+        !column.Points[0].Find(id, Metrics.Delay)!.Status.HasFailed();
+
     private bool Survives(StudyResult column, string id) => MeasureAccuracy(column, id) is var (attacked, baseline)
-        && !column.Points[0].Find(id, Metrics.Delay)!.Status.HasFailed()
+        && Works(column, id)
         && baseline - attacked <= results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
 
     private ResultTable BuildTable() => ResultTable.Of(
@@ -199,7 +221,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
                 id => $"{MeasureAccuracy(column, id).Attacked:0.00}")),
             new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(Timed[0].Points[0], id) ?? ""),
         ],
-        _designs);
+        Shown);
 
     /// <summary>Names the costs of local chains that the table does not show.</summary>
     private string DescribeLocalChains()
