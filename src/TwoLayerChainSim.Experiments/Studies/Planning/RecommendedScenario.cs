@@ -36,7 +36,7 @@ internal static class RecommendedScenario
         PortableScenario.WriteDeployment(folder, FileName, headline, planned.Changed(changes));
     }
 
-    /// <summary>Returns the other chain in the same form, such as tuned, because it inherits the file's keys.</summary>
+    /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>
     private static string ChooseRival(string design)
     {
         var (twoLayer, flChain) = (TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name);

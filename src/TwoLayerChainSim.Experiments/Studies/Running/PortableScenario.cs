@@ -17,9 +17,11 @@ internal static class PortableScenario
     {
         // The sections of commands would change the deployment.
         var hasVoters = SchemeCatalog.Find(point.Settings.Scheme).Reads(Flag.Voters.Key);
+        var overridesVoters = DesignNames.KeepsNameWithChosenVoters(DesignNames.Identify(point), point);
         var wanted = KeepProgramDirectory(point).Values
             .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
-                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee")
+                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee"
+                || (overridesVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(name) });
         var reduced = ChosenKeys.Reduce([.. wanted], AlwaysWritten.Contains);
