@@ -132,9 +132,9 @@ internal static class AttackSuite
         .. new SuiteAttack(
             "bounded-backdoor", "Bounded backdoor", "Devices plant a backdoor and scale it to just pass the check",
             PlantBackdoor, StayInBounds).AddPlaced("half-cells"),
-        new("overstated", "Overstated", "The attack within-bounds, by devices that claim 10 times their samples",
+        new("overstated", "Overstated", "Devices flip labels, and claim 10 times their samples to widen the check",
             FlipLabels, StayInBounds, "attacks.overstated-samples=10"),
-        new("sybil-backdoor", "Sybil backdoor", "The attack bounded-backdoor, with 3 identities per device",
+        new("sybil-backdoor", "Sybil backdoor", "Devices with 3 identities plant a backdoor that just passes the check",
             PlantBackdoor, StayInBounds, Sybils),
         new("fang", "Fang", "Devices send values beyond all honest ones, against the trimmed mean",
             KeepLabels, "attacks.update-attack=fang"),

@@ -15,15 +15,15 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     ];
 
     private static readonly string[] Trained =
-        ["--sites", "7", "--devices", "21", "--designs", "flchain,flchain-hardened"];
+        ["--sites", "7", "--devices", "21", "--designs", "flchain,flchain-robust"];
 
     [Fact]
     public void One_attacker_breaks_a_mean_but_not_a_median()
     {
         var (text, folder) = Stress(Trained);
 
-        Assert.Matches("^FLchain falls to 1 malicious device or 1 compromised site. Choose FLchain hardened", text);
-        Assert.InRange(ReadLimit(folder, "flchain-hardened", "sites", "model"), 2, 4);
+        Assert.Matches("^FLchain falls to 1 malicious device or 1 compromised site. Choose FLchain robust", text);
+        Assert.InRange(ReadLimit(folder, "flchain-robust", "sites", "model"), 2, 4);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.All(
             ["limits.csv", "accuracy-by-malicious.csv"],
@@ -41,11 +41,11 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             "learning.mode=timing-only");
 
         Assert.Equal(sites, ReadLimit(folder, "two-layer", "sites", "ledger"));
-        Assert.Contains($" {sites} (stalls)", text);
+        Assert.Contains($" {sites}: false votes", text);
     }
 
     [Theory]
-    [InlineData("1", "FLchain hardened survives 1 malicious device with 1 compromised site.")]
+    [InlineData("1", "FLchain robust survives 1 malicious device with 1 compromised site.")]
     [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
     public void Given_attackers_replace_the_search(string sites, string verdict)
     {
@@ -54,6 +54,76 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.StartsWith(verdict, text);
         Assert.Contains("the sites help them", text);
     }
+
+    [Fact]
+    public void One_device_with_many_identities_breaks_a_single_median()
+    {
+        var text = Stress("--devices", "20", "--designs", "flchain-hardened", "--attackers", "2").Text;
+
+        Assert.Contains(" 1: 100 identities", text);
+    }
+
+    [Fact]
+    public void A_stalled_shard_hides_no_poison()
+    {
+        var (text, folder) = Stress(
+            "--sites", "8", "--devices", "16", "--shards", "2", "--compromised", "2", "--designs", "two-layer");
+
+        Assert.Equal(1, ReadLimit(folder, "two-layer", "sites", "model"));
+        Assert.Contains("only at 3 sites with 1 shard", text);
+    }
+
+    /// <summary>PBFT among 31 outlasts 10 leaders in a row. Two of ten miners win over a tenth of the blocks.</summary>
+    [Theory]
+    [InlineData("flchain", "31", "1", " 11: false votes")]
+    [InlineData("blockfl", "10", "1", " 2: censorship")]
+    [InlineData("blockfl", "10", "3", " 2: censorship")]
+    public void The_limit_of_a_ledger_is_that_of_its_design(string design, string sites, string seed, string cell)
+    {
+        var text = Stress(
+            "--sites", sites, "--devices", sites, "--designs", design, "--seed", seed, "--set",
+            "learning.mode=timing-only").Text;
+
+        Assert.Contains(cell, text);
+    }
+
+    [Fact]
+    public void The_scenario_of_a_break_repeats_its_run()
+    {
+        var sites = Path.Combine(study.NewFolder(), "sites.csv");
+        File.WriteAllText(sites, "name,latitude,longitude\nA,52,13\nB,52.1,13\nC,52,13.1\nD,52.1,13.1\n");
+        var folder = Stress("--network", sites, "--devices", "12", "--designs", "flchain", "--attackers", "1").Folder;
+        var limit = Assert.Single(ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv")));
+        var again = study.NewFolder();
+        File.Delete(sites);
+
+        Execute("run", Path.Combine(folder, limit["scenario"]), "--output", again);
+
+        string[] Read(string results) =>
+        [
+            .. ResultFolderCheck.Rows(Path.Combine(results, "metrics.csv"))
+                .Where(row => row["metric"] is "accuracy" or "backdoor_success" or "delay")
+                .Where(row => results == again || row["stress.misbehaviours"] == limit["attack"])
+                .Select(row => row["value"]),
+        ];
+        Assert.NotEmpty(Read(again));
+        Assert.Equal(Read(folder), Read(again));
+    }
+
+    [Fact]
+    public void A_sleeping_attacker_is_found_by_the_longer_runs()
+    {
+        var folder = Stress(
+            "--devices", "12", "--designs", "flchain", "--attackers", "2", "--set", "attacks.first-episode=4", "--set",
+            "attacks.sybil-identities=1", "--set", "stress.max-backdoor-success=0.5").Folder;
+
+        Assert.Contains("episodes: 10", File.ReadAllText(Path.Combine(folder, "attacks/flchain-devices-model.yaml")));
+    }
+
+    [Fact]
+    public void A_study_that_ignores_the_given_attackers_says_so() => Assert.Contains(
+        "--attackers and --compromised have no effect",
+        InProcessCli.RunAsTyped("stress", "classroom", "--attackers", "2", "--dry-run").Error);
 
     [Fact]
     public void Parts_and_the_stored_scenario_give_the_same_results()

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 {
     private readonly LimitPlan _plan = decision.Plan;
-    private readonly StressSettings _stress = decision.Plan.Questions[0].System.Settings.Stress;
+    private readonly StressSettings _stress = decision.Plan.Settings;
 
     private bool HasModels => _plan.Questions.Any(question => question.IsOfModel);
 
@@ -135,6 +135,11 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return "No backdoor was tried: its trigger needs images from --data.";
         }
 
+        if (attacks == 0)
+        {
+            yield break;
+        }
+
         var tried = decision.Designs.All.SelectMany(design => design.Limits)
             .SelectMany(limit => limit.Samples.Select(sample => (limit.Question, sample.Trial)))
             .DistinctBy(one => (one.Trial.Attack!.Name, one.Trial.IsLong))
@@ -146,7 +151,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             [.., > 1 and var each] => $" A device has up to {each} identities.",
             _ => " A device has one identity.",
         };
-        var episodes = Phrases.Count([tried.Select(run => run.Episodes).DefaultIfEmpty().Max()], "episode");
+        var episodes = Phrases.Count([tried.Max(run => run.Episodes)], "episode");
         yield return $"A design holds only against the {attacks} attacks tried, for up to {episodes}.{identities}";
         if (_stress.Replications == 1)
         {

@@ -12,11 +12,11 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
     private const string Title = "Harm to the model";
 
     private const string Description = "Harm is the accuracy that an attack costs, or the success of its backdoor if "
-        + "that is larger. A point shows the worst attack that ran there, often once. Ledgers are not drawn.";
+        + "that is larger. A point shows the worst attack that ran with that many or fewer, often once.";
 
     private static readonly FigureAxis Harm = new("harm", "Harm", "1") { Includes = [0, 1], TargetName = "limit" };
 
-    private readonly StressSettings _stress = decision.Plan.Questions[0].System.Settings.Stress;
+    private readonly StressSettings _stress = decision.Plan.Settings;
 
     private readonly Limit[] _models = [.. decision.Rows.SelectMany(design => design.Limits)
         .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any())];
@@ -34,10 +34,13 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
         return ReportContent.Join(new(harm, StudyAnswer.None), first.AsSection("What does the first break look like?"));
     }
 
-    /// <summary>Lists the mean harm of the worst attack that ran, by the number of attackers.</summary>
-    private static IEnumerable<(double Count, double Harm)> ListHarms(Limit limit) => limit.Samples
-        .Where(sample => !sample.IsUnknown)
-        .GroupBy(sample => sample.Trial.Count, (count, same) => ((double)count, same.Max(sample => sample.Harm)));
+    /// <summary>Lists the mean harm of the worst attack with up to each number of attackers.</summary>
+    private static IEnumerable<(double Count, double Harm)> ListHarms(Limit limit)
+    {
+        var known = limit.Samples.Where(sample => !sample.IsUnknown);
+        return known.Select(sample => sample.Trial.Count).Distinct()
+            .Select(count => ((double)count, known.Where(one => one.Trial.Count <= count).Max(one => one.Harm)));
+    }
 
     private Figure DrawCurves()
     {

@@ -35,16 +35,16 @@ internal static class LimitAttacks
         AddSybils(Get("ipm-strong", "reversed updates")),
         Get("sybils", "flipped labels"),
         Place(Get("sybil-backdoor", "hidden backdoor"), "half-cells"),
-        Get("bounded-backdoor-placed", "hidden backdoor"),
+        Place(Get("bounded-backdoor", "hidden backdoor"), "half-cells"),
         Get("alie", "small shifts"),
     ];
 
     private static readonly LimitAttack[] OnLocalLedger =
     [
-        Get("equivocation-placed", "double votes"),
+        Place(Get("equivocation", "double votes"), "together"),
         Get("sybil-voters", "fake voters"),
         Place(Get("sybil-voters", "fake voters"), "together"),
-        Get("voters-placed", "false votes"),
+        Place(Get("voters", "false votes"), "together"),
     ];
 
     private static readonly LimitAttack BadSite =

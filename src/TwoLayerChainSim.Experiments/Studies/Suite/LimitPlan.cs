@@ -29,11 +29,12 @@ internal sealed class LimitPlan
     {
         _introduce = introduce;
         scenario = scenario.Settings.Compare.Defence == CompareDefence.None ? StressDefence.Apply(scenario) : scenario;
+        Settings = scenario.Settings.Stress;
         var world = scenario.Settings.World;
         var devices = Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);
         Given = (devices, world.Attacks.MaliciousMecNodes);
         var keepsReplications = scenario.IsChosen("stress.replications") || scenario.Former.StressRepeatsAllRows;
-        AsideReplications = keepsReplications ? scenario.Settings.Stress.Replications : 1;
+        AsideReplications = keepsReplications ? Settings.Replications : 1;
 
         var chosen = FindChosenDesigns(scenario);
         var designs = chosen ?? new Axis(DesignNames.Key, ListDefaultDesigns(scenario));
@@ -48,6 +49,8 @@ internal sealed class LimitPlan
             [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
         Questions = [.. all.Where(question => question.Counts is not [])];
     }
+
+    public StressSettings Settings { get; }
 
     public bool IsModelSmall { get; }
 
