@@ -34,6 +34,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool StressRunsOnlyTrials => OldestRevision < 5;
 
+    /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
+    public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -152,7 +152,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         else
         {
             DivideDevices();
-            _flags.ApplyLearning(Plan.Devices);
+            _flags.RequireValidValues();
+            _flags.ApplyLearning(CountDevices());
             PlanAssumptions.Apply(question, layers);
         }
 
@@ -205,6 +206,10 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             Derive("plan.devices", Flag.Devices.Key, _flags.DivideDevices(Plan.Devices));
         }
     }
+
+    /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>
+    private int CountDevices() =>
+        World.DeviceFile is not null || Draft.Former.PlanSharesUnroundedDevices ? Plan.Devices : World.DeviceCount;
 
     /// <summary>Sets a value with the origin of its source, so that an error points to what the user wrote.</summary>
     private void Derive(string source, string key, object value) => layers.Set(new ScenarioOverride(
