@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -71,6 +72,12 @@ internal sealed class PlanSensitivity(
     /// <param name="candidates">The candidates that have runs, the cheapest first.</param>
     public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates)
     {
+        // Episodes without work are short, so every estimate from them would seem to meet the deadline.
+        if (PointStatuses.Combine(chosen.Samples.Select(run => run.Status)).HasFailed())
+        {
+            return [];
+        }
+
         var isMet = _baselineSeconds <= deadline.LimitSeconds;
         var effects = new List<AssumptionEffect>();
         foreach (var variation in ListAssumptions(scenario, areWorse: isMet))
