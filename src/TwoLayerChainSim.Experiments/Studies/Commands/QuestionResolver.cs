@@ -176,8 +176,13 @@ internal sealed class QuestionResolver
                 throw new InputException($"{Flag.Designs.Option} and {twice} both say what to compare; keep one");
             }
 
-            _layers.Set(keys.Select(key => Flag.Designs.Set(FormatDesigns(key, designs)) with { Key = key }));
+            _layers.Set(Flag.Designs.Set(FormatDesigns(keys[0], designs)) with { Key = keys[0] });
             _flags.RequireValidValues();
+
+            // The other keys get the parsed list, so that a wrong name is reported once.
+            var parsed = Draft[keys[0]];
+            var hasValidName = parsed.Value.Yaml != "[]";
+            _layers.Set(hasValidName ? keys.Skip(1).Select(key => parsed with { Key = ScenarioKeys.Get(key) }) : []);
             _flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
         }
     }
