@@ -1,0 +1,361 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.RandomQuestion;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>Seeded questions from all flags, designs and environments, to which all commands must agree.</summary>
+/// <remarks>
+/// Each command must store the keys of <c>run</c>, measure what <c>run</c> measures with those keys, and repeat its
+/// files from its config.yaml. No words of an answer excuse a difference.
+/// </remarks>
+public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string CheckKey = "aggregation.check";
+
+    /// <summary>Each is wrong in any question. The second word of the pair must be in the one error.</summary>
+    private static readonly (string Option, string Cause)[] Mistakes =
+    [
+        ("--set learning.partition=non-iid", "learning.partition"), ("--voters some", "--voters"),
+        ("--environment metro", "environment"), ("--model-size 5", "--model-size"), ("--shards 99", "shards"),
+        ("--attackers 120%", "--attackers"), ("--devices 1,500", "--devices"), ("--compromised 99", "--compromised"),
+        ("--designs flchian", "flchain"), ("--episodes 0", "episodes"), ("--backhaul 5", "--backhaul"),
+        ("--tasks 0", "--tasks"), ("--devices 2", "devices"), ("--network missing.csv", "missing.csv"),
+    ];
+
+    private static readonly string[] VariantFlags =
+        ["--sites", "--devices", "--shards", "--tasks", "--voters", "--backhaul", "--attackers", "--compromised"];
+
+    /// <summary>The replies of <c>run</c> by their options, because several commands need the same one.</summary>
+    private readonly Dictionary<string, CommandReply> _runs = [];
+
+    /// <summary>TLC_QUESTIONS=1000 asks more than the soak tests do.</summary>
+    public static TheoryData<int> Seeds =>
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_QUESTIONS") ?? "25"))];
+
+    /// <summary>A new design or option changes what the seeds draw, but not this question.</summary>
+    [Fact]
+    public void All_commands_agree_on_a_question_with_shards_voters_and_training()
+    {
+        var question = new RandomQuestion(
+        [
+            "--designs two-layer", "--sites 8", "--devices 17", "--shards 2", "--voters 1", "--attackers 2",
+            "--episodes 1", "--parameters 25k", "--set d2d.enabled=true",
+        ]);
+
+        Check(seed: 0, _ => question.Trained);
+    }
+
+    [Theory]
+    [InlineData(361)]
+    [InlineData(374)]
+    [InlineData(984)]
+    public void All_commands_agree_on_a_few_questions(int seed) => Check(seed, Draw);
+
+    [Theory]
+    [Trait("Category", "Soak")]
+    [MemberData(nameof(Seeds))]
+    public void All_commands_agree_on_many_questions(int seed) => Check(seed, Draw);
+
+    [Fact]
+    public void A_misspelt_design_is_one_mistake_although_stress_stores_it_twice() =>
+        Assert.Contains("did you mean 'flchain'", Ask("stress --designs flchian").Cause);
+
+    private void Check(int seed, Func<RandomStream, RandomQuestion> draw)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("question");
+        var question = draw(random).With("--replications 1");
+        if (Run(question) is { IsRefused: true } refused)
+        {
+            Assert.Equal(refused.Cause, Ask($"compare {question} --dry-run").Cause);
+            return;
+        }
+
+        var file = WriteFile(question, seed);
+        var axis = Pick(random, ListFlags(question, "--sites", "--devices", "--model-size", "--parameters"));
+        Assert.Multiple(
+            () => CheckRun(question, file),
+            () => CheckCompare(question, rival: Pick(random, "two-layer", "flchain")),
+            () => CheckSweep(question, axis),
+            () => CheckWhy(question),
+            () => CheckPlans(question, file),
+            () => CheckStress(question),
+            () => CheckMap(question),
+            () => CheckIncentives(question, other: Pick(random, "contract", "deadline")),
+            () => CheckVariant(question, Pick(random, ListFlags(question, VariantFlags))),
+            () => CheckMistake(question, random));
+    }
+
+    private void CheckRun(RandomQuestion question, string file)
+    {
+        static string RemoveNames(string yaml) => Regex.Replace(yaml, @"(?m)^ *(name|designs|incentives): .*\n", "");
+        var run = Run(question);
+
+        var ofFile = Ask("run", file);
+
+        Assert.Equal(RemoveNames(run.Config), RemoveNames(ofFile.Config));
+        AssertSameResults(run, ofFile);
+        AssertRepeats(run);
+    }
+
+    private void CheckCompare(RandomQuestion question, string rival)
+    {
+        var size = Run(question).Keys["network.devices-per-mec"];
+        var rivals = question.With($"--designs {question.Find("--designs")},{rival}", "--replications 2");
+
+        var compare = Ask($"compare {rivals} --set compare.delay-devices=[{size}] --set compare.what-if={{}}");
+
+        var design = ("scheme", question.Design);
+        (string, string)[] own = question.Trains ? [design, ("study", "accuracy")] : [design];
+        AssertSameKeys(RunWithoutDesign(question), compare);
+        AssertSameResults(RunWithDefence(question, compare), compare, own);
+        AssertRepeats(compare);
+        CheckVerdict(compare);
+    }
+
+    /// <summary>Checks that a design without updates does not win, and that the times were measured.</summary>
+    private static void CheckVerdict(CommandReply compare)
+    {
+        var verdict = compare.Text[..compare.Text.IndexOf("Per episode with", StringComparison.Ordinal)];
+        var rows = compare.ReadRows("summary.csv").ToLookup(row => row["metric"]);
+        foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
+            .Where(design => design.All(row => row["mean"] == "0")))
+        {
+            var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
+            Assert.True(Regex.IsMatch(verdict, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
+            Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");
+        }
+
+        var means = rows["delay"].Where(row => row["episode"] == "")
+            .GroupBy(row => (row["scheme"], row["study"]))
+            .Select(tasks => tasks.Average(row => double.Parse(row["mean"]))).ToArray();
+        Assert.All(
+            Regex.Matches(verdict, @"(?<!adds) ([0-9.]+) s\b").Select(time => double.Parse(time.Groups[1].Value)),
+            seconds => Assert.True(means.Any(mean => Math.Abs((seconds / mean) - 1) < 0.006), $"{compare}"));
+        Assert.DoesNotMatch(@"<td>[1-9][0-9]*\.[0-9]{9}", File.ReadAllText(compare.GetPath("report.html")));
+    }
+
+    private void CheckSweep(RandomQuestion question, string flag)
+    {
+        var sweep = Ask($"sweep {question.Without(flag)} --axis {question.FormatAssignment(flag)}");
+
+        AssertSameResults(Run(question), sweep);
+        AssertRepeats(sweep);
+    }
+
+    private void CheckWhy(RandomQuestion question)
+    {
+        var why = Ask($"why {question} --format json");
+
+        AssertSame(Run(question.Timed), why, "delay", (double)JsonNode.Parse(why.Accepted.Out)!["mean_delay_s"]!);
+    }
+
+    private void CheckPlans(RandomQuestion question, string file)
+    {
+        // Plan always lays out shards, so its counterpart is a run with --shards.
+        var shards = $"--shards {question.Find("--shards") ?? "1"}";
+        var sharded = question.With(shards);
+
+        var ofFile = Ask($"plan --quick {shards}", file);
+        var ofFlags = Ask($"plan --quick {sharded.Without("--replications")}");
+
+        CheckPlan(sharded.Timed, ofFile);
+
+        // With this flag, plan only computes a risk, and no site attacks.
+        CheckPlan(AddAssumptions(sharded.Without("--compromised"), ofFlags), ofFlags);
+    }
+
+    /// <summary>Adds the values that a plan assumed, but never in place of one that the user chose.</summary>
+    private RandomQuestion AddAssumptions(RandomQuestion question, CommandReply plan)
+    {
+        if (plan.IsRefused)
+        {
+            return question;
+        }
+
+        var open = plan.Keys.Assumed.Except(Run(question).Keys.Chosen);
+        return open.Aggregate(question, (changed, key) => changed.WithKey(key, plan.Keys[key]));
+    }
+
+    private void CheckPlan(RandomQuestion counterpart, CommandReply plan)
+    {
+        if (plan.IsRefused)
+        {
+            Assert.True(plan.Cause.Contains("only compares numbers of shards"), $"{plan}");
+            return;
+        }
+
+        // Plan stores the number of a task's sites where run stores 0 for all.
+        AssertSameKeys(Run(counterpart), plan, except: "load.task-cells");
+        AssertRepeats(plan);
+        if (Regex.Match(plan.Result.Out, @"Try it: twolayerchain run '?(.*\.yaml)") is { Success: true } suggested)
+        {
+            var delay = double.Parse(plan.ReadRows("shards.csv").Single()["delay_s"]);
+            AssertSame(Run(counterpart), plan, "delay", delay);
+            AssertSame(Ask("run", suggested.Groups[1].Value), plan, "delay", delay);
+        }
+        else
+        {
+            Assert.True(plan.Text.Contains("No number of shards"), $"{plan}");
+        }
+    }
+
+    private void CheckStress(RandomQuestion question)
+    {
+        // Given attackers spare the search for their number.
+        var attacked = question.With("--compromised 1");
+        var unattacked = question.Without("--attackers", "--compromised");
+        var design = ("scheme", $"limit-{question.Design}");
+
+        var stress = Ask($"stress {attacked} --set stress.trials=1 --set stress.malicious-devices=[0] "
+            + "--set stress.byzantine-mec-nodes=[0]");
+
+        // The stored check is that of the runs beside the consensus trials. The limits use each design's own.
+        AssertSameKeys(RunWithoutDesign(attacked), stress, except: CheckKey);
+        AssertSameResults(Run(unattacked.Timed), stress, design, ("stress.misbehaviours", "none-without-training"));
+        AssertRepeats(stress);
+        if (question.Trains)
+        {
+            AssertSameResults(Run(unattacked), stress, design, ("stress.misbehaviours", "none"));
+        }
+    }
+
+    private void CheckMap(RandomQuestion question)
+    {
+        var rival = question.Design == "flchain" ? "vanilla-plain" : "flchain";
+        var common = question.Without("--sites", "--episodes").With($"--designs {question.Design},{rival}");
+
+        var map = Ask(
+            $"map {common} --x {question.FormatAssignment("--sites")} --y {question.FormatAssignment("--episodes")}");
+
+        AssertSameResults(Run(question.Timed), map, ("scheme", question.Design));
+        AssertRepeats(map);
+    }
+
+    private void CheckIncentives(RandomQuestion question, string other)
+    {
+        string[] incentives = [question.Find("--incentive") ?? "none", other];
+
+        var compare = Ask($"compare {question.With($"--incentive {string.Join(',', incentives)}")}");
+
+        if (compare.IsRefused)
+        {
+            Assert.True(Run(question.With($"--incentive {other}")).IsRefused, $"{compare}");
+            return;
+        }
+
+        AssertSameKeys(RunWithoutDesign(question), compare, except: "incentive");
+        AssertRepeats(compare);
+        foreach (var incentive in incentives)
+        {
+            var run = RunWithDefence(question.With($"--incentive {incentive}"), compare);
+            AssertSameResults(run, compare, ("scheme", question.Design), ("incentive", incentive));
+        }
+    }
+
+    private void CheckVariant(RandomQuestion question, string flag)
+    {
+        var variant = $"--variant Mine:scheme={question.Design},{question.FormatAssignment(flag)}";
+
+        var sweep = Ask($"sweep {question.Without("--designs", flag)} {variant}");
+
+        AssertSameResults(Run(question), sweep);
+        AssertRepeats(sweep);
+    }
+
+    private void CheckMistake(RandomQuestion question, RandomStream random)
+    {
+        var (mistake, cause) = Pick(random, Mistakes);
+        var command = Pick(
+            random, "run", "compare", "why", "stress", "plan --deadline 1h", "sweep --axis radio.bs-power=40dBm");
+
+        var refused = Ask($"{command} {question.Without("--parameters", "--non-iid", "--replications").With(mistake)}");
+
+        Assert.True(refused.Cause.Contains(cause), $"{refused}");
+    }
+
+    private static string[] ListFlags(RandomQuestion question, params string[] candidates) =>
+        [.. candidates.Where(flag => question.Find(flag) is not null)];
+
+    private static void AssertSameKeys(CommandReply run, CommandReply other, string? except = null)
+    {
+        string[] differences =
+        [
+            .. run.Keys.ListDifferences(other.Keys).Where(key => key != except)
+                .Select(key => $"{key} is {other.Keys[key]} instead of {run.Keys[key]}"),
+        ];
+        Assert.True(differences is [], $"{string.Join(", ", differences)} of {run.Command}: {other}");
+    }
+
+    /// <param name="cells">The cells that select the other command's rows of metrics.csv.</param>
+    private static void AssertSameResults(CommandReply run, CommandReply other, params (string, string)[] cells)
+    {
+        AssertSame(run, other, "delay", other.Measure("delay", cells));
+        if (run.Keys["learning.mode"] == "real")
+        {
+            AssertSame(run, other, "accuracy", other.Measure("accuracy", cells));
+        }
+    }
+
+    private static void AssertSame(CommandReply run, CommandReply other, string metric, double value)
+    {
+        var expected = run.Measure(metric);
+        Assert.True(
+            Math.Abs(value - expected) <= 1e-6 * expected,
+            $"{metric} is {value} instead of {expected} of {run.Command}: {other}");
+    }
+
+    private void AssertRepeats(CommandReply first)
+    {
+        var again = Ask(first.Command.Split(' ')[0], first.GetPath("config.yaml"));
+
+        var changed = ResultFolderCheck.Hashes(first.Folder).Except(ResultFolderCheck.Hashes(again.Folder));
+        var names = string.Join(", ", changed.Select(file => file.Key));
+        Assert.True(names == "", $"a rerun changes {names} of {first}\n{again}");
+    }
+
+    /// <summary>Runs the keys that several designs share. A named design would add keys of its own.</summary>
+    private CommandReply RunWithoutDesign(RandomQuestion question) => Run(question.With("--designs two-layer"));
+
+    /// <summary>Runs a question with the check that a comparison gives to each design without its own.</summary>
+    private CommandReply RunWithDefence(RandomQuestion question, CommandReply compare)
+    {
+        var run = Run(question);
+        Assert.Equal(run.Keys["compare.defence"], compare.Keys["compare.defence"]);
+        var addsCheck = compare.Keys["compare.defence"] == "same" && !run.Keys.Chosen.Contains(CheckKey);
+        return addsCheck ? Run(question.WithKey(CheckKey, compare.Keys["two-layer.quality-check"])) : run;
+    }
+
+    private CommandReply Run(RandomQuestion question)
+    {
+        var command = $"run {question}";
+        if (!_runs.TryGetValue(command, out var reply))
+        {
+            reply = Ask(command);
+            _runs.Add(command, reply);
+        }
+
+        return reply;
+    }
+
+    /// <remarks>The command writes into the working directory.</remarks>
+    private string WriteFile(RandomQuestion question, int seed)
+    {
+        var (name, path) = ($"question-{seed}", Path.Combine(scratch.NewFolder(), "mine.yaml"));
+        Assert.Equal(0, InProcessCli.RunAsTyped(CommandReply.Split($"new {name} {question}")).ExitCode);
+        File.Move($"{name}.yaml", path);
+        return path;
+    }
+
+    private CommandReply Ask(string command, params string[] file)
+    {
+        var reply = CommandReply.Ask(command, scratch.NewFolder(), file);
+        var isJson = command.Contains("--format json");
+        var text = isJson ? Regex.Match(reply.Result.Out, "\"verdict\".*").Value : reply.Result.Out;
+        Assert.False(Regex.IsMatch(text, @"([1-9]\.|\.0*[1-9])[0-9]{5}"), $"unrounded: {command}\n{text}");
+        return reply;
+    }
+}
