@@ -87,6 +87,12 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains(cell, text);
     }
 
+    /// <summary>In 25 episodes, each site leads first once.</summary>
+    [Fact]
+    public void A_committee_outlasts_all_compromised_leaders_in_a_row() => Assert.DoesNotContain("stopped", Execute(
+        "run", "--sites", "25", "--devices", "25", "--compromised", "8", "--designs", "flchain", "--episodes", "25",
+        "--replications", "1", "--set", "learning.mode=timing-only", "--output", study.NewFolder()));
+
     [Fact]
     public void The_scenario_of_a_break_repeats_its_run()
     {

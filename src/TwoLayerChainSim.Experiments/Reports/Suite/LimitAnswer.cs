@@ -111,14 +111,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         foreach (var design in decision.Designs.Eligible)
         {
             if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: not null }
-                && design.Find(one => one.Kind == LimitKind.DevicesModel) is { Held: > 0 } model)
+                && design.Find(one => one.Kind == LimitKind.DevicesModel) is { IsConfirmed: true } model)
             {
                 yield return $"In {legend.Label(design.Id)}, devices first break a ledger; its model holds against "
                     + $"{model.Held}.";
             }
         }
 
-        if (_plan.Given is { Devices: > 0, Sites: > 0 })
+        if (_plan.Given.Sites > 0 && _plan.Questions.Any(question => !question.IsOfSites))
         {
             yield return "In the column 'Devices', the sites help them.";
         }

@@ -108,8 +108,8 @@ internal sealed class DependentDefaults
         FitIncentives(world);
         FitTrainingSamples(world);
 
-        // All compromised sites may lead in a row, and the cap must not stop a committee that outlasts them.
-        Set(ViewsMax, Math.Max(Number(ViewsMax), world.Attacks.MaliciousMecNodes));
+        // All compromised sites may lead in a row, and then ask for one more view, without stopping their committee.
+        Set(ViewsMax, Math.Max(Number(ViewsMax), world.Attacks.MaliciousMecNodes + 1));
         if (!world.Load.Parameters.IsEmpty)
         {
             // Estimates and checks before a run are then made for the largest task.

@@ -82,7 +82,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     }
 
     /// <summary>The chart follows the breaking attack over all counts, which also tries it with fewer.</summary>
-    private IEnumerable<LimitAttack> SelectForChart(Limit limit) => limit.Break switch
+    private LimitAttack[] SelectForChart(Limit limit) => limit.Break switch
     {
         _ when !question.IsOfModel => [],
         { Attack: var attack } when attack != LimitAttacks.OneWithMany => [attack],

@@ -154,8 +154,8 @@ public sealed record ChainOptions
     // With the default and doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first
     // timeout.
     [Setting(
-        "Failed views after which a committee gives up for the episode; if unset, at least one per malicious MEC node",
-        "[P] at most 511 first timers that double", 1, 1000, Before = "8")]
+        "Failed views after which a committee gives up for the episode; if unset, more than the malicious MEC nodes",
+        "[P] at most 511 first timers that double", 1, 10_000, Before = "8")]
     public int ViewsMax { get; init; } = 8;
 
     // The default, 2, is the smallest whole multiple that leaves a second leader time to propose after the first
