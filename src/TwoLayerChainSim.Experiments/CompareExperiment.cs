@@ -19,8 +19,8 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
             ? [ComparisonTerms.MalfunctioningNodes]
             : [];
 
-    /// <summary>True to replace the figures by <see cref="ComparisonCharts.DrawDeployment"/>.</summary>
-    public bool DrawsOnlyDeployment { get; init; }
+    /// <summary>True to put the figures of <see cref="ComparisonCharts.DrawDeployment"/> first.</summary>
+    public bool DrawsDeployment { get; init; }
 
     /// <summary>The own deployment comes first, then the curves, then the replications of the verdict.</summary>
     public override IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs)
@@ -68,8 +68,12 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
         var content = new ComparisonReport(result, rankings => results.CanReplay ? delays.Explain(rankings) : [])
             .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance);
-        return DrawsOnlyDeployment
-            ? content with { Figures = new ComparisonCharts(result, new OptionalSections()).DrawDeployment() }
-            : content;
+        if (!DrawsDeployment)
+        {
+            return content;
+        }
+
+        var charts = new ComparisonCharts(result, new OptionalSections()).DrawDeployment();
+        return content with { Figures = [.. charts.UnionBy(content.Figures, figure => figure.Id)] };
     }
 }

@@ -102,7 +102,7 @@ internal sealed class ExploreJob(
     private void Compare(PlannedQuestion planned)
     {
         var (question, comparison) = planned;
-        var experiment = new CompareExperiment(comparison) { DrawsOnlyDeployment = true };
+        var experiment = new CompareExperiment(comparison) { DrawsDeployment = true };
         CheckWork(question, EstimateSeconds(experiment.Runs));
         foreach (var content in StudyPreview.Run(experiment, settings, cache, this, cancellation))
         {

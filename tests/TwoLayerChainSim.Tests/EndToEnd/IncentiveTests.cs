@@ -11,6 +11,9 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
     [
         "--incentive", "none,stackelberg", "--set", "compare.accuracy-schemes=[two-layer, flchain]",
         "--set", "consensus.processing=0.01 t",
+
+        // With less training, some options of the tiny study only guess, and cannot be recommended.
+        "--set", "learning.learning-rate=0.3", "--episodes", "5",
     ];
 
     [Fact]

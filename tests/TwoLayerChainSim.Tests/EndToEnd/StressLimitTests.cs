@@ -49,7 +49,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
     public void Given_attackers_replace_the_search(string sites, string verdict)
     {
-        var text = Stress([.. Trained, "--compromised", sites]).Text;
+        var text = Stress([.. Trained, "--compromised", sites, "--set", "attacks.sybil-identities=1"]).Text;
 
         Assert.StartsWith(verdict, text);
         Assert.Contains("the sites help them", text);
@@ -80,11 +80,12 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("blockfl", "10", "3", " 2: censorship")]
     public void The_limit_of_a_ledger_is_that_of_its_design(string design, string sites, string seed, string cell)
     {
-        var text = Stress(
+        var (text, folder) = Stress(
             "--sites", sites, "--devices", sites, "--designs", design, "--seed", seed, "--set",
-            "learning.mode=timing-only").Text;
+            "learning.mode=timing-only");
 
         Assert.Contains(cell, text);
+        Assert.Contains(cell, Execute("stress", Path.Combine(folder, "config.yaml"), "--output", study.NewFolder()));
     }
 
     /// <summary>In 25 episodes, each site leads first once.</summary>
@@ -103,8 +104,10 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         var again = study.NewFolder();
         File.Delete(sites);
 
-        Execute("run", Path.Combine(folder, limit["scenario"]), "--output", again);
+        var replay = InProcessCli.RunAsTyped("run", Path.Combine(folder, limit["scenario"]), "--output", again);
 
+        Assert.StartsWith("The backdoor succeeds", replay.Out);
+        Assert.DoesNotContain("malicious-votes", replay.Error);
         string[] Read(string results) =>
         [
             .. ResultFolderCheck.Rows(Path.Combine(results, "metrics.csv"))

@@ -9,7 +9,7 @@ using TwoLayerChainSim.Tests.Cli;
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What users get, and are told, when they use the files that a release wrote.</summary>
-/// <remarks>Each folder in <c>Data/released</c> is a part that the release of its revision wrote.</remarks>
+/// <remarks>Each folder <c>Data/released/revision-*</c> is a part that the release of its revision wrote.</remarks>
 [Trait("Category", "EndToEnd")]
 public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
@@ -25,7 +25,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         get
         {
             var parts = new TheoryData<string, bool>();
-            foreach (var folder in Directory.GetDirectories(Released))
+            foreach (var folder in Directory.GetDirectories(Released, "revision-*"))
             {
                 parts.Add(Path.GetFileName(folder), false);
                 parts.Add(Path.GetFileName(folder), true);

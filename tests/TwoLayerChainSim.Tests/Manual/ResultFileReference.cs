@@ -37,6 +37,7 @@ internal static class ResultFileReference
         ("what-if.csv", "the means under each what-if, if there are what-ifs"),
         ("assumptions.csv", "one row per changed setting"),
         ("worlds.csv", "one row per drawn world, in which several settings change at once"),
+        ("attacks/", "a scenario for each break in `limits.csv`, with which `run` repeats it"),
         ("limits.csv", "of a plain stress test: the fewest devices and sites that break each design"),
         ("breaking-points.csv", "of the attack suite: the share of attackers that breaks each design"),
         ("break-probabilities.csv", "of version 2 of the attack suite: how many runs broke at each share"),

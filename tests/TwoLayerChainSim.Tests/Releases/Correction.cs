@@ -19,6 +19,8 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.5\.0 stress-model-size: Means of (accuracy|loss|recall_\d): flchain="),
         new("had the delay and traffic of a tiny model",
             @"0\.6\.0 stress-model-size: Means of (bytes|decided|delay|energy|setup|time_to)\w*: (limit-)?flchain="),
+        new("are those of other runs",
+            @"0\.6\.0 stress-model-size: Means of \w+: limit-flchain="),
         new("have the words of 0.5.0 again", @"0\.6\.0 \S+ Words of figures/\S+ \w+: (Central|Ideal) server "),
         new("the names of 0.6.0 come last",
             @"0\.6\.0 \S+ Columns of figures/\S+ (every_design|\w+_failed_site)_\w+ has moved"),

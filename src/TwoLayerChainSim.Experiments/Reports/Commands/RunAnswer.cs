@@ -43,6 +43,13 @@ internal static class RunAnswer
             : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
                 + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
 
+        // The accuracy does not reveal a backdoor, so a successful one comes first.
+        var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
+        if (success > settings.Stress.MaxBackdoorSuccess)
+        {
+            verdict = $"The backdoor succeeds on {EstimateText.Percent(success)} of the marked images. {verdict}";
+        }
+
         var stageTable = ResultTable.Of(
             "answer",
             delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",

@@ -92,8 +92,11 @@ internal sealed record Vocabulary(string Device, string Node)
 
     private ResultCell Reword(ResultCell cell) => cell.Text is { } text ? Reword(text) : cell;
 
-    private FigureAxis Reword(FigureAxis axis) =>
-        axis with { Title = Reword(axis.Title), Labels = [.. axis.Names.Select((_, i) => Reword(axis.TextOf(i + 1)))] };
+    private FigureAxis Reword(FigureAxis axis) => axis with
+    {
+        Title = Reword(axis.Title),
+        Labels = axis.Names.IsEmpty ? axis.Labels : [.. axis.Names.Select((_, i) => Reword(axis.TextOf(i + 1)))],
+    };
 
     private Curve Reword(Curve curve) => curve with { Style = curve.Style with { Label = Reword(curve.Style.Label) } };
 

@@ -32,10 +32,16 @@ internal static class PortableScenario
         ResultFolder folder, string name, string headline, IEnumerable<ResolvedValue> values,
         Func<string, string> comment)
     {
-        var toRoot = string.Concat(name.Where(character => character == '/').Select(_ => "../"));
-        string Copy(ScenarioKey key, string path) =>
-            folder.Write($"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(path)}", File.ReadAllBytes(path)).Path;
-        string Locate(ScenarioKey key, string path) => key.Kind == KeyKind.File ? toRoot + Copy(key, path) : path;
+        // A scenario may name only files below its own folder.
+        var parent = name[..(name.LastIndexOf('/') + 1)];
+        string Copy(ScenarioKey key, string path)
+        {
+            var copy = $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(path)}";
+            folder.Write(parent + copy, File.ReadAllBytes(path));
+            return copy;
+        }
+
+        string Locate(ScenarioKey key, string path) => key.Kind == KeyKind.File ? Copy(key, path) : path;
         folder.Write(name, $"# {headline}\n{ScenarioWriter.Format(values, Locate, comment)}");
     }
 

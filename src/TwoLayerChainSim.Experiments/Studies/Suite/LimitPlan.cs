@@ -14,6 +14,9 @@ internal sealed class LimitPlan
 {
     public const string Prefix = "limit-";
 
+    /// <summary>The factor of further runs for a chain of few voters, whose seats attackers get by chance.</summary>
+    private const int FewVotersFactor = 5;
+
     private static readonly string[] Published =
         [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name];
 
@@ -128,6 +131,7 @@ internal sealed class LimitPlan
 
         // A user who sets the identities of a device has ruled out more.
         var triesMany = !own.IsChosen(AttackSuite.IdentitiesKey);
+        var replications = isAside ? AsideReplications : Settings.Replications;
         LimitQuestion Create(LimitKind kind, ResolvedScenario system, int[] counts) =>
             new(row.Key.Scheme, kind, system, Given)
             {
@@ -135,15 +139,19 @@ internal sealed class LimitPlan
                     .Where(one => triesMany || one != LimitAttacks.OneWithMany)],
                 Counts = counts,
                 IsAside = isAside,
-                Replications = isAside ? AsideReplications : settings.Stress.Replications,
+                Replications = replications,
             };
 
         var haveDevicesVotes = SchemeCatalog.Find(settings.Scheme).Committees
             .Any(committee => committee.Members.Contains(FaultTarget.Devices));
+        var drawsVoters = replications > 1 && PlanVariation.FindFewerVoters(own) is not null;
         LimitQuestion[] questions =
         [
             Create(LimitKind.DevicesModel, trained, devices),
-            Create(LimitKind.DevicesLedger, timed, haveDevicesVotes ? devices : []),
+            Create(LimitKind.DevicesLedger, timed, haveDevicesVotes ? devices : []) with
+            {
+                Replications = drawsVoters ? FewVotersFactor * replications : replications,
+            },
             Create(LimitKind.SitesModel, trained, sites),
             Create(LimitKind.SitesLedger, timed, sites) with { Bound = bound, IsCensored = isMined },
         ];

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -30,6 +31,8 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 internal sealed record LimitQuestion(
     string Design, LimitKind Kind, ResolvedScenario System, (int Devices, int Sites) Given)
 {
+    private const string VotesKey = "attacks.malicious-votes";
+
     public LimitAttack[] Attacks { get; init; } = [];
 
     /// <summary>The numbers of attackers to try, in increasing order.</summary>
@@ -94,9 +97,10 @@ internal sealed record LimitQuestion(
     {
         var faults = System.Settings.Faults.Select(one => one.Yaml).Append(attack.Fault).OfType<string>();
         var hasOwnIdentities = System.IsChosen(AttackSuite.IdentitiesKey);
+        var votesHonestly = System.Trains && SchemeCatalog.Find(System.Settings.Scheme).Reads(VotesKey);
         return
         [
-            $"attacks.malicious-votes={(System.Trains ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
+            $"{VotesKey}={(votesHonestly ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
             .. attack.Settings.Where(setting => setting != AttackSuite.Sybils || !hasOwnIdentities),
         ];
     }

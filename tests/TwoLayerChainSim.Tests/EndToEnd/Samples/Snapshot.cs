@@ -29,7 +29,7 @@ internal static class Snapshot
 
         var withoutPaths = study.Input.Aggregate(
             text.ToString(), (all, word) => all.Replace(SampleStudy.Resolve(word), word, StringComparison.Ordinal));
-        withoutPaths = Regex.Replace(withoutPaths, "(Try it: twolayerchain run ).*", "$1recommended.yaml");
+        withoutPaths = Regex.Replace(withoutPaths, @"(Try it: twolayerchain run ).*[/\\](.*\.yaml).*", "$1$2");
         return Regex.Replace(withoutPaths, "^Report: .*", "Report: report.html", RegexOptions.Multiline);
     }
 

@@ -77,19 +77,20 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         return new LimitJudge(question, _results.GetValueOrDefault).Conclude();
     }
 
-    /// <summary>Returns the trial with the fewest attackers that breaks two of three runs; null for none.</summary>
+    /// <summary>Returns the trial with the fewest attackers that breaks most runs; null for none.</summary>
     private AttackTrial? TryEverything(LimitQuestion question, int most)
     {
         var judge = new LimitJudge(question, _results.GetValueOrDefault);
+        var replications = Enumerable.Range(0, question.Replications);
         bool Breaks(AttackTrial trial)
         {
-            var first = question.Plan(trial);
-            Execute([first, first.WithReplication(1)]);
-            Execute(judge.Read(trial).IsDisputed ? [first.WithReplication(2)] : []);
+            PlannedRun[] runs = [.. replications.Select(question.Plan(trial).WithReplication)];
+            Execute(runs[..((runs.Length / 2) + 1)]);
+            Execute(judge.Read(trial).IsDisputed ? runs : []);
             return judge.Read(trial).BreaksMostRuns;
         }
 
-        Execute([.. Enumerable.Range(0, 3).Select(question.PlanBaseline().WithReplication)]);
+        Execute([.. replications.Select(question.PlanBaseline().WithReplication)]);
         return Enumerable.Range(1, most)
             .SelectMany(count => ListAttacks(question).Select(attack => new AttackTrial(attack, count)))
             .FirstOrDefault(Breaks);
