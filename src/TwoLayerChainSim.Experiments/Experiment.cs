@@ -96,13 +96,17 @@ internal abstract class Experiment(ResolvedScenario scenario)
     }
 
     /// <param name="countCopies">Returns the number of runs for which a run stands; null for one.</param>
+    /// <param name="getWorkFactor">Returns their mean work as a multiple of that run's; null for one.</param>
     protected ResultTable ListWork(
-        IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null)
+        IReadOnlyList<PlannedRun> runs, string titlePrefix, Func<PlannedRun, int>? countCopies = null,
+        Func<PlannedRun, double>? getWorkFactor = null)
     {
         countCopies ??= _ => 1;
+        getWorkFactor ??= _ => 1;
         var estimateSeconds = CreateTimeEstimator(runs);
-        double? SumWork(IEnumerable<PlannedRun> some) =>
-            some.Any(run => run.Size.IsTimeUnknown) ? null : some.Sum(run => countCopies(run) * estimateSeconds(run));
+        double? SumWork(IEnumerable<PlannedRun> some) => some.Any(run => run.Size.IsTimeUnknown)
+            ? null
+            : some.Sum(run => countCopies(run) * getWorkFactor(run) * estimateSeconds(run));
         var time = SumWork(runs) is { } seconds
             ? $"about {WorkEstimate.FormatTime(seconds)}"
             : WorkEstimate.UnknownTime;

@@ -8,8 +8,6 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>stress</c> for a plain scenario: the limits of each design, beside the trials.</summary>
 internal sealed class LimitExperiment : Experiment
 {
-    private const int TypicalSearchRuns = 25;
-
     private readonly ResolvedScenario _published;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
@@ -27,11 +25,10 @@ internal sealed class LimitExperiment : Experiment
 
     public override bool ReportsFailures => true;
 
-    /// <remarks>The first attack of each question stands for its search.</remarks>
     public override IReadOnlyList<PlannedRun> Runs =>
-        [.. _trials, .. _plan.Baselines, .. _plan.Questions.Select(one => one.Plan(new(one.Attacks[0], Count: 1)))];
+        [.. _trials, .. _plan.Baselines, .. _plan.Questions.Select(one => one.Plan(one.FirstTrial))];
 
-    public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns);
+    public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns, GetWorkFactor);
 
     public override Preparation Prepare(StudyRunner runner)
     {
@@ -61,7 +58,7 @@ internal sealed class LimitExperiment : Experiment
         var searches = own.ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
         var baselines =
             from question in own.DistinctBy(one => one.Design)
-            from run in _plan.Baselines.Where(run => run.Key.Scheme == LimitPlan.Prefix + question.Design)
+            from run in _plan.ListBaselines(question.Design)
             let replications = run.Trains || run.IsAside ? question.Replications : Scenario.Settings.Replications
             from replication in Enumerable.Range(0, replications)
             select run.WithReplication(replication);
@@ -74,7 +71,7 @@ internal sealed class LimitExperiment : Experiment
             searches[true].SelectMany(search => search.PlanRound()),
             part.Count == 1 ? _trials : part.SelectRuns(_trials),
         ];
-        var expected = Runs.Sum(run => CountTypicalRuns(run) * run.Work) / part.Count;
+        var expected = Runs.Sum(run => CountTypicalRuns(run) * GetWorkFactor(run) * run.Work) / part.Count;
         runner.RunSearch(Scenario, isStored: null, planRound: done =>
         {
             var runs = stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
@@ -112,8 +109,14 @@ internal sealed class LimitExperiment : Experiment
         };
     }
 
-    /// <summary>Returns the number of runs for which a planned run stands. A long run counts several times.</summary>
-    private static int CountTypicalRuns(PlannedRun run) => run.StopsWhenRuined ? TypicalSearchRuns : 1;
+    /// <summary>Returns the question for whose search a run stands; null if it stands only for itself.</summary>
+    private LimitQuestion? FindQuestion(PlannedRun run) =>
+        _plan.Questions.FirstOrDefault(question => question.GetKey(question.FirstTrial) == run.Key);
+
+    private int CountTypicalRuns(PlannedRun run) =>
+        FindQuestion(run) is { } question ? LimitSearch.CountTypicalRuns(question) : 1;
+
+    private double GetWorkFactor(PlannedRun run) => FindQuestion(run) is null ? 1 : LimitSearch.TypicalWorkFactor;
 
     private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
     {

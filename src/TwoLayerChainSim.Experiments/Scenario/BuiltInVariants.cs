@@ -32,7 +32,14 @@ internal static class BuiltInVariants
 
     public static ImmutableArray<Variant> All => Variants.Value;
 
-    public static bool IsRobust(string id) => id is TwoLayerRobustId or "flchain-robust";
+    public static ImmutableArray<string> Hardened { get; } = [HardenedId, "flchain-hardened"];
+
+    public static ImmutableArray<string> Robust { get; } = [TwoLayerRobustId, "flchain-robust"];
+
+    public static bool IsRobust(string id) => Robust.Contains(id);
+
+    /// <summary>Returns the published design from which the variants of a scheme derive.</summary>
+    public static string GetPublishedForm(string scheme) => scheme == "flchain-edge" ? "flchain" : scheme;
 
     /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
     public static string DescribeTuned(bool hasVoters) => hasVoters

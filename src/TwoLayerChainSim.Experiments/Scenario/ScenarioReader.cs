@@ -38,16 +38,10 @@ internal static class ScenarioReader
     public static ScenarioReadResult ReadFile(string file, params IEnumerable<ScenarioOverride> overrides)
     {
         var diagnostics = new DiagnosticList();
-        return OpenFile(file, overrides, diagnostics)?.Validate() ?? new(null, [.. diagnostics.Sorted()]);
+        return ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
+            ? ReadText(text, file, overrides)
+            : new(Scenario: null, [.. diagnostics.Sorted()]);
     }
-
-    /// <summary>Returns the layers of a file and its overrides; null if the file cannot be loaded.</summary>
-    public static ScenarioLayers? OpenFile(
-        string file, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics,
-        int resumedRevision = ModelRevision.Current) =>
-        ScenarioText.LoadOrShipped(file, isGame: false, diagnostics) is { } text
-            ? OpenText(text, file, GetFolder(file), overrides, diagnostics, resumedRevision)
-            : null;
 
     /// <param name="file">Name for messages; its folder is the base of relative paths.</param>
     public static ScenarioReadResult ReadText(
@@ -60,7 +54,7 @@ internal static class ScenarioReader
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides) =>
         OpenText(text, file, Path.GetFullPath(folder), overrides, new DiagnosticList()).Validate();
 
-    private static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
+    public static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
 
     public static ScenarioLayers OpenText(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics,

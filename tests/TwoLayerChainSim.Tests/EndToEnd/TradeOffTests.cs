@@ -57,7 +57,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_figures_keep_the_tuned_rows_and_add_the_robust_ones_last()
+    public void The_tuned_rows_stay_in_the_files_but_are_not_drawn()
     {
         var folder = scratch.NewFolder();
 
@@ -66,6 +66,10 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string[] designs = [.. ResultFolderCheck.Rows($"{folder}/figures/trade-off.csv").Select(row => row["design"])];
         Assert.Equal(["Two-layer tuned", "FLchain tuned"], designs[2..4]);
         Assert.Equal(["Central server", "Two-layer robust", "FLchain robust"], designs[^3..]);
+        Assert.Contains("tuned", File.ReadAllText($"{folder}/figures/stages.csv"));
+        Assert.All(
+            ["trade-off.svg", "trade-off.tex", "stages.svg"],
+            name => Assert.DoesNotContain("tuned", File.ReadAllText($"{folder}/figures/{name}")));
     }
 
     [Theory]

@@ -16,6 +16,9 @@ internal sealed class Contest<T>(IEnumerable<T> options)
 
     public ImmutableArray<T> Excluded => All.RemoveAll(option => !option.Status.HasFailed());
 
+    /// <summary>The eligible options in their given order, and then the excluded ones.</summary>
+    public IEnumerable<T> EligibleFirst => OrderBy(_ => 0);
+
     /// <summary>Lists the eligible options by a cost, the best first, and then the excluded ones.</summary>
     public IEnumerable<T> OrderBy<TCost>(Func<T, TCost> getCost) => Eligible.OrderBy(getCost).Concat(Excluded);
 }

@@ -161,8 +161,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
     {
-        if (!legend.HasVariants
-            && decision.Designs.All.Any(one => one.Id.EndsWith("-hardened", StringComparison.Ordinal)))
+        if (!legend.HasVariants && decision.Designs.All.Any(one => BuiltInVariants.Hardened.Contains(one.Id)))
         {
             yield return BuiltInVariants.HardenedText;
         }

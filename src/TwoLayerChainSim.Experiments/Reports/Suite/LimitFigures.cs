@@ -23,13 +23,8 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 
     public ReportContent Build(ResultFolder folder)
     {
-        Figure[] harm = _models switch
-        {
-            [] => [],
-            _ when !decision.Plan.IsSearch => [DrawBars()],
-            _ when _models.DistinctBy(limit => limit.Question.Kind).Count() == 2 => [DrawCurves()],
-            _ => [],
-        };
+        var shown = DrawHarm([.. _models.Where(limit => !limit.Question.IsAside)]);
+        Figure[] harm = DrawHarm(_models) is { } all ? [shown?.WithTableOf(all) ?? all] : [];
         var first = decision.FirstBreak is { } limit ? BuildBreak(limit, folder) : ReportContent.Empty;
         return ReportContent.Join(new(harm, StudyAnswer.None), first.AsSection("What does the first break look like?"));
     }
@@ -42,11 +37,19 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
             .Select(count => ((double)count, known.Where(one => one.Trial.Count <= count).Max(one => one.Harm)));
     }
 
-    private Figure DrawCurves()
+    private Figure? DrawHarm(Limit[] limits) => limits switch
+    {
+        [] => null,
+        _ when !decision.Plan.IsSearch => DrawBars(limits),
+        _ when limits.DistinctBy(limit => limit.Question.Kind).Count() == 2 => DrawCurves(limits),
+        _ => null,
+    };
+
+    private Figure DrawCurves(Limit[] limits)
     {
         Figure Draw(LimitKind kind, string title, FigureAxis x, FigureAxis y, double threshold) => CurveChart.Create(
             LimitTables.Id, title, Description, x, y,
-            from limit in _models
+            from limit in limits
             where limit.Question.Kind == kind
             let curve = CurveChart.Curve(limit.Question.Design, 0, CurveLine.Solid, ListHarms(limit))
             select curve with { Style = legend.Style(limit.Question.Design) }) with
@@ -69,9 +72,9 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
         };
     }
 
-    private Figure DrawBars()
+    private Figure DrawBars(Limit[] limits)
     {
-        var rows = _models.GroupBy(limit => limit.Question.Design, limit => ListHarms(limit).Max(one => one.Harm));
+        var rows = limits.GroupBy(limit => limit.Question.Design, limit => ListHarms(limit).Max(one => one.Harm));
         var x = legend.CreateAxis("design", [.. rows.Select(row => row.Key)]);
         var bars = CurveChart.Curve("Harm", 0, CurveLine.Solid, rows.Select((row, i) => (i + 1.0, row.Max())))
             .WithLabel($"Lost accuracy (limit {_stress.MaxAccuracyLoss}) or backdoor ({_stress.MaxBackdoorSuccess})");

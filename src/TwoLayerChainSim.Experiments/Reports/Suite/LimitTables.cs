@@ -22,7 +22,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             .. Columns.Where(column => decision.Plan.Questions.Any(column.IsShown))
                 .Select(column => new Column<DesignLimits>(column.Name, row => Format(row, row.Find(column.IsShown)))),
         ],
-        [.. decision.Designs.Eligible, .. decision.Designs.Excluded]);
+        decision.Designs.EligibleFirst);
 
     public ResultTable Exact => ResultTable.Of(
         Id, "The fewest attackers that break each design",

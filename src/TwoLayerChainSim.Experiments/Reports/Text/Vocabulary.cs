@@ -88,6 +88,7 @@ internal sealed record Vocabulary(string Device, string Node)
         Quantities = [.. figure.Quantities.Select(Reword)],
         Curves = [.. figure.Curves.Select(Reword)],
         Subplots = [.. figure.Subplots.Select(Reword)],
+        Tabulated = figure.Tabulated is { } tabulated ? Reword(tabulated) : null,
     };
 
     private ResultCell Reword(ResultCell cell) => cell.Text is { } text ? Reword(text) : cell;

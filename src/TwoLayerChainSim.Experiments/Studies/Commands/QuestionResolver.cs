@@ -33,14 +33,24 @@ internal sealed class QuestionResolver
     /// <exception cref="InputException">A flag is invalid, or does not suit the scenario.</exception>
     public static ScenarioReadResult Resolve(Question question, CommandTerms terms)
     {
-        question = TakeFlagsOfOnlyVariant(question, terms);
+        // A file is loaded only once, because it may be a pipe.
+        var diagnostics = new DiagnosticList();
+        var text = question.File is { } file
+            ? ScenarioText.LoadOrShipped(file, isGame: false, diagnostics)
+            : terms.Text;
+        if (text is null)
+        {
+            return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
+        }
+
+        question = TakeFlagsOfOnlyVariant(question, terms, text);
         CheckFlags(question, terms);
         var (hasFlags, setsRate) = (!question.Flags.IsEmpty, question.Has(Flag.Backhaul));
         question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
         question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
-        var diagnostics = new DiagnosticList();
-        var layers = Open(question, (hasFlags ? null : terms.TextWithoutFlags) ?? terms.Text, diagnostics);
-        if (layers is null || ((hasFlags || terms.Plans) && !layers.CheckValues()))
+        var isBare = question.File is null && !hasFlags;
+        var layers = Open(question, isBare ? terms.TextWithoutFlags ?? text : text, diagnostics);
+        if ((hasFlags || terms.Plans) && !layers.CheckValues())
         {
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
         }
@@ -54,22 +64,22 @@ internal sealed class QuestionResolver
             : read;
     }
 
-    /// <param name="text">The scenario of a question without a file.</param>
-    private static ScenarioLayers? Open(Question question, string text, DiagnosticList diagnostics) =>
-        question.File is { } file
-            ? ScenarioReader.OpenFile(file, question.LiteralKeys, diagnostics, question.Revision)
-            : ScenarioReader.OpenText(text, "built-in", ".", question.LiteralKeys, diagnostics, question.Revision);
+    private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)
+    {
+        var (name, folder) = question.File is { } file ? (file, ScenarioReader.GetFolder(file)) : ("built-in", ".");
+        return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics, question.Revision);
+    }
 
     /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
-    private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms)
+    private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms, string text)
     {
-        // Errors are reported when the question itself is resolved.
-        if (terms.DesignsKey != DesignNames.Key || question.Variants.IsEmpty
-            || Open(question, terms.Text, new DiagnosticList()) is not { } layers)
+        if (terms.DesignsKey != DesignNames.Key || question.Variants.IsEmpty)
         {
             return question;
         }
 
+        // Errors are reported when the question itself is resolved.
+        var layers = Open(question, text, new DiagnosticList());
         VariantReader.Replace(layers, question.Variants);
         return question.WithFlags(layers.Draft.Settings.Compare.Variants.LastOrDefault()?.Flags ?? []);
     }

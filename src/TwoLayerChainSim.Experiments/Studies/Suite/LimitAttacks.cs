@@ -10,6 +10,9 @@ internal sealed record LimitAttack(SuiteAttack Definition, string Words)
 
     /// <summary>True if it is tried with one attacker before the search, because that often suffices.</summary>
     public bool IsTriedAlone { get; init; }
+
+    /// <summary>The most attackers with which it is tried.</summary>
+    public int MaxCount { get; init; } = int.MaxValue;
 }
 
 /// <summary>The attacks of each kind, the most dangerous first, so that the later ones need few runs.</summary>
@@ -17,10 +20,9 @@ internal static class LimitAttacks
 {
     public const int ManyIdentities = 100;
 
-    /// <summary>The attack of a single device, which is never tried with more.</summary>
     public static LimitAttack OneWithMany { get; } = Extend(
-        Get("bounded-backdoor", $"{ManyIdentities} identities"), "many-identities",
-        $"{AttackSuite.IdentitiesKey}={ManyIdentities}");
+        Get("bounded-backdoor", $"{ManyIdentities} identities") with { IsTriedAlone = true, MaxCount = 1 },
+        "many-identities", $"{AttackSuite.IdentitiesKey}={ManyIdentities}");
 
     private static readonly LimitAttack[] OnModel =
     [

@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record DesignLimits(
     string Id, DesignStatus Status, Limit[] Limits, double? Accuracy, double? DelaySeconds) : IOption
 {
+    public string Scheme => Limits[0].Question.System.Settings.Scheme;
+
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
     public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
         .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
@@ -29,13 +31,15 @@ internal sealed class LimitDecision
         [
             .. from question in plan.Questions
                group new LimitJudge(question, folder.Find).Conclude() by question.Design into design
-               let baselines = plan.Baselines.Where(run => run.Key.Scheme == LimitPlan.Prefix + design.Key)
+               let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(
                    design.Key, baselines.Max(run => statuses[run.Key]), [.. design],
                    Measure(baselines.Where(run => run.Trains), Metrics.Accuracy),
                    Measure(baselines.Where(run => !run.Trains), Metrics.Delay)),
         ];
         Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));
+        Breaks = [.. new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
+            .Where(limit => limit is { Break: not null, Count: > 0 })];
 
         // In a search, a design survives unless a single attacker breaks it.
         var survives = Designs.Eligible.Where(design => !design.Limits.Any(limit => limit.IsUnknown))
@@ -62,11 +66,10 @@ internal sealed class LimitDecision
 
     /// <summary>The design that shows the price of the choice: its published form, or else the fastest.</summary>
     public DesignLimits? Rival => Designs.Eligible.Where(design => design != Choice)
-        .MinBy(design => (!Choice!.Id.StartsWith($"{design.Id}-", StringComparison.Ordinal), design.DelaySeconds));
+        .MinBy(design => (design.Id != BuiltInVariants.GetPublishedForm(Choice!.Scheme), design.DelaySeconds));
 
     /// <summary>The limits that an attack shows, in the order of the designs.</summary>
-    public IEnumerable<Limit> Breaks => new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
-        .Where(limit => limit is { Break: not null, Count: > 0 });
+    public Limit[] Breaks { get; }
 
     /// <summary>The break of the first design that falls, by the fewest attackers; null if none falls.</summary>
     public Limit? FirstBreak => Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)

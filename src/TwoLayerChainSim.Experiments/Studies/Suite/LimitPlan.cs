@@ -20,11 +20,6 @@ internal sealed class LimitPlan
     private static readonly string[] Published =
         [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name];
 
-    /// <summary>The designs that the robust ones replace in the answer. Released files have their rows.</summary>
-    private static readonly string[] Hardened = ["two-layer-hardened", "flchain-hardened"];
-
-    private static readonly string[] Robust = ["two-layer-robust", "flchain-robust"];
-
     private readonly Func<ResolvedScenario, ResolvedScenario> _introduce;
 
     /// <param name="introduce">Adds the facts that a design's program reports, once programs can be started.</param>
@@ -46,7 +41,9 @@ internal sealed class LimitPlan
         TriesBackdoors = scenario.Trains && rows.Select(row => introduce(row.Scenario))
             .DistinctBy(design => (DataSource.GetIdentity(design), design.Settings.World.Learning.Program))
             .All(BackdoorSetup.IsPossible);
-        var aside = chosen is null && !scenario.Former.StressAddsNoRuns ? Hardened : [];
+
+        // The robust designs replace the hardened ones in the answer, but released files have their rows.
+        var aside = chosen is null && !scenario.Former.StressAddsNoRuns ? BuiltInVariants.Hardened : [];
         LimitQuestion[] all = [.. rows.SelectMany(row => Ask(row, isAside: aside.Contains(row.Key.Scheme)))];
         Baselines =
             [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
@@ -71,6 +68,9 @@ internal sealed class LimitPlan
     public bool IsSearch => Given == (0, 0);
 
     public ImmutableArray<LimitQuestion> Questions { get; }
+
+    public IEnumerable<PlannedRun> ListBaselines(string design) =>
+        Baselines.Where(run => run.Key.Scheme == Prefix + design);
 
     public static string RemovePrefix(string id) =>
         id.StartsWith(Prefix, StringComparison.Ordinal) ? id[Prefix.Length..] : id;
@@ -106,8 +106,8 @@ internal sealed class LimitPlan
     private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario) => _introduce(scenario) switch
     {
         { Settings.World.Learning.ProgramFacts.Aggregates: true } => [.. Published],
-        { Former.StressAddsNoRuns: true } => [.. Published, .. Hardened],
-        _ => [.. Published, .. Hardened, .. Robust],
+        { Former.StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
+        _ => [.. Published, .. BuiltInVariants.Hardened, .. BuiltInVariants.Robust],
     };
 
     private bool MayHaveOwnModel(ResolvedScenario design) => _introduce(design).Settings.World.Learning

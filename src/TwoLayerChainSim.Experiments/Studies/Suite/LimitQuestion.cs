@@ -54,6 +54,9 @@ internal sealed record LimitQuestion(
 
     public bool IsOfSites => Kind >= LimitKind.SitesModel;
 
+    /// <summary>The trial that stands for the whole search before it starts.</summary>
+    public AttackTrial FirstTrial => new(Attacks[0], Count: 1);
+
     public PlannedRun PlanBaseline() => Plan(new(Attack: null, Count: 0));
 
     /// <summary>Returns the key of a trial's first run.</summary>

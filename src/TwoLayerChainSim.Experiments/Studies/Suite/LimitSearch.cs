@@ -9,11 +9,29 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </remarks>
 internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, ReplicationResult?> find)
 {
+    /// <summary>The mean work of a search's runs, as a multiple of the first run's.</summary>
+    /// <remarks>Confirmations are longer, attackers add identities, and attacked models share no training.</remarks>
+    public const double TypicalWorkFactor = 2.7;
+
     /// <summary>The number of backdoors, and of other attacks, that get longer runs.</summary>
     private const int ConfirmedAttacks = 2;
 
     private readonly LimitJudge _judge = new(question, find);
     private bool _hasEnded;
+
+    /// <summary>Estimates the runs of a search, from those of the default designs with 10 sites × 10 devices.</summary>
+    public static int CountTypicalRuns(LimitQuestion question)
+    {
+        // A mean falls to the first attacker, which leaves nothing to refute or confirm.
+        var takesMean = question.System.HasDefault("aggregation.rule");
+        return question.Replications * question.Kind switch
+        {
+            LimitKind.DevicesModel => takesMean ? 5 : 14,
+            LimitKind.SitesModel => takesMean ? 2 : 5,
+            LimitKind.DevicesLedger => 9,
+            _ => 5,
+        };
+    }
 
     /// <summary>Returns the next runs, with their unattacked partners; none once the search has ended.</summary>
     public PlannedRun[] PlanRound()
@@ -38,7 +56,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     {
         var reached = question.Counts.Where(count => !(count > limit.Count));
         var held = question.Counts.Where(count => count <= limit.Held);
-        var alone = question.Attacks.Where(attack => attack.IsTriedAlone || attack == LimitAttacks.OneWithMany);
+        var alone = question.Attacks.Where(attack => attack.IsTriedAlone);
 
         // More sites can do less harm, because they stall the chain, so each attack gets all of their counts.
         var climbing = question.IsOfSites ? question.Attacks : question.Attacks[..1];
@@ -63,7 +81,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     private IEnumerable<(TrialSample, int)> ListUnrefuted(Limit limit, IEnumerable<LimitAttack> attacks, bool isLong) =>
         from attack in attacks
         where limit.Held > 0
-        let trial = new AttackTrial(attack, attack == LimitAttacks.OneWithMany ? 1 : limit.Held, isLong)
+        let trial = new AttackTrial(attack, Math.Min(limit.Held, attack.MaxCount), isLong)
         let withMore = limit.Samples.Where(one => one.Attack == attack && one.Trial.IsLong == isLong)
             .Where(one => one.Trial.Count > trial.Count)
         where question.IsOfSites || !withMore.Any(one => one.Broken is [] && Settle(one).Runs <= one.Runs.Length)
@@ -73,7 +91,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     {
         var hasFallen = question.Given != (0, 0) && limit.Count is not null;
         var mostHarmful = limit.Samples.Where(one => !one.Trial.IsLong)
-            .Where(one => one.Trial.Count >= limit.Held || one.Attack == LimitAttacks.OneWithMany)
+            .Where(one => one.Trial.Count >= Math.Min(limit.Held, one.Attack.MaxCount))
             .DistinctBy(one => one.Attack)
             .OrderByDescending(one => (one.Attack == limit.Break?.Attack, one.Harm))
             .GroupBy(one => one.Attack.Definition.PlantsBackdoor, one => one.Attack)
@@ -85,7 +103,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     private LimitAttack[] SelectForChart(Limit limit) => limit.Break switch
     {
         _ when !question.IsOfModel => [],
-        { Attack: var attack } when attack != LimitAttacks.OneWithMany => [attack],
+        { Attack: var attack } when attack.MaxCount >= limit.MostTried => [attack],
         _ => question.Attacks[..1],
     };
 

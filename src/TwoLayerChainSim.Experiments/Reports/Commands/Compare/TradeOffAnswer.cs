@@ -20,7 +20,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private readonly Legend _legend = new(results.Settings.TradeOff);
     private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
 
-    /// <summary>The rows of the verdict and the table. The figures have all, since scripts read their files.</summary>
+    /// <summary>The rows that are shown. The figures' CSV files have all, since scripts read them.</summary>
     private string[] Shown => field ??= [.. results.Settings.TradeOff.Select(ChooseShown).Distinct()];
 
     private StudyResult[] Timed => field ??= ListColumns(Metrics.Delay);
@@ -81,7 +81,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         return ReportContent.Join(
         [
             new ReportContent([delays, traffic], speed).AsSection($"Which design is faster with {first.Size}?"),
-            ComparisonReport.BuildStages(first.Only(ListDrawn()), _legend),
+            ComparisonReport.BuildStages(first.Only(ListOnScale(Shown)), _legend, first.Only(ListOnScale(_designs))),
             .. Trained.Select(BuildAttack),
         ]);
     }
@@ -113,7 +113,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             column.Study.Grid.Purpose!.Label, "Final accuracy", ComparisonFigures.Accuracy.Y,
             Read($"with-{column.Study.Name}", $"With {column.Study.Name}", column),
             Read("without", "Without", FindBaseline(column)));
-        string[] survivors = [.. _designs.Where(id => Survives(column, id)).Select(_legend.Label)];
+        string[] survivors = [.. Shown.Where(id => Survives(column, id)).Select(_legend.Label)];
         var limit = results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
         var text = survivors is [] ? "No design survives." : $"At most {limit} is lost with {Phrases.Join(survivors)}.";
         var setup = new StudyFinding(
@@ -123,19 +123,24 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     }
 
     /// <summary>Lists the designs whose bars do not dwarf those of the others.</summary>
-    private string[] ListDrawn()
+    private string[] ListOnScale(string[] designs)
     {
-        var delays = Timed[0].Points[0].Measure(Metrics.Delay);
+        var delays = Timed[0].Points[0].Measure(Metrics.Delay).Where(design => designs.Contains(design.Id));
         var limit = MaxDrawnRatio * delays.Min(design => design.Mean);
-        return [.. _designs.Intersect(delays.Where(design => design.Mean <= limit).Select(design => design.Id))];
+        return [.. designs.Intersect(delays.Where(design => design.Mean <= limit).Select(design => design.Id))];
     }
 
     private Figure DrawBars(
         string id, string title, FigureAxis y,
-        params IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series)
+        params IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series) =>
+        DrawBars(Shown, id, title, y, series).WithTableOf(DrawBars(_designs, id, title, y, series));
+
+    private Figure DrawBars(
+        string[] rows, string id, string title, FigureAxis y,
+        IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series)
     {
-        var designs = y == ComparisonFigures.Accuracy.Y ? _designs : ListDrawn();
-        var omitted = Phrases.Join(_designs.Except(designs).Select(_legend.Label));
+        var designs = y == ComparisonFigures.Accuracy.Y ? rows : ListOnScale(rows);
+        var omitted = Phrases.Join(rows.Except(designs).Select(_legend.Label));
         var curves = series.Select((one, index) => CurveChart.Curve(
             one.Name, index % SchemeStyle.Colors.Count, CurveLine.Solid,
             designs.Select((design, i) => (i + 1.0, Estimate.OfMean([.. one.Read(design).Values.Values]))))

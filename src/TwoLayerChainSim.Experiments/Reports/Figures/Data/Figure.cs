@@ -140,6 +140,9 @@ public sealed record Figure
     /// </summary>
     internal Figure? Companion { get; init; }
 
+    /// <summary>The figure whose table the CSV file holds, if that has released data that are not drawn.</summary>
+    internal Figure? Tabulated { get; init; }
+
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
 
@@ -186,7 +189,9 @@ public sealed record Figure
 
     /// <summary>Returns the figure's points as a table.</summary>
     public ResultTable ToTable() =>
-        Matrix?.Data ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
+        Tabulated?.ToTable()
+        ?? Matrix?.Data
+        ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.
@@ -195,6 +200,10 @@ public sealed record Figure
         Tornado?.WriteTex(this)
         ?? Matrix?.WriteTex(this)
         ?? (Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this));
+
+    /// <summary>Returns this drawing with the CSV file of another figure.</summary>
+    internal Figure WithTableOf(Figure other) =>
+        other.ToTable().ToCsv() == ToTable().ToCsv() ? this : this with { Tabulated = other.Tabulated ?? other };
 
     /// <summary>Writes the SVG, LaTeX, CSV and, if possible, PNG files to <c>figures/</c>.</summary>
     /// <returns>The description of the CSV file.</returns>

@@ -3,11 +3,20 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <summary>The placement of the label of a horizontal target line.</summary>
 internal static class TargetLabel
 {
+    /// <summary>Returns the free room for labels to the right of named bars, as a share of the bars' width.</summary>
+    public static double GetMargin(Figure figure) =>
+        figure is { Form: FigureForm.Bars, Targets.IsEmpty: false, X.Names.IsEmpty: false } ? 0.12 : 0;
+
     /// <summary>
     /// Returns whether the label belongs at the right end of the line, because the curves leave more room there.
     /// </summary>
     public static bool IsAtRight(Figure figure, double target)
     {
+        if (GetMargin(figure) > 0)
+        {
+            return true;
+        }
+
         if (figure.Form == FigureForm.Stacks)
         {
             // Each curve is one layer of all bars. The label goes to the right if the last bar is shorter than the

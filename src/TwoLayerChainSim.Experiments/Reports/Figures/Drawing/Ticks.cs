@@ -123,7 +123,8 @@ internal static class FigureTicks
         if (hasBars && categories > 0)
         {
             // The categories stand at 1, 2, 3 and so on. The axis extends half a step beyond the outer ones.
-            return new Ticks(0.5, categories + 0.5, Major: [.. Enumerable.Range(1, categories)], Minor: []);
+            var end = categories + 0.5 + (categories * TargetLabel.GetMargin(figure));
+            return new Ticks(0.5, end, Major: [.. Enumerable.Range(1, categories)], Minor: []);
         }
 
         // An axis that names a second position would suggest that there is a result for it.

@@ -128,7 +128,8 @@ internal static class CurveSource
         var mean = FigureTable.GetMeanColumn(figure, curve);
         var columns =
             figure.Form == FigureForm.Stacks ? "x expr=\\coordindex+1" : $"x={FigureTable.GetPositionColumn(figure)}";
-        if (figure.Form == FigureForm.Bars && curve.Points.All(point => point.HasDrawnInterval()))
+        var hasWhiskers = figure.Form == FigureForm.Bars && curve.Points.All(point => point.HasDrawnInterval());
+        if (hasWhiskers)
         {
             options += ",error bars/.cd,y dir=both,y explicit,error bar style={black,solid,thin}";
 
@@ -139,7 +140,18 @@ internal static class CurveSource
                 .Replace("}", "}+0)", StringComparison.Ordinal);
         }
 
-        return $"\\addplot[{options}] table[{columns},y={mean}]{{{figure.Id}.csv}};";
+        // The rows of another figure's table would put the bars in other places.
+        var data = figure.Tabulated is null
+            ? $"table[{columns},y={mean}]{{{figure.Id}.csv}}"
+            : $"coordinates {{{string.Join(' ', curve.Points.Select(point => WriteCoordinate(point, hasWhiskers)))}}}";
+        return $"\\addplot[{options}] {data};";
+    }
+
+    private static string WriteCoordinate(CurvePoint point, bool hasWhisker)
+    {
+        var mean = FormattableString.Invariant($"({point.X},{point.Y})");
+        var (above, below) = (point.Estimate.High - point.Y, point.Y - point.Estimate.Low);
+        return hasWhisker ? FormattableString.Invariant($"{mean} += (0,{above}) -= (0,{below})") : mean;
     }
 
     /// <summary>Returns the distance from the centre of a group of bars to the centre of a curve's bar.</summary>

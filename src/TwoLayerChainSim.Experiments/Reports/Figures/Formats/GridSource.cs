@@ -46,7 +46,9 @@ internal static class GridSource
             "legend style={font=\\small,draw=none,at={(0,1.25)},anchor=south west}",
             "legend columns=3,legend cell align=left",
         ];
-        var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
+        var seriesByPanel = ListSeries(figure.Tabulated ?? figure)
+            .Where(series => figure.Subplots[series.Panel].Curves.Any(drawn => drawn.Scheme == series.Curve.Scheme))
+            .ToLookup(series => series.Panel);
 
         // The first panel carries the legend of the whole figure.
         var panels = figure.Subplots.Select((subplot, index) =>
