@@ -37,6 +37,17 @@ public static class Metrics
         report => report.Delay.Total.TotalSeconds)
     { HasMean = true };
 
+    internal static Metric<EpisodeReport> Upload { get; } = new(
+        "delay_upload", "s", "Delay due to sending updates to where they are verified.",
+        report => report.Delay.Upload.TotalSeconds)
+    { Stage = "Upload" };
+
+    /// <remarks>It declares no stage, because the metrics that do add up to the delay.</remarks>
+    internal static Metric<EpisodeReport> ToVoters { get; } = new(
+        "delay_to_voters", "s", "Part of delay_upload due to copying updates to a site's voters, by downlink or D2D.",
+        report => report.Delay.ToVoters.TotalSeconds)
+    { HasMean = true };
+
     /// <summary>Updates in the aggregate.</summary>
     public static Metric<EpisodeReport> Aggregated { get; } = DefineMean(
         "updates_aggregated", "1", "Updates that went into the aggregate.", report => report.Counts.Aggregated);
@@ -91,8 +102,7 @@ public static class Metrics
         Delay,
         new("delay_train", "s", "Delay due to local training.",
             report => report.Delay.Train.TotalSeconds) { Stage = "Training" },
-        new("delay_upload", "s", "Delay due to sending updates to where they are verified.",
-            report => report.Delay.Upload.TotalSeconds) { Stage = "Upload" },
+        Upload,
         new("delay_lmuc", "s", "Delay due to consensus on the local chains.",
             report => report.Delay.LocalChain.TotalSeconds) { Stage = "Local chains" },
         new("delay_cross_chain", "s", "Delay due to transfers between edge servers.",
@@ -157,6 +167,7 @@ public static class Metrics
     /// <summary>The metrics that appear only in result files.</summary>
     public static ImmutableArray<Metric<EpisodeReport>> Others { get; } =
     [
+        ToVoters,
         DefineMean("messages_lmuc", "1", "Consensus messages on the local chains.",
             report => report.Effort.LocalChainMessages),
         DefineMean("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",

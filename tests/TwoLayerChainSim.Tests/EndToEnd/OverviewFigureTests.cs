@@ -141,6 +141,7 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
         var delay = Parse(ReadFigure(study.Baseline, "fig5b").Last()["two_layer_delay_s"]);
 
         Assert.Equal(delay, seconds.Sum(cell => Parse(cell.Value)), tolerance: 0.01 * delay);
+        Assert.Contains("Copying to voters", File.ReadAllText($"{study.Baseline}/figures/fig5b-stages.svg"));
         Assert.Empty(StageFigures.Colors.Intersect(SchemeStyle.Colors));
     }
 

@@ -25,7 +25,7 @@ internal static class MetricCatalog
         // A program for an earlier release may have given one of these names to its own metric, which then stays.
         Metric[] newer =
         [
-            Metrics.BytesTotal, Metrics.LedgerBytes, .. ChainUsage.Rows.Shown.Except(commonMetrics),
+            Metrics.BytesTotal, Metrics.LedgerBytes, Metrics.ToVoters, .. ChainUsage.Rows.Shown.Except(commonMetrics),
             .. DeviceMetrics.All, .. PrivacyMetrics.All,
         ];
         EpisodeMetrics =

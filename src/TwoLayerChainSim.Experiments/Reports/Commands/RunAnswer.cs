@@ -22,11 +22,10 @@ internal static class RunAnswer
         var total = delays.Average();
         (string Name, double Seconds)[] stages =
         [
-            .. from metric in MetricCatalog.EpisodeMetrics
-               where metric.Stage.Length > 0
-               let seconds = GetValues(table, metric).DefaultIfEmpty().Average()
+            .. from stage in DelayStage.All
+               let seconds = stage.Measure(metric => GetValues(table, metric).DefaultIfEmpty().Average())
                where seconds > 0
-               select (metric.Stage, seconds),
+               select (stage.Label, seconds),
         ];
         string FormatShare(double seconds) => EstimateText.Percent(seconds / total);
 

@@ -27,6 +27,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         if (_hasLocalChains)
         {
             new TwoLayerNarrator(recording, log, narration).Narrate();
+            NarrateCopying();
         }
         else
         {
@@ -43,6 +44,17 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         }
 
         NarrateDownload();
+    }
+
+    private void NarrateCopying()
+    {
+        var copying = Episode.Clock.Parts().ToVoters;
+        if (copying > SimDuration.Zero && Episode.Clock.FindEnd(Stage.Upload) is { } end)
+        {
+            var text = $"Training and uploads have ended. Copying the updates to the voters{OfCells} takes another "
+                + $"{EstimateText.WithUnit(copying.TotalSeconds, "s")}.";
+            Say(end - copying, WorkflowStep.LocalUpdate, text);
+        }
     }
 
     private void NarrateCollection()

@@ -14,6 +14,9 @@ internal static class ExplanationAnswer
     /// <summary>The share of the episode below which a saving is too small to mention.</summary>
     private const double MinSavingShare = 0.001;
 
+    /// <summary>The share of the episode above which the verdict names the copying to the voters.</summary>
+    private const double MinCopyingShare = 0.1;
+
     /// <summary>Builds the answer. The verdict concerns the first design; further designs add a comparison.</summary>
     /// <param name="explanations">One episode of each scheme or variant, with display names in <c>Scheme</c>.</param>
     /// <param name="scenarios">The scenarios in which the episodes were simulated.</param>
@@ -39,6 +42,13 @@ internal static class ExplanationAnswer
         if (first.Path is { Segments: [_, ..] segments } && !(2 * first.Wait?.Time.TotalSeconds > GetDelay(first)))
         {
             verdict += $" {DescribeMainSteps(segments, first.Names)}";
+        }
+
+        // The steps name only links, which also carry votes and the new model.
+        var copying = first.Episode.Delay.ToVoters.TotalSeconds;
+        if (copying > MinCopyingShare * GetDelay(first))
+        {
+            verdict += $" The stage '{DelayStage.ToVoters.Label}' took {Seconds(copying)}.";
         }
 
         if (FindLargestSaving(first) is { } saving)

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -19,6 +20,7 @@ internal static class PlainNames
         ["consensus.store"] = "time to store a block",
         ["radio.access-mean"] = "mean access delay",
         ["gmuc.shards"] = "shards",
+        ["delay_to_voters"] = "delay of copying to voters",
         ["bytes_total"] = "traffic",
         ["bytes_between_shards"] = "traffic between shards",
         ["ledger_bytes"] = "ledger growth",
@@ -82,7 +84,7 @@ internal static class PlainNames
     {
         { Summary: not RunSummary.Mean } or { IsShare: true } => false,
         { Name: "staleness" or "d2d_share" or "selection_honest" or "selection_malicious" } => false,
-        { Name: "delay" } or Metric<EpisodeReport> { Stage.Length: > 0 } => true,
+        _ when DelayStage.IsDelay(metric) => true,
         _ => metric.Unit is "1" or "B" or "J" or "token",
     };
 

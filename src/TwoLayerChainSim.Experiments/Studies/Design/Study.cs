@@ -75,8 +75,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     /// <summary>Switches training off if only delays are wanted, and those of no point can depend on it.</summary>
     public Study SkipNeedlessTraining(IEnumerable<Metric> wanted)
     {
-        static bool IsDelay(Metric one) => one == Metrics.Delay || one is Metric<EpisodeReport> { Stage: not "" };
-        if (!Base.Trains || !wanted.All(IsDelay))
+        if (!Base.Trains || !wanted.All(DelayStage.IsDelay))
         {
             return this;
         }

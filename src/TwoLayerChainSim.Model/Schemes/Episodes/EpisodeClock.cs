@@ -56,6 +56,9 @@ public sealed class EpisodeClock(Simulator simulator)
     /// <summary>The index of the last stage whose end is fixed; -1 if none is.</summary>
     private int _lastClosedStage = -1;
 
+    /// <summary>The time at which the last update left an uplink; null if no updates are copied to voters.</summary>
+    private SimTime? _uplinksEnd;
+
     /// <summary>Records that a device or node has finished <paramref name="stage"/> now.</summary>
     public void Finish(Stage stage) => Finish(stage, simulator.Now);
 
@@ -67,6 +70,9 @@ public sealed class EpisodeClock(Simulator simulator)
             _ends[(int)stage] = SimTime.Max(_ends[(int)stage], at);
         }
     }
+
+    /// <summary>Records the time from which a cell's upload stage only copied updates to its voters.</summary>
+    internal void FinishUplink(SimTime at) => _uplinksEnd = SimTime.Max(_uplinksEnd ?? at, at);
 
     /// <summary>
     /// Assigns the time since the previous call to a stage. It serves schemes whose stages recur within an episode.
@@ -121,6 +127,19 @@ public sealed class EpisodeClock(Simulator simulator)
             Restarts: _attemptStart - _start)
         {
             Scoring = GetPart(Stage.Score),
+            ToVoters = MeasureCopying(upload: GetPart(Stage.Upload)),
         };
+    }
+
+    private SimDuration MeasureCopying(SimDuration upload)
+    {
+        if (_uplinksEnd is not { } start)
+        {
+            return SimDuration.Zero;
+        }
+
+        // Copies that are sent while a device still trains delay nothing.
+        var copying = SimTime.Max(start, _ends[(int)Stage.Upload]) - start;
+        return copying < upload ? copying : upload;
     }
 }

@@ -105,6 +105,9 @@ public sealed record DelayParts(
     /// <summary>The time in which devices fetch and score updates, in schemes in which they do.</summary>
     public SimDuration Scoring { get; init; }
 
+    /// <summary>The part of <see cref="Upload"/> in which only copies for local voters were under way.</summary>
+    internal SimDuration ToVoters { get; init; }
+
     /// <summary>Length of the episode.</summary>
     public SimDuration Total =>
         Collect + Train + Upload + Scoring + LocalChain + CrossChain + Recovery + GlobalChain + Download + Restarts;

@@ -33,6 +33,8 @@ internal sealed class LocalRadio
     /// </summary>
     private int _abortCount;
     private LinkChoice? _linkChoice;
+    private int _unfinishedUploads;
+    private SimTime _lastUploadEnd;
 
     /// <summary>The relaying devices and base stations of the message that <see cref="Deliver"/> is starting.</summary>
     private (HashSet<int> Devices, HashSet<int> Nodes)? _carriers;
@@ -68,6 +70,9 @@ internal sealed class LocalRadio
 
     /// <summary>Number of messages sent through the base station so far, counted once per receiver.</summary>
     public long MessagesOverCellular { get; private set; }
+
+    /// <summary>The time at which the last upload reached the MEC node, or now if one has not arrived.</summary>
+    public SimTime UplinkBusyUntil => _unfinishedUploads > 0 ? _world.Simulator.Now : _lastUploadEnd;
 
     /// <summary>Total airtime of the D2D transmissions so far.</summary>
     public SimDuration D2dAirtime
@@ -203,6 +208,7 @@ internal sealed class LocalRadio
         var abortCountAtStart = _abortCount;
         var onUploaded = new CallbackHandler(() => SendOverBackbone(senderCell, _cell, sizeBits, OnArrivedAtMecNode));
 
+        _unfinishedUploads++;
         _world.Cellular.Upload(from, sizeBits, onUploaded, token: 0);
 
         void OnArrivedAtMecNode()
@@ -212,6 +218,8 @@ internal sealed class LocalRadio
                 return;
             }
 
+            _unfinishedUploads--;
+            _lastUploadEnd = _world.Simulator.Now;
             if (isForMec)
             {
                 onDelivered(Mec);

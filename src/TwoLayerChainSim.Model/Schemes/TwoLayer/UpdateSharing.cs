@@ -136,6 +136,7 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         var window =
             new CollectionWindow(episode, GetDevices(updates), abortTransfers: _ => round.Radio.AbortDeviceMessages());
         await window.TrainAndDeliver(updates, SendToCommittee, RecordArrival, onTrained);
+        episode.Clock.FinishUplink(round.Radio.UplinkBusyUntil);
         episode.Exposure?.RevealToDevices(arrived, round.FullDevices);
         round.Selection = round.Selection.Without(episode.Participation.MissedCollection.Contains);
         return arrived;

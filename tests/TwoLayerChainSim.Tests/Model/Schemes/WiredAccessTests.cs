@@ -1,4 +1,6 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
@@ -23,6 +25,21 @@ public class WiredAccessTests
         Assert.Equal(1, episode.Delay.Upload.TotalSeconds, precision: 3);
         Assert.Equal(1, episode.Delay.Download.TotalSeconds, precision: 3);
         Assert.Equal(devices * 8_000_000L, episode.Effort.DownlinkBits);
+    }
+
+    /// <summary>After a second of uploads, each of four voters receives three updates over its own cable.</summary>
+    [Theory]
+    [InlineData("two-layer", 3)]
+    [InlineData("flchain", 0)]
+    public void Copying_to_the_voters_follows_the_upload(string scheme, double seconds)
+    {
+        var episode = SchemeRuns.Run(
+            scheme, [.. OneSite, "network.devices-per-mec=4", "two-layer.quality-check=none"]).First;
+        double? Read(Metric metric) => ((Metric<EpisodeReport>)metric).Of(episode);
+
+        Assert.Equal(1, DelayStage.Upload.Measure(Read), precision: 2);
+        Assert.Equal(seconds, DelayStage.ToVoters.Measure(Read), precision: 2);
+        Assert.Equal(episode.Delay.Total.TotalSeconds, DelayStage.All.Sum(stage => stage.Measure(Read)), precision: 6);
     }
 
     [Fact]

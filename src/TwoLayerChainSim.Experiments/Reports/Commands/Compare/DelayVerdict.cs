@@ -190,13 +190,14 @@ internal sealed class DelayVerdict
     /// <summary>Returns the clause after "because": the stage in which the winner gains the most time.</summary>
     private string DescribeCause(string winner, string rival)
     {
-        double MeasureSaving(Metric stage) => Point.FindMean(rival, stage) - Point.FindMean(winner, stage) ?? 0;
-        var stage = Metrics.Shown.Where(metric => metric.Stage.Length > 0).MaxBy(MeasureSaving)!;
+        double MeasureSaving(DelayStage stage) =>
+            stage.Measure(metric => Point.FindMean(rival, metric) - Point.FindMean(winner, metric));
+        var stage = DelayStage.All.MaxBy(MeasureSaving)!;
         var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
             < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
-        return stage == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
+        return stage.Metric == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
             ? "each site sends one certified mean"
-            : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Stage}'";
+            : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Label}'";
     }
 
     private bool SendsCertifiedMeans(string id)

@@ -191,10 +191,8 @@ internal sealed class MapReport
         }
 
         var cells = won.GroupBy(victory => victory.Next.Name).MaxBy(sameRunnerUp => sameRunnerUp.Count())!.ToArray();
-        var stageMetrics = MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0);
-        var (stage, seconds) = stageMetrics
-            .Select(metric => (
-                metric.Stage, Seconds: cells.Average(victory => victory.Next.Mean(metric) - victory.Best.Mean(metric))))
+        double? MeasureLoss(Metric metric) => cells.Average(cell => cell.Next.Mean(metric) - cell.Best.Mean(metric));
+        var (stage, seconds) = DelayStage.All.Select(stage => (stage.Label, Seconds: stage.Measure(MeasureLoss)))
             .MaxBy(stage => stage.Seconds);
         var runnerUp = GetStyle(cells[0].Next.Name).Label;
         var role = cells.Length < won.Length ? "mostly the next best" : "the next best";

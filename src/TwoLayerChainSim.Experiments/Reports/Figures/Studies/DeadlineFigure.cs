@@ -40,23 +40,25 @@ internal static class DeadlineFigure
         var bars = options.Select(option => option.ListStagesAtQuantile(deadline)).ToArray();
         double[] totals = [.. options.Select(option => deadline.Measure(option.Samples))];
 
-        // Every bar lists all stages in the same order, and a stage's position determines its colour.
         var curves = new List<Curve>();
-        foreach (var (index, (stage, _)) in bars[0].Index())
+        foreach (var (index, stage) in StageFigures.AllStages.Index())
         {
-            double[] seconds = [.. bars.Select(bar => bar[index].Seconds)];
+            // In the CSV file, the upload includes the copying.
+            string[] parts = stage == DelayStage.Upload ? [stage.Label, DelayStage.ToVoters.Label] : [stage.Label];
+            double[] seconds =
+                [.. bars.Select(bar => bar.Where(one => parts.Contains(one.Stage)).Sum(one => one.Seconds))];
             if (seconds.Zip(totals, (part, total) => part / total).Max() >= MinimumShare)
             {
                 var color = StageFigures.Colors[index % StageFigures.Colors.Length];
-                var name = FileWords.IdentifyStage(StageFigures.AllStages[index]);
+                var name = FileWords.IdentifyStage(stage.Metric);
                 curves.Add(new Curve(name, [.. seconds.Select(CreatePoint)])
                 {
-                    Style = new PlotStyle(stage, color, Dash: "", Marker.Square, IsOpen: false),
+                    Style = new PlotStyle(stage.Label, color, Dash: "", Marker.Square, IsOpen: false),
                 });
             }
         }
 
-        return new Figure
+        return StageFigures.SplitUpload(new Figure
         {
             Id = Id,
             Title = "Episodes and the deadline",
@@ -70,7 +72,7 @@ internal static class DeadlineFigure
             Curves = curves,
             Targets = [deadline.LimitSeconds], // Each of these values is drawn as a line across the chart.
             HasSummaryTable = false,
-        };
+        });
     }
 
     /// <summary>Creates a point without a confidence interval. The bars stand at x = 1, 2 and so on.</summary>

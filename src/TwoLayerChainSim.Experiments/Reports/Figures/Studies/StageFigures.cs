@@ -14,12 +14,9 @@ internal static class StageFigures
     /// <summary>Minimum share of some scheme's delay for a stage to be shown.</summary>
     private const double MinimumShare = 0.001;
 
-    /// <summary>
-    /// The metrics that measure a stage, in the order of an episode. A stage's index determines its colour in every
-    /// figure.
-    /// </summary>
-    public static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
-        [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
+    /// <summary>The stages in the order of their colours, which are the same in every figure.</summary>
+    public static readonly ImmutableArray<DelayStage> AllStages =
+        [.. DelayStage.All.OrderBy(stage => stage == DelayStage.ToVoters)];
 
     /// <summary>The cases in which a scheme does other work in a stage than the stage's usual label says.</summary>
     private static readonly SpecialStage[] SpecialStages =
@@ -35,7 +32,10 @@ internal static class StageFigures
 
     /// <summary>The colours of the stages, which differ from those of the schemes (Paul Tol's muted palette).</summary>
     public static ImmutableArray<string> Colors { get; } =
-        ["#BBBBBB", "#88CCEE", "#44AA99", "#DDCC77", "#882255", "#332288", "#999933", "#CC6677", "#AA4499", "#117733"];
+    [
+        "#BBBBBB", "#88CCEE", "#44AA99", "#DDCC77", "#882255", "#332288", "#999933", "#CC6677", "#AA4499", "#117733",
+        "#6699CC",
+    ];
 
     /// <summary>Builds a chart for the last x value of each delay figure, with one bar per design.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
@@ -48,7 +48,7 @@ internal static class StageFigures
         {
             var (rows, x) = (delay.Rows!, delay.Positions[^1]);
             var points = AllStages
-                .SelectMany(stage => FigureRows.GroupIntoPanels(summary, stage, rows.XKey))
+                .SelectMany(stage => FigureRows.GroupIntoPanels(summary, stage.Metric, rows.XKey))
                 .Where(panel => panel.Rows.Panel == rows.Panel)
                 .SelectMany(panel => panel.Curves, (panel, curve) => (Key: (curve.Scheme, panel.Rows.Metric), curve))
                 .ToDictionary(one => one.Key, one => one.curve.At(x));
@@ -67,8 +67,8 @@ internal static class StageFigures
 
     public static string NameLongest(PointResult point, string design)
     {
-        var stage = AllStages.MaxBy(metric => point.FindMean(design, metric))!;
-        return FindSpecialStage(point.GetSettings(design).Scheme, stage.Name)?.Label ?? stage.Stage;
+        var stage = AllStages.MaxBy(one => one.Measure(metric => point.FindMean(design, metric)))!;
+        return FindSpecialStage(point.GetSettings(design).Scheme, stage.Metric.Name)?.Label ?? stage.Label;
     }
 
     /// <summary>Builds the chart for the designs of one deployment; null if no stage takes time.</summary>
@@ -84,6 +84,24 @@ internal static class StageFigures
             where total > 0
             select new Bar(design, run.Scenario.Settings.Scheme, total, stage => Measure(design, stage));
         return Draw("stages", $"with {point.Size}", [.. bars], legend);
+    }
+
+    /// <summary>Draws the copying to the voters above the rest of the upload, which the CSV file keeps whole.</summary>
+    /// <param name="chart">A chart with a curve for each visible metric of <see cref="AllStages"/>.</param>
+    public static Figure SplitUpload(Figure chart)
+    {
+        Curve? Find(DelayStage stage) => chart.Curves.FirstOrDefault(curve => curve.Style.Label == stage.Label);
+        if (Find(DelayStage.ToVoters) is not { } copying || Find(DelayStage.Upload) is not { } upload)
+        {
+            return chart;
+        }
+
+        var rest = upload.Points.Zip(copying.Points, (whole, part) =>
+            part.Y == 0 ? whole : CreateExactPoint(whole.X, whole.Y - part.Y) with { Status = whole.Status });
+        Curve[] parts = [upload with { Points = [.. rest] }, copying];
+        var unsplit = chart with { Curves = [.. chart.Curves.Except([copying])] };
+        var curves = unsplit.Curves.SelectMany(curve => curve == upload ? parts : [curve]);
+        return chart with { Curves = [.. curves], Tabulated = unsplit };
     }
 
     private static Figure? Draw(string id, string place, Bar[] bars, Legend legend)
@@ -106,12 +124,13 @@ internal static class StageFigures
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
             Curves = [.. labelled.Where(stage => IsVisible(stage, totals))],
         };
+        var disjoint = stages.Where(stage => stage.Scheme != Metrics.ToVoters.Name);
         var shares = chart with
         {
             Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
-            Curves = [.. stages.Select(stage => ConvertToShares(stage, totals))],
+            Curves = [.. disjoint.Select(stage => ConvertToShares(stage, totals))],
         };
-        return chart.Curves.Count > 0 ? chart with { Companion = shares } : null;
+        return chart.Curves.Count > 0 ? SplitUpload(chart with { Companion = shares }) : null;
     }
 
     /// <summary>
@@ -119,13 +138,12 @@ internal static class StageFigures
     /// </summary>
     private static IEnumerable<Curve> BuildStages(Bar[] bars)
     {
-        foreach (var (index, metric) in AllStages.Index())
+        foreach (var (index, (metric, label)) in AllStages.Index())
         {
             var points = bars.Select((bar, i) => bar.FindSeconds(metric) is { Y: > 0 } seconds
                 ? seconds with { X = i + 1 }
                 : CreateExactPoint(i + 1, y: 0));
-            var style =
-                new PlotStyle(metric.Stage, Colors[index % Colors.Length], Dash: "", Marker.Square, IsOpen: false);
+            var style = new PlotStyle(label, Colors[index % Colors.Length], Dash: "", Marker.Square, IsOpen: false);
             yield return new Curve(metric.Name, [.. points]) { Style = style };
         }
     }

@@ -1,0 +1,30 @@
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>A stage of an episode as answers show it. The stages add up to the delay.</summary>
+/// <remarks>The metric delay_upload includes the copying to the voters, but the stage "Upload" does not.</remarks>
+internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
+{
+    public static DelayStage Upload { get; } = new(Metrics.Upload, Metrics.Upload.Stage);
+
+    public static DelayStage ToVoters { get; } = new(Metrics.ToVoters, "Copying to voters");
+
+    public static ImmutableArray<DelayStage> All { get; } =
+    [
+        .. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)
+            .Select(metric => new DelayStage(metric, metric.Stage))
+            .SelectMany(stage => stage == Upload ? [stage, ToVoters] : new[] { stage }),
+    ];
+
+    /// <summary>Returns whether a metric is the delay of an episode or a part of it.</summary>
+    public static bool IsDelay(Metric metric) => metric == Metrics.Delay || All.Any(stage => stage.Metric == metric);
+
+    /// <summary>Returns the seconds of the stage.</summary>
+    /// <param name="read">Returns a metric's value. Null and NaN, as from an earlier release, count as 0.</param>
+    public double Measure(Func<Metric, double?> read)
+    {
+        var seconds = read(Metric) is { } value and not double.NaN ? value : 0;
+        return this == Upload ? seconds - ToVoters.Measure(read) : seconds;
+    }
+}
