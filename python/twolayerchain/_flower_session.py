@@ -18,8 +18,18 @@ import numpy as np
 from numpy.typing import NDArray
 
 from . import _aggregation, _pipe, _startup
-from ._flower_values import AppError, Arrays, Layout, Metrics, Skeleton, find_accuracy, find_loss, join
-from ._serve import HAS_STATISTICS, READS_MALICIOUS_FLAG, encode_places, read_malicious_flag
+from ._flower_values import (
+    AppError,
+    Arrays,
+    Layout,
+    Metrics,
+    Skeleton,
+    find_accuracy,
+    find_loss,
+    find_other_scores,
+    join,
+)
+from ._serve import HAS_STATISTICS, READS_MALICIOUS_FLAG, encode_extra_metrics, encode_places, read_malicious_flag
 from ._task import Task, task
 
 _KEEPS_STATE = 256
@@ -257,12 +267,12 @@ class Session:
     def _score(self, body: bytearray) -> None:
         indices = np.frombuffer(body, np.int32, offset=4)
         try:
-            accuracy, loss = self._validate(indices) if indices.size else self._test()
+            accuracy, loss, others = (*self._validate(indices), {}) if indices.size else self._test()
         except Exception:
             if not self._has_diverged():
                 raise
-            accuracy = loss = math.nan
-        self._pipe.answer("S", struct.pack("<dd", accuracy, loss))
+            accuracy, loss, others = math.nan, math.nan, {}
+        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), encode_extra_metrics([others]))
 
     def _validate(self, indices: NDArray[np.int32]) -> tuple[float, float]:
         """Scores a model on given samples. A quality check uses the loss; the accuracy measures a backdoor."""
@@ -279,7 +289,7 @@ class Session:
         accuracy = find_accuracy(metrics)
         return math.nan if accuracy is None else min(accuracy, 1.0), loss
 
-    def _test(self) -> tuple[float, float]:
+    def _test(self) -> tuple[float, float, dict[str, float]]:
         """Runs both of Flower's evaluations, because either may change state, and reports the central one first."""
         self._scored_round = task.episode = max(self._round, self._scored_round + 1)
         federated = self._evaluate_on_devices(self._scored_round)
@@ -293,7 +303,7 @@ class Session:
         else:
             metrics = central if self._shows_central_metrics else federated
         if metrics is None:
-            return math.nan, math.nan
+            return math.nan, math.nan, {}
         accuracy = find_accuracy(metrics)
         if accuracy is None:
             raise AppError(
@@ -303,7 +313,8 @@ class Session:
         if accuracy < 0 or accuracy > 1 + 1e-6:
             raise AppError(f"the evaluation reports an accuracy of {accuracy:g}; report a share from 0 to 1")
         loss = find_loss(metrics)
-        return min(accuracy, 1.0), math.nan if loss is None else loss  # A weighted mean of ones may round above 1.
+        accuracy = min(accuracy, 1.0)  # A weighted mean of ones may round above 1.
+        return accuracy, math.nan if loss is None else loss, find_other_scores(metrics)
 
     def _evaluate_on_devices(self, server_round: int) -> Metrics | None:
         _seed("configure-evaluate", server_round)

@@ -121,7 +121,22 @@ def find_loss(metrics: Metrics) -> float | None:
     return _find_metric(metrics, "loss", "loss")
 
 
+def find_other_scores(metrics: Metrics) -> dict[str, float]:
+    """Returns the numbers of an evaluation besides accuracy, loss and size, under names that result files allow."""
+    shown = {_find_key(metrics, "accuracy", "acc"), _find_key(metrics, "loss", "loss"), "num-examples", "num_examples"}
+    return {
+        re.sub("[^a-z0-9]+", "_", key.lower())[:40]: float(value)
+        for key, value in metrics.items()
+        if key and key not in shown and isinstance(value, (int, float, np.number))
+    }
+
+
 def _find_metric(metrics: Metrics, name: str, short_name: str) -> float | None:
+    key = _find_key(metrics, name, short_name)
+    return None if key is None else float(metrics[key])
+
+
+def _find_key(metrics: Metrics, name: str, short_name: str) -> str | None:
     """Prefers `accuracy` to `test_accuracy`, that to `top5_accuracy`, and that to `train_accuracy`."""
     ranks: dict[str, int] = {}
     for key, value in metrics.items():
@@ -138,7 +153,7 @@ def _find_metric(metrics: Metrics, name: str, short_name: str) -> float | None:
     best = [key for key, rank in ranks.items() if rank == min(ranks.values())]
     if len(best) > 1:
         raise AppError(f"the evaluation reports {' and '.join(best)}; name the one that the results show '{name}'")
-    return float(metrics[best[0]]) if best else None
+    return best[0] if best else None
 
 
 def weighted_mean(results: list[tuple[float, Metrics]]) -> dict[str, float]:

@@ -30,6 +30,7 @@ _INSPECTS = 4
 READS_MALICIOUS_FLAG = 8
 _HAS_OWNERS = 16
 HAS_STATISTICS = 1024
+_SCORES_TEST_SAMPLES = 1 << 20
 
 # Rounding can change the class of a few samples.
 _ACCURACY_TOLERANCE = 0.05
@@ -163,7 +164,7 @@ class _Server:
 
     def _answer_hello(self, rule_flags: int) -> None:
         self._model.check_round_trip()
-        flags = _INSPECTS | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG | rule_flags
+        flags = _INSPECTS | _SCORES_TEST_SAMPLES | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG | rule_flags
         flags |= _aggregation.FLAG if self._aggregator is not None else 0
         train_labels = test_labels = b""
         if self._has_own_data:
@@ -231,16 +232,18 @@ class _Server:
     def _answer_scoring(self, body: bytearray) -> None:
         self._last_scoring = body
         accuracy, loss, extras = self._call_score(body, self._parameters)
-        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), _encode_extra_metrics(extras))
+        self._pipe.answer("S", struct.pack("<dd", accuracy, loss), encode_extra_metrics(extras))
 
     def _call_score(
         self, body: bytearray, parameters: NDArray[Any] | None, net: Any = None
     ) -> tuple[float, float, list[Any]]:
         """Returns the accuracy, the loss and the extra metrics of the parameters, or else of `net` as it is."""
         indices = np.frombuffer(body, np.int32, offset=4)
-        split = self._data.train if indices.size > 0 else self._data.test
+        split = self._data.train
         if indices.size == 0:
-            indices = np.arange(len(split.labels), dtype=np.int32)
+            split, indices = self._data.test, np.arange(len(self._data.test.labels), dtype=np.int32)
+        elif indices[0] < 0:
+            split, indices = self._data.test, -1 - indices
         net = self._model.net if net is None else net
 
         def call(as_tensor: bool) -> Any:
@@ -330,7 +333,7 @@ def read_malicious_flag(body: bytearray, sample_count: int) -> bool:
     return any(body[flag_offset:])
 
 
-def _encode_extra_metrics(extras: list[Any]) -> bytes:
+def encode_extra_metrics(extras: list[Any]) -> bytes:
     """Encodes the items that `score` returned after accuracy and loss as lines of `name=value`."""
     metrics: dict[Any, Any] = {}
     for position, extra in enumerate(extras, start=3):

@@ -10,8 +10,8 @@ internal static class QuestionOptions
     /// <summary>The options that describe a deployment.</summary>
     public static Option[] All =>
     [
-        .. Flag.All.Select(flag => ByFlag[flag]), SharedOptions.Variant, SharedOptions.Incentive, SharedOptions.Data,
-        SharedOptions.Set,
+        .. Flag.All.Select(flag => ByFlag[flag]), SharedOptions.Variant, SharedOptions.Incentive,
+        .. SharedOptions.DataOptions, SharedOptions.Set,
     ];
 
     public static Question Read(string? file, ParseResult parsed) => new()

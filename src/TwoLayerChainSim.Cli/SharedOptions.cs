@@ -18,8 +18,21 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "mnist, fashion-mnist or IDX, .npz or CSV files. A named set is downloaded once",
+            "--data", "A CSV table, images as IDX, .npz or CSV, or mnist or fashion-mnist, downloaded once",
             "name|dir");
+
+    private static ImmutableArray<(Option<string?> Option, string Key)> ColumnOptions { get; } =
+    [
+        (CreateTextOption("--label", "Column of the table to predict", "name"), DataFiles.LabelKey),
+        (CreateTextOption("--device-column", "Column that names the devices", "name"), DataFiles.DeviceKey),
+        (CreateTextOption("--site-column", "Column that names the sites", "name"), DataFiles.SiteKey),
+    ];
+
+    private static Option<string[]> Ignore { get; } =
+        new("--ignore") { Description = "Columns to leave out", HelpName = "a,b" };
+
+    /// <summary>The options that name the data and the columns of a table.</summary>
+    public static Option[] DataOptions => [Data, .. ColumnOptions.Select(column => column.Option), Ignore];
 
     public static Option<string?> Scheme { get; } = WithCompletions(
         CreateTextOption("--scheme", "The one design to simulate; see list", "name"), GetChoices("scheme"));
@@ -134,7 +147,7 @@ internal static class SharedOptions
         [Part, Output, Force, Resume, Threads, Progress, Format, Verbose, Quiet, Engine, DryRun];
 
     /// <summary>The options of most commands that read a scenario.</summary>
-    public static IEnumerable<Option> ScenarioOptions => [Set, Seed, Replications, Data, Quick, Format];
+    public static IEnumerable<Option> ScenarioOptions => [Set, Seed, Replications, .. DataOptions, Quick, Format];
 
     /// <summary>Returns the scenario values that the options override.</summary>
     public static IEnumerable<ScenarioOverride> GetOverrides(ParseResult parsed)
@@ -149,6 +162,7 @@ internal static class SharedOptions
             (Seed, "seed"),
             (Replications, "replications"),
             (Scheme, "scheme"),
+            .. ColumnOptions,
             .. MapOptions,
             .. PlanOptions,
         ];
@@ -173,6 +187,15 @@ internal static class SharedOptions
             {
                 yield return new ScenarioOverride("incentive", incentives, Incentive.Name);
             }
+        }
+
+        if (parsed.GetValue(Ignore) is [_, ..] lists)
+        {
+            // A list from Python has brackets, but a heading may also end with one, as in "Torque [Nm]".
+            var names = lists.SelectMany(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries));
+            yield return lists is [['[', .., ']'] bracketed]
+                ? new ScenarioOverride(DataFiles.IgnoreKey, bracketed, Ignore.Name)
+                : ScenarioOverride.OfList(DataFiles.IgnoreKey, names, Ignore.Name);
         }
 
         if (DataOption.GetFolder(parsed.GetValue(Data)) is { } folder)

@@ -10,6 +10,11 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>run</c>: the replications of one scheme, episode by episode.</summary>
 internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scenario)
 {
+    private volatile byte[]? _model;
+
+    /// <summary>True to write the final model of replication 0.</summary>
+    public bool SavesModel { get; init; }
+
     public override string Topic => "One design";
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
@@ -23,6 +28,30 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
     private string Design => DesignNames.Identify(Scenario);
 
     private string Label => Legend.OfSchemes.Label(Design);
+
+    public override bool Run(StudyRunner runner, Preparation prepared)
+    {
+        if (!SavesModel || runner.Part.Count > 1)
+        {
+            return base.Run(runner, prepared);
+        }
+
+        var first = prepared.Runs[0];
+        prepared.Factories[first.Scenario].OnFinished = KeepModel;
+        if (runner.Folder.Holds(first.Key))
+        {
+            // The journal of a resumed or collected study has no models.
+            runner.Simulate(Scenario, [first]);
+        }
+
+        var isComplete = base.Run(runner, prepared);
+        if (_model is { } model)
+        {
+            runner.Folder.Write(SavedModel.FileName, model);
+        }
+
+        return isComplete;
+    }
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
@@ -40,8 +69,9 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var own = new DeploymentAnswer(results.Observe(results.Runs, Legend), results.Results, table, Legend);
             var opening =
                 ReportContent.TryBuild("the verdict", () => own.Build(RunAnswer.Build(table, Scenario, means, Label)));
-            var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.Accuracy);
-            return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer));
+            var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
+            return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
+                .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table)));
         }
 
         return new StudyAnalysis(Build)
@@ -71,5 +101,21 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         return tables
             .Append(exact: setUp, rounded: setUp)
             .Append(exact: load, rounded: OutcomeTables.WithBottleneck(load, ofLoad));
+    }
+
+    private void KeepModel(SchemeRun run)
+    {
+        if (run.World.Streams.Replication == 0)
+        {
+            _model = SavedModel.Encode(run);
+        }
+    }
+
+    private string DescribeModel(MetricTable table)
+    {
+        var score = table.GetRows(table.Score.Metric)
+            .LastOrDefault(row => row is { Run.Replication: 0, Measurement.Task: "0" })?.Measurement.Value;
+        return _model is null ? "" : $"{SavedModel.FileName} has the final model of replication 0"
+            + (score is null ? "." : $", with {table.Score.WithArticle} of {score:0.000}.");
     }
 }

@@ -183,7 +183,7 @@ internal sealed class StudyReport(
             .. StudyFinding.From("overhearing", Importance.Caveat, ReportLimitations.DescribeOverhearing(points)),
             .. StudyFinding.From(
                 "trace-ends", Importance.Caveat, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
-            .. StudyFinding.From("data", Importance.Setup, _dataNotes),
+            .. DataText.List(points, _ended, _dataNotes),
             .. OwnRuleText.ListFindings(points, _ended),
             .. StudyFinding.From("no-devices", Importance.Setup, experiment.DescribeMissingDevices()),
         ];

@@ -13,7 +13,7 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
     private static readonly HashSet<string> StoredMetrics =
     [
         "accuracy", "backdoor_success", "delay", "updates_aggregated", "honest_used", "malicious_kept_out", "lost",
-        "captured",
+        "captured", "balanced_accuracy",
     ];
 
     public override bool ReportsFailures => true;

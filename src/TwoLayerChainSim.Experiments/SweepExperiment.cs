@@ -30,7 +30,10 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend));
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
         var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";
-        return report.Build(study.DrawnMetrics)
+        var metrics = Scenario.Settings.Sweep.Metrics.IsEmpty
+            ? study.DrawnMetrics.Replace(LearningScore.Plain.Metric, table.Score.Metric)
+            : study.DrawnMetrics;
+        return report.Build(metrics)
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))
             .With(PaymentCaveats.CheckBudgets(Runs, table, axes));

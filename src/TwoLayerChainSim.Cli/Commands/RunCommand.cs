@@ -6,14 +6,25 @@ namespace TwoLayerChainSim.Cli.Commands;
 internal sealed class RunCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner)
     : ExperimentCommand(terminal, interruption, runner)
 {
+    private static readonly Option<bool> SaveModel =
+        new("--save-model") { Description = $"Write the final model to {SavedModel.FileName}" };
+
     public override CommandTerms Terms => CommandTerms.Run;
 
     public override Command Create() => Create(
         name: "run",
         description: "Runs one design and shows each episode, with means over the replications",
         example: "run --scheme flchain",
-        [.. QuestionOptions.All, SharedOptions.Scheme]);
+        [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel]);
 
-    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
-        new RunExperiment(scenario);
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
+    {
+        var savesModel = parsed.GetValue(SaveModel);
+        if (savesModel)
+        {
+            SavedModel.Validate(scenario);
+        }
+
+        return new RunExperiment(scenario) { SavesModel = savesModel };
+    }
 }

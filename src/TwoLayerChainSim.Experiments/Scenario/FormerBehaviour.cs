@@ -43,6 +43,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 
+    /// <summary>Stored runs may lack balanced accuracy.</summary>
+    public bool JudgesPlainAccuracy => OldestRevision < 6;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -90,6 +90,10 @@ internal static class ModelRevision
         // Of the plain studies, only stress brings attacks with further identities.
         new(6, "the limits of stress, and the delays of its rows",
             "compare.designs!=none and attacks.sybil-identities!=1"),
+        new(6, "the samples of devices in runs without training",
+            "learning.mode=timing-only and learning.partition=natural|quantity-skew"),
+        new(6, "label attacks and Dirichlet partitions on data that lack some classes",
+            "learning.data!=generated and attacks.malicious-fraction!=0 or learning.partition=dirichlet"),
     ];
 
     /// <summary>

@@ -70,8 +70,14 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     {
         _invalidKeys.Clear();
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, former);
-        return new(
-            ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, _invalidKeys, defaults),
-            former: former);
+        var values = ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, _invalidKeys, defaults);
+
+        // All later drafts keep the parsed path, so that they share one reading of its table.
+        if (!_invalidKeys.Contains(DataFiles.PathKey))
+        {
+            binder.BindResolved([values[ScenarioKeys.IndexOf(DataFiles.PathKey)]]);
+        }
+
+        return new(values, former: former);
     }
 }

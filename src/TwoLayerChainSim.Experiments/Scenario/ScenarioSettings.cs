@@ -136,6 +136,8 @@ internal sealed record ScenarioSettings
     internal RuleKinds OwnRules =>
         DeviceRulesEntry.Find(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
 
+    internal bool IsBaseline => SchemeCatalog.Entries.Any(entry => entry.IsBaseline && entry.Name == Scheme);
+
     internal bool HasOwnRules => OwnRules != RuleKinds.None;
 
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
@@ -148,9 +150,10 @@ internal sealed record ScenarioSettings
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
         && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);
 
-    /// <summary>True if the data decide how many samples a device has, which runs without training ignore.</summary>
+    /// <summary>True if the data decide how many samples a device has.</summary>
     internal bool HasUnequalData => World.Learning
-        is { Partition: PartitionKind.Natural or PartitionKind.QuantitySkew } or { ProgramFacts.LoadsOwnData: true };
+        is { Partition: PartitionKind.Natural or PartitionKind.QuantitySkew } or { ProgramFacts.LoadsOwnData: true }
+        or { Table.Sites.IsEmpty: false };
 
     /// <summary>True if the data or the values of updates may decide something that takes time.</summary>
     internal bool DelayDependsOnTraining => HasUnequalData
@@ -179,8 +182,8 @@ internal sealed record ScenarioSettings
         // With "delays: stated", only the delays that the paper states are counted.
         var world = settings.Delays == CountedDelays.Stated ? StatedDelays.In(settings.World) : settings.World;
         world = WiredAccess.Apply(world);
-        var deviceFile = values[ScenarioKeys.IndexOf(PositionFiles.DeviceKey)].Value;
-        world = PositionFiles.AddDeviceList(world, deviceFile);
+        ResolvedValue GetValue(string key) => values[ScenarioKeys.IndexOf(key)];
+        world = PositionFiles.AddDeviceList(world, GetValue(PositionFiles.DeviceKey).Value);
 
         // The reported facts are stale if the scenario names another program now.
         var programFacts = program?.Command == world.Learning.Program ? program : null;
@@ -188,20 +191,22 @@ internal sealed record ScenarioSettings
         // Copy keys to the records that need them, and convert the delays that are given in time units. The backbone's
         // Truncation says how to treat a negative random delay. It applies to radio and D2D delays as well.
         var unit = settings.TimeUnit;
+        world = world with
+        {
+            TimeUnit = unit,
+            Load = world.Load.TaskCells == 0 ? world.Load with { TaskCells = world.MecNodes } : world.Load,
+            MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
+            Learning = world.Learning with { ProgramFacts = programFacts },
+            Gmuc = settings.Schemes.TwoLayer.Gmuc,
+            Backbone = world.Backbone with { Delay = world.Backbone.DelayIn(unit) },
+            Radio = world.Radio with { Access = world.Radio.AccessIn(unit, world.Backbone.Truncation) },
+            D2d = world.D2d with { Propagation = world.D2d.PropagationIn(unit, world.Backbone.Truncation) },
+            Faults = new([.. settings.Faults.Select(fault => fault.Spec)]),
+        };
+        world = TargetedClasses.FitDefaults(DataFiles.AddTo(world, GetValue), GetValue);
         return settings with
         {
-            World = world with
-            {
-                TimeUnit = unit,
-                Load = world.Load.TaskCells == 0 ? world.Load with { TaskCells = world.MecNodes } : world.Load,
-                MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
-                Learning = world.Learning with { ProgramFacts = programFacts },
-                Gmuc = settings.Schemes.TwoLayer.Gmuc,
-                Backbone = world.Backbone with { Delay = world.Backbone.DelayIn(unit) },
-                Radio = world.Radio with { Access = world.Radio.AccessIn(unit, world.Backbone.Truncation) },
-                D2d = world.D2d with { Propagation = world.D2d.PropagationIn(unit, world.Backbone.Truncation) },
-                Faults = new([.. settings.Faults.Select(fault => fault.Spec)]),
-            },
+            World = settings.IsBaseline ? world with { Aggregation = new(), Privacy = new() } : world,
             Schemes = settings.Schemes with { CappedCommittee = settings.Compare.CappedCommittee },
         };
     }

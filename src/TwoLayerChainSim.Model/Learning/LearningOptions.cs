@@ -61,12 +61,31 @@ public enum LearningMode
 /// <remarks>A user's <see cref="Program"/> can replace the built-in model.</remarks>
 public sealed record LearningOptions
 {
-    [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)", When = "learning.mode=real")]
+    [Setting("Where the data come from", "Feng 2022, Simulation setting (MNIST)",
+        When = "learning.mode=real or learning.label!=none or learning.program!=none")]
     public ImageOrigin Data { get; init; } = ImageOrigin.Generated;
 
-    [Setting("Folder with the images, or their .npz or CSV file; --data sets it", "LeCun 1998", Form = TextForm.Folder,
+    [Setting("Folder or file with the images, or a CSV table; --data sets it", "LeCun 1998", Form = TextForm.Folder,
         When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
+
+    /// <summary>The columns of a table.</summary>
+    [Section]
+    public TableOptions Columns { get; init; } = new();
+
+    /// <summary>The user's table; null for other data, and if it cannot be read.</summary>
+    internal EncodedTable? Table { get; init; }
+
+    /// <summary>True if the devices share all training samples, whose mean is <see cref="SamplesPerDevice"/>.</summary>
+    internal bool UsesAllSamples { get; init; }
+
+    /// <summary>The profile of the user's files, which are read only if it is needed.</summary>
+    internal Lazy<DataProfile?>? FileProfile { get; init; }
+
+    /// <summary>The profile of the user's data; null for generated digits, and for data that are not known.</summary>
+    internal DataProfile? OwnProfile => ProgramFacts?.Data?.Profile ?? FileProfile?.Value;
+
+    internal DataProfile Profile => OwnProfile ?? DataProfile.Digits;
 
     // The value "none" is for a folder that holds only one data set.
     [Setting(
@@ -93,13 +112,15 @@ public sealed record LearningOptions
     [Setting("Test samples in the generated set", "[P]", 10, 1e6, When = "learning.data=generated")]
     public int TestSamples { get; init; } = 5_000;
 
-    [Setting("Mean training samples per device", "[P]", 1, 1e6)]
+    [Setting("Mean training samples per device; unless it is set, the devices share all rows of a table",
+        "[P]", 1, 1e6, When = "learning.device-column=none")]
     public int SamplesPerDevice { get; init; } = 300;
 
     [Setting("Samples that each MEC node keeps for the update check", "[P] as many as a device holds", 1, 1e6)]
     public int ValidationSamples { get; init; } = 300;
 
-    [Setting("How samples are divided among devices", "[P] not given by Feng 2022", When = "learning.mode=real")]
+    [Setting("How samples are divided among devices", "[P] not given by Feng 2022",
+        When = "learning.mode=real or learning.partition=quantity-skew|natural and learning.device-column=none")]
     public PartitionKind Partition { get; init; } = PartitionKind.Iid;
 
     /// <summary>The settings of the Dirichlet partition.</summary>
@@ -182,7 +203,8 @@ public sealed record LearningOptions
     /// <exception cref="DataFormatException">The model does not fit the images.</exception>
     public IModel CreateModel(int features = GeneratedDigits.Side * GeneratedDigits.Side)
     {
-        const int classes = 10;
+        var classes = Table?.ClassNames.Length ?? DataProfile.Digits.Classes.Length;
+        features = Table?.Features.Length ?? features;
         return Model switch
         {
             ModelKind.Mlp => DenseNetwork.Mlp(features, HiddenUnits, classes),

@@ -20,6 +20,16 @@ public static class Metrics
         report => report.Accuracy)
     { IsShare = true };
 
+    internal static Metric<EpisodeReport> BalancedAccuracy { get; } = new(
+        "balanced_accuracy", "1", "Mean over the classes of the share of correctly classified test samples.",
+        report => report.Recall?.Mean)
+    { IsShare = true };
+
+    internal static Metric<EpisodeReport> MacroF1 { get; } = new(
+        "macro_f1", "1", "Mean over the classes of the built-in model's F1 score on the test set.",
+        report => report.MacroF1)
+    { IsShare = true };
+
     /// <summary>Loss of the global model.</summary>
     public static Metric<EpisodeReport> Loss { get; } = new(
         "loss", "1", "Mean cross-entropy of the global model on the test set.", report => report.Loss);
@@ -217,6 +227,8 @@ public static class Metrics
         new("malicious_kept_out", "1", "Share of malicious devices whose updates were kept out.",
             report => report.Counts.MaliciousKeptOut) { HasMean = true, IsShare = true },
         .. CollectionMetrics.All,
+        BalancedAccuracy,
+        MacroF1,
         BackdoorSuccess,
         .. Enumerable.Range(0, ClassCount).Select(label => new Metric<EpisodeReport>(
             $"recall_{label}", "1",

@@ -35,6 +35,9 @@ public sealed record SchemeEntry(
     /// <summary>True for an ideal baseline that runs without attacks and malfunctions. Default false.</summary>
     public bool IgnoresAttacks { get; init; }
 
+    /// <summary>True for an alternative to federating. It has no defences, and is shown but never ranked.</summary>
+    internal bool IsBaseline { get; init; }
+
     /// <summary>True if every device trains from the global model in every episode. Default false.</summary>
     /// <remarks>
     /// Paired runs of such schemes compute identical updates until their global models diverge. A study therefore lets

@@ -93,7 +93,7 @@ internal static class KeyEffect
             var scenario = SchemeRuns.Scenario(context.Settings);
             return string.Join('\n', AccuracyTarget.Measure(
                 SchemeRuns.Run(scenario.Settings.Scheme, context.Settings).Reports,
-                scenario.Settings.Compare.TargetAccuracy));
+                scenario.Settings.Compare.TargetAccuracy, LearningScore.Plain));
         }
 
         var scheme = context.Scheme == KeyContext.SchemeOfScenario

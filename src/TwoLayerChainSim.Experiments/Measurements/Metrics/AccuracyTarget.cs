@@ -18,21 +18,22 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     /// Creates the metrics of a target. From the second target on, their names end with its position.
     /// </summary>
     /// <param name="position">The position in <c>compare.target-accuracy</c>, from 1.</param>
-    public static AccuracyTarget Create(int position)
+    public static AccuracyTarget Create(int position, LearningScore? score = null)
     {
+        var name = (score ?? LearningScore.Plain).Metric.Name;
         var suffix = position == 1 ? string.Empty : string.Create(CultureInfo.InvariantCulture, $"_{position}");
 
-        var value = new Metric($"accuracy_target{suffix}", "1", "The accuracy that a run should reach.")
+        var value = new Metric($"{name}_target{suffix}", "1", "The accuracy that a run should reach.")
         {
             IsShare = true,
         };
         var time = new Metric(
-            $"time_to_accuracy{suffix}",
+            $"time_to_{name}{suffix}",
             "s",
             "The global model first reaches that accuracy after this time; "
                 + "where it never does, the whole run took this time.");
         var censored = new Metric(
-            $"time_to_accuracy_censored{suffix}",
+            $"time_to_{name}_censored{suffix}",
             "1",
             "A run that never reaches that accuracy has 1, any other one has 0.");
         return new AccuracyTarget(value, time, censored);
@@ -48,7 +49,8 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         }
 
         var position = match.Groups["position"];
-        return Create(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1);
+        var score = match.Groups["balanced"].Success ? LearningScore.Balanced : LearningScore.Plain;
+        return Create(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1, score);
     }
 
     /// <summary>All three metrics.</summary>
@@ -56,20 +58,20 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
 
     /// <summary>Returns a run's measurements for each task and target; none for a run without training.</summary>
     public static IEnumerable<Measurement> Measure(
-        IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies) =>
+        IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies, LearningScore score) =>
             from taskReports in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
             from indexed in accuracies.Index()
-            let target = Create(position: indexed.Index + 1)
-            from measurement in target.Measure([.. taskReports.OrderBy(report => report.Episode)], indexed.Item)
+            let target = Create(position: indexed.Index + 1, score)
+            from measurement in target.Measure([.. taskReports.OrderBy(report => report.Episode)], indexed.Item, score)
             select measurement with { Task = taskReports.Key.ToString(CultureInfo.InvariantCulture) };
 
     /// <summary>
     /// Measures the time to an accuracy: the sum of the delays up to and including the first episode that reaches it,
     /// or of all episodes if none does.
     /// </summary>
-    private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy)
+    private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy, LearningScore score)
     {
-        var reached = Array.FindIndex(episodes, report => report.Accuracy >= accuracy);
+        var reached = Array.FindIndex(episodes, report => score.Metric.Of(report) >= accuracy);
         var time =
             episodes.Take(reached < 0 ? episodes.Length : reached + 1).Sum(report => report.Delay.Total.TotalSeconds);
         return
@@ -82,7 +84,8 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
 
     /// <summary>Matches the three metric names, with an optional position from 2 to 9999.</summary>
     [GeneratedRegex(
-        "^(accuracy_target|time_to_accuracy|time_to_accuracy_censored)(_(?<position>[2-9]|[1-9][0-9]{1,3}))?$")]
+        "^((?<balanced>balanced_)?accuracy_target|time_to_(?<balanced>balanced_)?accuracy(_censored)?)"
+        + "(_(?<position>[2-9]|[1-9][0-9]{1,3}))?$")]
     private static partial Regex MetricName();
 }
 

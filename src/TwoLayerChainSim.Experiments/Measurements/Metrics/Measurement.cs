@@ -17,6 +17,7 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
         var perEpisode = reports
             .SelectMany(report => CollectForTask(MetricCatalog.EpisodeMetrics, report)
                 .Concat(ProgramMetrics.Collect(report))
+                .Concat(SiteMetrics.Collect(report))
                 .Select(number => number with { Episode = report.Episode }))
             .ToArray();
 

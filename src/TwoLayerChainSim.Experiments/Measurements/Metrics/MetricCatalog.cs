@@ -27,6 +27,7 @@ internal static class MetricCatalog
         [
             Metrics.BytesTotal, Metrics.LedgerBytes, Metrics.ToVoters, .. ChainUsage.Rows.Shown.Except(commonMetrics),
             .. DeviceMetrics.All, .. PrivacyMetrics.All,
+            Metrics.BalancedAccuracy, Metrics.MacroF1,
         ];
         EpisodeMetrics =
             [.. all.Where(metric => !newer.Contains(metric) || all.Count(other => other.Name == metric.Name) == 1)];
@@ -61,6 +62,7 @@ internal static class MetricCatalog
         ?? AccuracyTarget.FindByMetric(name)?.Metrics.First(metric => metric.Name == name)
         ?? LoadMetrics.DelayNamed(name)
         ?? ProgramMetrics.Find(name)
+        ?? SiteMetrics.Find(name)
         ?? throw new FormatException($"there is no metric '{name}'");
 }
 

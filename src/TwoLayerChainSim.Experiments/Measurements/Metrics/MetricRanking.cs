@@ -19,5 +19,6 @@ internal static class MetricRanking
     ];
 
     /// <summary>Returns the scale of a metric. More is better only for accuracy.</summary>
-    public static RankingScale GetScale(Metric metric) => new(IsLessBetter: metric != Metrics.Accuracy, metric.IsShare);
+    public static RankingScale GetScale(Metric metric) =>
+        new(IsLessBetter: !LearningScore.IsScore(metric), metric.IsShare);
 }

@@ -57,6 +57,9 @@ internal sealed class MetricTable
     /// </summary>
     public IReadOnlyList<MetricRow> Rows { get; }
 
+    /// <summary>The score that judges learning in the table's study.</summary>
+    public LearningScore Score { get; init; } = LearningScore.Plain;
+
     /// <summary>Returns the rows of one metric, in table order.</summary>
     public IEnumerable<MetricRow> GetRows(Metric metric) =>
         (_byMetric ??= Rows.ToLookup(row => row.Measurement.Metric.Name))[metric.Name];

@@ -34,6 +34,14 @@ internal sealed record RunActivity(
     /// <inheritdoc cref="ActivityCounter.NamesDropped"/>
     public bool NamesDropped { get; init; }
 
+    /// <summary>The training samples of all physical devices; 0 if an earlier release made the run.</summary>
+    public long Samples { get; init; }
+
+    /// <summary>True if <see cref="LearningScore.Choose"/> gave balanced accuracy for the run's scenario.</summary>
+    public bool IsJudgedBalanced { get; init; }
+
+    internal LearningScore Score => IsJudgedBalanced ? LearningScore.Balanced : LearningScore.Plain;
+
     /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
     public static RunActivity Count(SchemeRun run)
     {
@@ -62,6 +70,8 @@ internal sealed record RunActivity(
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
+            Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
+                .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),
         };
     }
 }

@@ -23,6 +23,9 @@ internal sealed record SummaryRow(
     /// <summary>The status of the row's point. Reports add it; the file does not have it.</summary>
     public DesignStatus Status { get; init; }
 
+    /// <summary>The score that judges learning in the row's study.</summary>
+    public LearningScore Score { get; init; } = LearningScore.Plain;
+
     /// <summary>True for a value from one run. The metric "completed" does not count: failed runs have it.</summary>
     public bool IsOfOneRun => Metric != Metrics.Completed && Estimate.Count == 1;
 
@@ -140,7 +143,7 @@ internal static class SummaryCsv
             previous = row;
             var isFirstMatch = row.IsOfOneRun && !hasSingleRun;
             hasSingleRun |= isFirstMatch;
-            var isDrawnByEpisode = row.Metric == Metrics.Accuracy || row.Metric == Metrics.BackdoorSuccess;
+            var isDrawnByEpisode = LearningScore.IsScore(row.Metric) || row.Metric == Metrics.BackdoorSuccess;
             if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
             {
                 kept.Add((index, row));

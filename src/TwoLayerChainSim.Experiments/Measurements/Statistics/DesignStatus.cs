@@ -3,6 +3,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>What became of a design at one point of a study, from best to worst.</summary>
 internal enum DesignStatus
 {
+    /// <summary>It is an alternative to federating, which is shown beside the designs but never ranked.</summary>
+    Baseline = -1,
+
     Worked,
 
     /// <summary>It worked, but its devices do not train, so its costs are those of less work.</summary>

@@ -55,6 +55,8 @@ internal sealed class Ranking
         IEnumerable<DesignResult> designs, RankingScale scale, int? comparisons = null, double margin = DefaultMargin)
     {
         (_scale, _margin) = (scale, margin);
+        var isBaseline = designs.ToLookup(design => design.Status == DesignStatus.Baseline);
+        designs = isBaseline.Contains(false) ? isBaseline[false] : isBaseline[true];
         Designs = [.. designs.OrderBy(GetClass).ThenBy(design => scale.IsLessBetter ? design.Mean : -design.Mean)];
         Comparisons = Math.Max(1, comparisons ?? Designs.Length - 1);
     }

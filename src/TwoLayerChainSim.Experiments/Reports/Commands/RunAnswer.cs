@@ -36,10 +36,10 @@ internal static class RunAnswer
             verdict += $"; the longest stage is '{longest.Name}' ({FormatShare(longest.Seconds)})";
         }
 
-        var accuracies = GetValues(table, Metrics.Accuracy);
+        var accuracies = GetValues(table, table.Score.Metric);
         verdict += accuracies.Length == 0
             ? "."
-            : $". The final accuracy is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
+            : $". The final {table.Score.Name} is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
                 + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
 
         // The accuracy does not reveal a backdoor, so a successful one comes first.

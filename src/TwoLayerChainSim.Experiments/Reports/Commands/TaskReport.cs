@@ -75,7 +75,8 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
 
     private StudyAnswer BuildTurns()
     {
-        var target = AccuracyTarget.Create(position: 1);
+        var score = LearningScore.Choose(_points.Select(point => point.Run.Scenario));
+        var target = AccuracyTarget.Create(position: 1, score);
         double[] CountLost(ObservedPoint point, int task) =>
             [.. Read(point, [task], FaultTimeline.Lost.Name).Select(run => run.Sum(one => one.Value) ?? 0)];
         string FormatTime(ObservedPoint point, int task) => Average(point, [task], target.Censored) switch
@@ -87,7 +88,7 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
         Column<(ObservedPoint Point, int Task)>[] learning = !_points[0].Run.Trains ? [] :
         [
             new($"To {_points[0].Settings.Compare.TargetAccuracy[0]}", row => FormatTime(row.Point, row.Task)),
-            new("Accuracy", row => $"{Average(row.Point, [row.Task], Metrics.Accuracy):0.000}"),
+            new(score.Heading, row => $"{Average(row.Point, [row.Task], score.Metric):0.000}"),
         ];
         var table = ResultTable.Of<(ObservedPoint Point, int Task)>(
             "answer", "Tasks one after another; stalls are votes without a block, per task",

@@ -19,7 +19,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var tables = new LimitTables(decision, legend);
         var attacks = decision.Rows.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
             .Select(sample => sample.Attack.Definition).DistinctBy(attack => attack.Name).ToArray();
-        var meaning = $"A model is broken if it loses over {_stress.MaxAccuracyLoss} of accuracy in its last "
+        var meaning = $"A model is broken if it loses over {_stress.MaxAccuracyLoss} of {_plan.Score.Name} in its last "
             + $"{RunHealth.LastEpisodes} episodes, or if a backdoor then succeeds above {_stress.MaxBackdoorSuccess}. "
             + "A ledger is broken if it splits or takes a forged block, or if over "
             + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
@@ -93,9 +93,9 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         {
             _ when !HasModels => $"{name} has the safest ledger{reason}.",
             null => $"Choose {name}{reason}.",
-            var rival => $"Choose {name}{reason}. Unattacked, it reaches an accuracy of {choice.Accuracy:0.00} and "
-                + $"takes {FormatDelay(choice)} per episode ({legend.Label(rival.Id)}: {rival.Accuracy:0.00} and "
-                + $"{FormatDelay(rival)}).",
+            var rival => $"Choose {name}{reason}. Unattacked, it reaches {_plan.Score.WithArticle} of "
+                + $"{choice.Accuracy:0.00} and takes {FormatDelay(choice)} per episode ({legend.Label(rival.Id)}: "
+                + $"{rival.Accuracy:0.00} and {FormatDelay(rival)}).",
         };
     }
 

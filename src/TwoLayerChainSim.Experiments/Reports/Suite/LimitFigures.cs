@@ -18,6 +18,8 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 
     private readonly StressSettings _stress = decision.Plan.Settings;
 
+    private LearningScore Score => decision.Plan.Score;
+
     private readonly Limit[] _models = [.. decision.Rows.SelectMany(design => design.Limits)
         .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any())];
 
@@ -58,11 +60,11 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
             HasSummaryTable = false,
         };
         var devices = Draw(
-            LimitKind.DevicesModel, "(a) Lost accuracy, or a backdoor's success",
+            LimitKind.DevicesModel, $"(a) Lost {Score.Name}, or a backdoor's success",
             new("devices", "Malicious devices", "1", IsLogarithmic: true), Harm with { TargetName = "backdoor limit" },
             _stress.MaxBackdoorSuccess);
         var sites = Draw(
-            LimitKind.SitesModel, "(b) Lost accuracy", new("sites", "Compromised sites", "1"), Harm,
+            LimitKind.SitesModel, $"(b) Lost {Score.Name}", new("sites", "Compromised sites", "1"), Harm,
             _stress.MaxAccuracyLoss);
         return devices with
         {
@@ -77,7 +79,8 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
         var rows = limits.GroupBy(limit => limit.Question.Design, limit => ListHarms(limit).Max(one => one.Harm));
         var x = legend.CreateAxis("design", [.. rows.Select(row => row.Key)]);
         var bars = CurveChart.Curve("Harm", 0, CurveLine.Solid, rows.Select((row, i) => (i + 1.0, row.Max())))
-            .WithLabel($"Lost accuracy (limit {_stress.MaxAccuracyLoss}) or backdoor ({_stress.MaxBackdoorSuccess})");
+            .WithLabel(
+                $"Lost {Score.Name} (limit {_stress.MaxAccuracyLoss}) or backdoor ({_stress.MaxBackdoorSuccess})");
         return CurveChart.WithBars(CurveChart.Create(LimitTables.Id, Title, Description, x, Harm, bars)) with
         {
             BarColors = [.. rows.Select(row => legend.Style(row.Key).Color)],
@@ -93,7 +96,7 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
         var attacked = sample.Typical.Key;
         var unattacked = question.GetKey(sample.Trial.Baseline).WithReplication(attacked.Replication);
         var (metric, y) = question.IsOfModel
-            ? (Metrics.Accuracy, new FigureAxis("share", "Share of the test samples", "1") { Includes = [0, 1] })
+            ? (Score.Metric, new FigureAxis("share", "Share of the test samples", "1") { Includes = [0, 1] })
             : (Metrics.Aggregated, new FigureAxis("updates", "Updates", "1") { Includes = [0] });
         Curve Draw(string name, int color, RunKey run, Metric drawn) => CurveChart.Curve(
             name, color, run == attacked ? CurveLine.Solid : CurveLine.Dashed,
@@ -101,7 +104,7 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
             where value.Metric == drawn && value.Episode is not null
             group value.Value ?? 0 by value.Episode!.Value into episode
             select ((double)episode.Key, episode.Average()));
-        var subject = question.IsOfModel ? "Accuracy" : "Used";
+        var subject = question.IsOfModel ? Score.Heading : "Used";
         Curve[] curves =
         [
             Draw("unattacked", 0, unattacked, metric).WithLabel($"{subject} without attackers"),

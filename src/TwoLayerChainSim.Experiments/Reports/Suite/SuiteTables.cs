@@ -43,7 +43,7 @@ internal static class SuiteTables
                 point => string.Join("; ", point.Replications.Select(DescribeReplication))),
             new("accuracy_loss", "number", $"loss of the worst accuracy in the last episodes, {InThatRun}",
                 point => point.Result.Series.Baseline.Trains
-                    ? point.Result.Baseline?.Accuracy - point.Result.Health?.Accuracy
+                    ? point.Result.Baseline?.PlainAccuracy - point.Result.Health?.PlainAccuracy
                     : null),
             new("backdoor_success", "number", $"highest success in the last episodes, {InThatRun}",
                 point => point.Result.Health?.BackdoorSuccess),
@@ -90,7 +90,7 @@ internal static class SuiteTables
             new("scheme", "string", "the scheme or variant", baseline => baseline.Design),
             new("partition", "string", "the division of the data among devices", baseline => baseline.Partition),
             new("accuracy", "number", "worst accuracy in the last episodes, mean over replications",
-                baseline => baseline.Accuracy),
+                baseline => baseline.PlainAccuracy),
             new("delay_s", "number", "mean duration of an episode", baseline => baseline.DelaySeconds),
         ];
         return ResultTable.Of("without-attack", "Accuracy and delay without attack", columns, baselines) with
@@ -104,8 +104,9 @@ internal static class SuiteTables
 }
 
 /// <summary>The results of a design without attackers, as means over the replications that finished.</summary>
-/// <param name="Accuracy">The worst accuracy in the last episodes; null if no training run finished.</param>
-internal sealed record DesignBaseline(string Design, string Partition, double? Accuracy, double? DelaySeconds)
+/// <param name="Accuracy">The worst judging score in the last episodes; null if no training run finished.</param>
+internal sealed record DesignBaseline(
+    string Design, string Partition, double? Accuracy, double? PlainAccuracy, double? DelaySeconds)
 {
     /// <summary>Returns the baseline of each design and partition.</summary>
     public static ImmutableArray<DesignBaseline> Collect(IEnumerable<BreakingPoint> points) =>
@@ -122,6 +123,7 @@ internal sealed record DesignBaseline(string Design, string Partition, double? A
                cells.Key.Design,
                cells.Key.Partition,
                Accuracy: runs[0].Series.Baseline.Trains ? runs.Average(run => run.Baseline?.Accuracy) : null,
+               PlainAccuracy: runs[0].Series.Baseline.Trains ? runs.Average(run => run.Baseline?.PlainAccuracy) : null,
                DelaySeconds: runs.Average(run => run.Baseline?.DelaySeconds)),
     ];
 }

@@ -6,8 +6,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The verdict on whether a user's rules for devices are better than the built-in ones.</summary>
 internal static class OwnRuleVerdict
 {
-    private static readonly AccuracyTarget Target = AccuracyTarget.Create(position: 1);
-
     /// <summary>Returns the verdict; empty unless the study has the same scheme without own rules.</summary>
     public static (string Text, bool CoversAll) Describe(ImmutableArray<ObservedPoint> points, MetricTable table)
     {
@@ -34,13 +32,15 @@ internal static class OwnRuleVerdict
         MetricRow[] Read(Metric metric) => [.. table.GetRows(metric)
             .Where(row => row.Run.Point == own.Run.Key.Point || row.Run.Point == builtIn.Run.Key.Point)];
 
+        var goal = AccuracyTarget.Create(position: 1, table.Score);
+
         // A run that misses the target has only its duration.
-        var isReached = Read(Target.Censored).All(row => row.Measurement.Value == 0);
-        var target = Read(Target.Value).FirstOrDefault()?.Measurement.Value;
+        var isReached = Read(goal.Censored).All(row => row.Measurement.Value == 0);
+        var target = Read(goal.Value).FirstOrDefault()?.Measurement.Value;
         (string Name, Metric Metric, bool Counts)[] criteria =
         [
-            ("accuracy", Metrics.Accuracy, true),
-            (FormattableString.Invariant($"mean time to {target}"), Target.Time, isReached),
+            (table.Score.Name, table.Score.Metric, true),
+            (FormattableString.Invariant($"mean time to {target}"), goal.Time, isReached),
             ("attackers kept out over all episodes", MetricCatalog.Find("malicious_kept_out"), own.HasAttackingDevices),
             ("honest devices used", MetricCatalog.Find("honest_used"), own.HasAttackingDevices),
         ];
@@ -67,7 +67,7 @@ internal static class OwnRuleVerdict
         };
     }
 
-    private static string Format(DesignResult design, Metric metric) => metric.IsShare && metric != Metrics.Accuracy
+    private static string Format(DesignResult design, Metric metric) => metric.IsShare && !LearningScore.IsScore(metric)
         ? EstimateText.Percent(design.Mean)
         : EstimateText.WithUnit(design.Mean, metric.Unit);
 }

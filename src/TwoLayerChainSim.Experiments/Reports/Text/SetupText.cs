@@ -40,7 +40,7 @@ internal static class SetupText
             points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
                 ? $"a new task after {Count([length], "episode")}"
                 : null,
-            DescribeMasking(points),
+            DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
             areStated ? "only the delays that Feng et al. state" : FindCommon(backbones.Select(LinkText.Describe)),
             DescribeServices(points.Select(point => point.Settings)),
             SiteDistances.DescribeDelays(scenarios), .. DescribeAttackers(points).DefaultIfEmpty("no attackers"),
@@ -76,7 +76,7 @@ internal static class SetupText
     private static string? DescribeMasking(ImmutableArray<ObservedPoint> points)
     {
         var sizes = points.Select(point => point.Settings.World.Privacy.Group).Distinct().Order().ToArray();
-        return sizes is [0] ? null
+        return sizes is [] or [0] ? null
             : (sizes[0] == 0 ? "with and without " : "")
                 + $"secure aggregation in groups of {Join(sizes.Except([0]).Select(size => $"{size}"), "or")}";
     }
@@ -161,6 +161,11 @@ internal static class SetupText
             ? $" in {Count(worlds.Select(world => world.Shards), "shard")}"
             : string.Empty;
         var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
+        if (worlds.Any(world => world.TableDevices?.Distinct().Count() > 1))
+        {
+            return $"{nodes} and {Count(worlds.Select(world => world.DeviceCount), "device")}{inTasks}";
+        }
+
         if (worlds.Any(world => world.DeviceList is not null))
         {
             var total = Count(worlds.Select(world => world.DeviceCount), "device");
@@ -246,6 +251,11 @@ internal static class SetupText
             : learning is { Data: ImageOrigin.Idx, DataDirectory: { } path }
                 ? $"data from {DataSource.ChooseName(point.Run.Scenario, path)}"
             : "data";
+        if (learning.Table is { DeviceCount: > 0 } or { Sites.IsEmpty: false })
+        {
+            return data;
+        }
+
         return learning.Partition == PartitionKind.Iid ? $"IID {data}" : $"non-IID {data}";
     }
 

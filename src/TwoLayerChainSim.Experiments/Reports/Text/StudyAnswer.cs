@@ -30,11 +30,11 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private static readonly string[] UrgentIds =
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
-        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, // Numbers that do not mean what they seem to.
+        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
-        "overhearing", "equal-data", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
+        "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
 
     public static StudyAnswer None { get; } = new(string.Empty);

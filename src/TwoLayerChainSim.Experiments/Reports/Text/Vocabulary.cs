@@ -105,6 +105,8 @@ internal sealed record Vocabulary(string Device, string Node)
         point.Compare.Variants.Concat(point.Compare.WhatIf).Concat(point.Compare.Studies)
                 .Concat(point.Compare.TradeOff)
             .Select(variant => variant.Name)
+            .Concat(point.World.Learning.Table?.Sites.Select(site => site.Name) ?? [])
+            .Concat(point.World.Learning.Table?.Warnings.Add(point.World.Learning.Table.Data.Note) ?? [])
             .Concat([point.Description, $"Scenario {point.Name}"]);
 
     private static Regex CreatePattern(IEnumerable<string> replaced, IEnumerable<string> ownTexts)

@@ -32,6 +32,7 @@ internal static class ScenarioResolver
         new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
         new ProgramRules(scenario, failed, diagnostics).Check();
+        new DataRules(scenario, failed, diagnostics).Check();
         new LoadRules(scenario, failed, diagnostics).Check();
         new CrowdsensingRules(scenario, failed, diagnostics).Check();
         new FaultRules(scenario, failed, diagnostics).Check();

@@ -48,6 +48,7 @@ internal static class FixedSettings
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "device-rules",
+            DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

@@ -86,7 +86,7 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
             .FirstOrDefault(exception.Message);
 
     private ImmutableArray<ReplicationResult> Run(IReadOnlyList<PlannedRun> runs) =>
-        runner.Run(question.Baseline, runs, StoredMetrics.Contains);
+        runner.Run(question.Baseline, runs, metric => StoredMetrics.Contains(metric) || metric == question.Metric);
 
     private ProbeResult Rank(IReadOnlyList<PlannedRun> runs)
     {

@@ -50,7 +50,7 @@ internal sealed partial class RankingQuestion(
     public int BisectionReplications =>
         IsAboutCity && Baseline.Settings.World.DeviceCount >= LargeCityDevices ? 1 : Replications;
 
-    public Metric Metric => IsDelay ? Metrics.Delay : Metrics.Accuracy;
+    public Metric Metric => IsDelay ? Metrics.Delay : LearningScore.Choose(Baseline).Metric;
 
     /// <summary>All replications of all designs with the scenario's own settings, planned on first use.</summary>
     public ImmutableArray<PlannedRun> BaselineRuns =>
@@ -184,7 +184,7 @@ internal sealed partial class RankingQuestion(
         int replications)
     {
         var scenario = ComparisonTerms.ApplyDefence(Baseline.Changed(changes));
-        string[] texts = [Metric.Name, label.Setting, label.Value];
+        string[] texts = [IsDelay ? Metric.Name : Metrics.Accuracy.Name, label.Setting, label.Value];
         SweptValue[] labels = [.. Columns.Zip(texts, (column, text) => new SweptValue(column, text))];
         var study = new Study(scenario, [Designs.Only(designs)], replications) { WarmUpEpisodes = WarmUpEpisodes };
         return study.PlanRuns().Select(run => run with

@@ -45,7 +45,8 @@ internal sealed class QuestionResolver
 
         question = TakeFlagsOfOnlyVariant(question, terms, text);
         CheckFlags(question, terms);
-        var (hasFlags, setsRate) = (!question.Flags.IsEmpty, question.Has(Flag.Backhaul));
+        var hasFlags = !question.Flags.IsEmpty || question.Sets(DataFiles.LabelKey);
+        var setsRate = question.Has(Flag.Backhaul);
         question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
         question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;
@@ -115,6 +116,7 @@ internal sealed class QuestionResolver
     {
         RecordOverrides();
         ApplyDesigns();
+        _flags.ApplyTable(_terms.Plans);
         if (_terms.Plans)
         {
             new OperatorQuestion(_question, _layers).Apply();

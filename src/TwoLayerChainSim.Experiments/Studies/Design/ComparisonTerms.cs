@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -29,6 +30,13 @@ internal static class ComparisonTerms
         {
             var designs = scenario[CompareSettings.DesignsKey].Value.Yaml;
             derived["compare.accuracy-schemes"] = derived["compare.delay-schemes"] = designs;
+            if (settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 })
+            {
+                var baselines = SchemeCatalog.Entries.Where(entry => entry.IsBaseline).Select(entry => entry.Name);
+                var trained = settings.Compare.Designs.Union(baselines);
+                derived["compare.accuracy-schemes"] = $"[{string.Join(", ", trained)}]";
+            }
+
             derived["compare.delay-replications"] = $"{settings.Replications}";
             derived["compare.delay-episodes"] = $"{Math.Min(settings.Episodes, CompareSettings.MaxDelayEpisodes)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));

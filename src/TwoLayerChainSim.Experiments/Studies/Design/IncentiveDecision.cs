@@ -33,12 +33,14 @@ internal sealed class IncentiveDecision
         var hasRatios = options.SelectMany(option => option.Rows).Any(row => row.Metric == DeviceMetrics.PaymentRatio);
         var pay = hasRatios ? DeviceMetrics.PaymentRatio : Metrics.Payment;
         Options = new(options);
-        Objectives = [.. new Metric[] { Metrics.Delay, Metrics.Accuracy, Metrics.Energy, pay }.Where(IsMeasured)];
+        Objectives = [.. new Metric[] { Metrics.Delay, Score.Metric, Metrics.Energy, pay }.Where(IsMeasured)];
         Rivals = Options.Eligible.RemoveAll(option => IsReference(option.Design));
         Front = [.. ParetoFront.Select(Rivals, option => Objectives.Select(metric => GetCost(option, metric)))];
     }
 
     public Contest<IncentiveOption> Options { get; }
+
+    public LearningScore Score => Options.All[0].Rows[0].Score;
 
     public string Task => Options.All[0].Rows[0].Task;
 

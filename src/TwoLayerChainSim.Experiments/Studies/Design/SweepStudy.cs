@@ -80,7 +80,8 @@ internal sealed class SweepStudy
         var names = scenario.Settings.Sweep.Metrics;
         string[] known = [.. MetricCatalog.RunMetrics.Select(metric => metric.Name)];
         bool IsKnown(string name) =>
-            known.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
+            known.Contains(MetricCatalog.GetCurrentName(name))
+            || (ProgramMetrics.Find(name) ?? SiteMetrics.Find(name)) is not null;
         if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
         {
             throw new InputException(

@@ -11,12 +11,12 @@ internal sealed record DataSource(string Name, DigitData Images)
 {
     /// <summary>Returns the settings that, with the seed, determine the images. Equal tuples mean equal data.</summary>
     internal static (
-        DigitData? ProgramData, ImageOrigin Origin, string? Directory, string Split, int TrainSamples, int TestSamples)
+        DigitData? Loaded, ImageOrigin Origin, string? Directory, string Split, int TrainSamples, int TestSamples)
         GetIdentity(ResolvedScenario scenario)
     {
         var learning = scenario.Settings.World.Learning;
         return (
-            learning.ProgramFacts?.Data, learning.Data, learning.DataDirectory, learning.Split,
+            learning.ProgramFacts?.Data ?? learning.Table?.Data, learning.Data, learning.DataDirectory, learning.Split,
             learning.TrainSamples, learning.TestSamples);
     }
 
@@ -55,11 +55,7 @@ internal sealed record DataSource(string Name, DigitData Images)
             "learning.data is idx, so learning.data-directory (or --data DIR) must name a folder");
         try
         {
-            var split = learning.Split == "none" ? null : learning.Split;
-
-            // The origin "idx" covers all formats of image files.
-            var images = ImageFiles.Load(directory, classCount: 10, split);
-            var source = new DataSource(ChooseName(scenario, directory), images);
+            var source = new DataSource(ChooseName(scenario, directory), DataFiles.Find(scenario)!.Load());
             _ = learning.CreateModel(source.Images.Train.FeatureCount); // Throws if the model does not fit the images.
             return source.VerifyHash(scenario, directory);
         }
@@ -106,7 +102,8 @@ internal sealed record DataSource(string Name, DigitData Images)
             return dataSet.Name;
         }
 
-        return NameRule.IsName(folder) ? folder : "idx-files";
+        var fallback = scenario.Settings.World.Learning.Table is null ? "idx-files" : "table";
+        return NameRule.IsName(folder) ? folder : fallback;
     }
 
     /// <summary>

@@ -153,14 +153,10 @@ internal sealed class LearningPrograms : IDisposable
         (scenario.Settings.World.Learning.Program, scenario.Seed);
 
     /// <summary>Adapts the keys that the user left unset to a program's own data.</summary>
-    private static ResolvedScenario FitDefaultsToData(ResolvedScenario scenario, DigitData data)
-    {
-        var fitted = TargetedClasses.FitDefault(scenario, data.Train.ClassCount);
-
-        return !data.Owners.IsEmpty && !fitted.IsWritten(PartitionKey)
-            ? fitted.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
-            : fitted;
-    }
+    private static ResolvedScenario FitDefaultsToData(ResolvedScenario scenario, DigitData data) =>
+        !data.Owners.IsEmpty && !scenario.IsWritten(PartitionKey)
+            ? scenario.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
+            : scenario;
 
     /// <summary>
     /// Returns whether attacks, faults or privacy noise can corrupt the model. A model that diverges is then a result
@@ -186,6 +182,20 @@ internal sealed class LearningPrograms : IDisposable
                 RuleKey,
                 problem: $"found {rule.Value.Yaml}, but {ProgramKey} aggregates too",
                 allowed: $"{rule.Key.Default}, or a program without aggregate");
+        }
+
+        if (scenario.Settings.World.Learning.Table is not null && !facts.HasOnlyRules)
+        {
+            throw CreateError(
+                scenario, DataFiles.LabelKey, $"only the built-in model learns a table, not '{facts.Command}'",
+                allowed: $"none; {ImageLimits.ProgramAdvice}");
+        }
+
+        if (scenario.Settings.IsBaseline && facts.KeepsState)
+        {
+            throw CreateError(
+                scenario, DesignNames.Key, $"'{facts.Command}' keeps one federation, so it has no baselines",
+                allowed: "a design other than local and pooled");
         }
 
         var expectsOwnData = scenario.Settings.World.Learning.Data == ImageOrigin.Program;

@@ -42,6 +42,7 @@ internal sealed record ProgramHello(
     private const int MakesCopiesFlag = 512;
     private const int HasStatisticsFlag = 1024;
     private const int ReportsStartupFlag = 2048;
+    private const int ScoresTestSamplesFlag = 1 << 20;
 
     /// <summary>The position of the three bits of <see cref="RuleKinds"/> among the flags.</summary>
     private const int RulesShift = 12;
@@ -52,6 +53,9 @@ internal sealed record ProgramHello(
 
     /// <summary>Whether the program answers the optional request <c>P</c>.</summary>
     public bool ReportsStartup { get; private init; }
+
+    /// <summary>True if a request to score may name samples of the test set.</summary>
+    public bool ScoresTestSamples { get; private init; }
 
     /// <summary>Sends the request and parses the answer.</summary>
     /// <exception cref="ProgramException">The answer is missing or malformed.</exception>
@@ -118,6 +122,7 @@ internal sealed record ProgramHello(
         return new ProgramHello(facts, model, isDeclared, supportsInspection)
         {
             IsTemplate = isTemplate,
+            ScoresTestSamples = (flags & ScoresTestSamplesFlag) != 0,
             ReportsStartup = (flags & ReportsStartupFlag) != 0,
         };
     }

@@ -67,7 +67,7 @@ internal static class ProgramIntroduction
         var learning = scenario.Settings.World.Learning;
         var expectsProgramData = learning.Data == ImageOrigin.Program;
         var programHasData = facts.Data is not null;
-        if (expectsProgramData != programHasData)
+        if (expectsProgramData != programHasData || learning.Table is not null)
         {
             return null;
         }

@@ -69,6 +69,8 @@ internal sealed class ProgramSelfCheck(
             {
                 IgnoresLabels = TryProbe(() => IgnoresLabels(update)),
                 HasOtherScoreThanAccuracy = _facts.Data is null && TryProbe(() => HasOtherScoreThanAccuracy(update)),
+                ScoresClasses = hello.ScoresTestSamples && data.Profile.HasUnequalClasses
+                    && TryProbe(() => new ProgramRecalls(_requests, data.Test).AreConsistent(Process, Apply(update))),
             };
         }
 

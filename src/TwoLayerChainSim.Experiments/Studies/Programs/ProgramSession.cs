@@ -67,7 +67,7 @@ internal sealed class ProgramSession(
             }
 
             return result is { HasDiverged: true, Accuracy: double.NaN }
-                ? result with { Accuracy = 1.0 / data.Train.ClassCount }
+                ? result with { Accuracy = data.Profile.ChanceLevel }
                 : result;
         }
     }

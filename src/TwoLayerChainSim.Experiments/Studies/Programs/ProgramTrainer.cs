@@ -36,7 +36,15 @@ internal sealed class ProgramTrainer(
     /// <summary>
     /// The score of a diverged model that the program cannot score: the accuracy of guessing, and NaN as the loss.
     /// </summary>
-    private EvaluationResult ChanceLevel => new(1.0 / data.Train.ClassCount, double.NaN) { HasDiverged = true };
+    private EvaluationResult ChanceLevel => new(data.Profile.ChanceLevel, double.NaN)
+    {
+        HasDiverged = true,
+        Recall = facts.ScoresClasses
+            ? new([.. Enumerable.Repeat(data.Profile.ChanceLevel, data.Test.ClassCount)])
+            : null,
+    };
+
+    private ProgramRecalls Recalls => field ??= new(_requests, data.Test);
 
     /// <summary>Returns the error text for an accuracy outside [0, 1].</summary>
     public static string DescribeInvalidAccuracy(double accuracy) =>
@@ -185,7 +193,8 @@ internal sealed class ProgramTrainer(
         var hasDiverged = HasDiverged(parameters);
         if (result.Accuracy is >= 0 and <= 1)
         {
-            return result with { HasDiverged = hasDiverged };
+            var recall = facts.ScoresClasses && indices is [] ? Recalls.Measure(process, parameters) : null;
+            return result with { HasDiverged = hasDiverged, Recall = recall };
         }
 
         return hasDiverged

@@ -26,6 +26,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public void ApplyFlags()
     {
         var hadTasks = World.Load.Tasks > 0;
+        var devicesOfTable = question.Sets(Flag.Devices.Key) ? null : World.TableDevices?.Sum();
         Set(Flag.Sites, question.Sites);
         Set(SizeFlag, question.Parameters);
         SizeTasks();
@@ -49,11 +50,45 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
 
         RequireValidValues();
+        Set(Flag.Devices, devicesOfTable is { } total ? CountPerCell(total) : null);
         SetAll(Flag.Devices, CompareSettings.SizesKey, question.Devices.Select(one => (double)DivideDevices(one)));
         RequireValidValues();
         ApplyLearning(World.DeviceCount);
         Compromise();
     }
+
+    /// <summary>Takes the model, the sites and the devices from a table. Flags that come later may differ.</summary>
+    /// <param name="plans">True to give the sizes to <c>plan</c> too, which has its own keys for them.</param>
+    public void ApplyTable(bool plans)
+    {
+        if (World.Learning.Table is not { } table)
+        {
+            return;
+        }
+
+        layers.Assume(DataFiles.LabelKey, World.Load.Parameters.IsEmpty ? [(Flag.Parameters.Key, "0")] : []);
+        var column = table.Sites.IsEmpty ? DataFiles.DeviceKey : DataFiles.SiteKey;
+        if (table is { Sites.IsEmpty: true, DeviceCount: 0 })
+        {
+            return;
+        }
+
+        // A file that has both the columns and a size means that size.
+        bool IsOpen(string key) => layers.Draft[column].Origin.IsCommandLine || !layers.Draft.IsWritten(key);
+        void Derive(string key, int value) => Imply(column, IsOpen(key) ? [(key, $"{value}")] : []);
+
+        Derive(Flag.Sites.Key, table.Sites.IsEmpty ? Math.Min(World.MecNodes, table.DeviceCount) : table.Sites.Length);
+        RequireValidValues();
+        Derive(Flag.Devices.Key, table.DeviceCount > 0
+            ? CountPerCell(table.DeviceCount)
+            : Math.Min(World.DevicesPerMec, table.Sites.Min(site => site.Samples.Length)));
+        if (plans && question.File is null && table.DeviceCount > 0)
+        {
+            Derive("plan.devices", table.DeviceCount);
+        }
+    }
+
+    private int CountPerCell(int devices) => ((devices - 1) / Math.Max(1, World.Tasks * World.CellsPerTask)) + 1;
 
     private Flag SizeFlag => question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters;
 
@@ -136,8 +171,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             });
         }
 
-        var perCell = ((devices - 1) / cells) + 1;
-        if (perCell * cells != devices && question.Has(Flag.Devices))
+        var perCell = CountPerCell(devices);
+        if (perCell * cells != devices && question.Has(Flag.Devices) && devices != World.Learning.Table?.DeviceCount)
         {
             Warn(Flag.Devices, $"{devices} is rounded up to {perCell * cells}, so that all sites are equal");
         }

@@ -8,7 +8,6 @@ internal static class BackdoorSetup
 {
     private const string AttackKey = "attacks.label-attack";
     private const string SizeKey = "attacks.trigger-size";
-    private const string TargetKey = "attacks.target-to";
 
     /// <summary>Returns whether the simulator can stamp the trigger on the data that a scenario trains on.</summary>
     public static bool IsPossible(ResolvedScenario scenario)
@@ -52,6 +51,11 @@ internal static class BackdoorSetup
                 allowed: "none, with your own trigger added in train when twolayerchain.task.is_malicious is true");
         }
 
+        if (world.Learning.Table is not null)
+        {
+            return CreateError(AttackKey, "found backdoor, but a table has no pixels to stamp", "another attack");
+        }
+
         var features = data.Train.FeatureCount;
         if (BackdoorData.FindShape(features) is not { } shape)
         {
@@ -66,14 +70,6 @@ internal static class BackdoorSetup
         if (size > side)
         {
             return CreateError(SizeKey, $"found {size}, but the images are {side} pixels wide", $"1 to {side}");
-        }
-
-        var target = world.Attacks.TargetTo;
-        var classes = data.Train.ClassCount;
-        if (target >= classes)
-        {
-            return CreateError(
-                TargetKey, $"found {target}, but the data have {classes} classes", allowed: $"0 to {classes - 1}");
         }
 
         // One array holds the training images and the stamped copies of the training and test images.

@@ -8,14 +8,10 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The one status of each design at each point of a study, from its finished runs.</summary>
 internal sealed class PointStatuses
 {
-    /// <summary>The accuracy above that of guessing which a model must reach.</summary>
-    private const double ChanceMargin = 0.03;
-
     /// <summary>The final episodes by which an attack is judged. Attackers may pause in the last one.</summary>
     public const int JudgedEpisodes = 5;
 
     private const double CertainBackdoor = 0.95;
-    private const int DigitClasses = 10;
 
     private readonly Dictionary<string, DesignStatus> _byPoint;
 
@@ -24,8 +20,11 @@ internal sealed class PointStatuses
         var finished = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
         _byPoint = planned.Where(run => run.Trials is null).DistinctBy(run => run.Key.Point).ToDictionary(
             run => Locate(run.Key.Scheme, run.Key.Swept),
-            run => Combine(finished[run.Key.Point].Select(result => Judge(result, run.Scenario.Settings))));
+            run => Combine(finished[run.Key.Point].Select(result => Judge(result, run.Scenario))));
+        Score = LearningScore.Choose(planned.Where(run => run.Trains).Select(run => run.Scenario));
     }
+
+    public LearningScore Score { get; }
 
     public DesignStatus this[RunKey run] => _byPoint.GetValueOrDefault(Locate(run.Scheme, run.Swept));
 
@@ -33,10 +32,11 @@ internal sealed class PointStatuses
     public static DesignStatus Combine(IEnumerable<DesignStatus> runs) =>
         runs.Order().ToArray() is [_, ..] sorted ? sorted[sorted.Length / 2] : DesignStatus.Worked;
 
-    /// <param name="settings">The settings of the run; null to judge only its ledgers and updates.</param>
-    public static DesignStatus Judge(ReplicationResult run, ScenarioSettings? settings = null)
+    /// <param name="scenario">The scenario of the run; null to judge only its ledgers and updates.</param>
+    public static DesignStatus Judge(ReplicationResult run, ResolvedScenario? scenario = null)
     {
-        var numbers = run.Measurements.Where(one => one.Metric == Metrics.Aggregated || one.Metric == Metrics.Accuracy)
+        var numbers = run.Measurements
+            .Where(one => one.Metric == Metrics.Aggregated || LearningScore.IsScore(one.Metric))
             .ToLookup(one => one.Metric);
         var isIdle = numbers[Metrics.Aggregated].GroupBy(one => one.Task)
             .Any(task => 2 * task.Count(updates => updates.Value == 0) > task.Count());
@@ -56,27 +56,30 @@ internal sealed class PointStatuses
             return DesignStatus.Captured;
         }
 
-        // An undefined accuracy means that the parameters overflowed.
-        var program = settings?.World.Learning.ProgramFacts;
-        var isGuessing = settings is not null && program is not { LoadsOwnData: true }
-            && numbers[Metrics.Accuracy].Any(one => one.Value is not null || program is null)
-            && (Measurement.GetFinal(numbers[Metrics.Accuracy], Metrics.Accuracy) ?? 0)
-                <= (1.0 / (program?.Data?.Train.ClassCount ?? DigitClasses)) + ChanceMargin;
-        return isIdle ? DesignStatus.Idle
-            : isGuessing ? DesignStatus.LearnedNothing
-            : settings?.Scheme == CrowdsensingFl.Entry.Name ? DesignStatus.Untrained
-            : DesignStatus.Worked;
+        return scenario?.Settings switch
+        {
+            _ when isIdle => DesignStatus.Idle,
+            null => DesignStatus.Worked,
+            _ when IsGuessing(numbers, scenario) => DesignStatus.LearnedNothing,
+            { IsBaseline: true } => DesignStatus.Baseline,
+            { Scheme: var scheme } when scheme == CrowdsensingFl.Entry.Name => DesignStatus.Untrained,
+            _ => DesignStatus.Worked,
+        };
     }
 
     /// <summary>Returns whether a built-in model only guesses, or obeys a backdoor, in a judged episode.</summary>
-    public static bool IsRuined(EpisodeReport report, int episodes) =>
-        report.Episode > Math.Max(1, episodes - JudgedEpisodes)
-        && (report.Accuracy <= (1.0 / DigitClasses) + ChanceMargin
-            || Metrics.BackdoorSuccess.Of(report) > CertainBackdoor);
+    public static bool IsRuined(EpisodeReport report, ResolvedScenario scenario)
+    {
+        var (score, settings) = (LearningScore.Choose(scenario), scenario.Settings);
+        var guesses = score.Metric.Of(report) is { } value && score.IsGuessing(value, settings.World.Learning.Profile);
+        return report.Episode > Math.Max(1, settings.Episodes - JudgedEpisodes)
+            && (guesses || Metrics.BackdoorSuccess.Of(report) > CertainBackdoor);
+    }
 
-    public MetricTable Mark(MetricTable table) => _byPoint.Values.All(status => status == DesignStatus.Worked)
-        ? table
-        : new(table.SweptKeys, Mark(table.Rows));
+    public MetricTable Mark(MetricTable table) =>
+        Score == table.Score && _byPoint.Values.All(status => status == DesignStatus.Worked)
+            ? table
+            : new(table.SweptKeys, Mark(table.Rows)) { Score = Score };
 
     public IEnumerable<MetricRow> Mark(IEnumerable<MetricRow> rows) =>
         from run in rows.GroupBy(row => row.Run)
@@ -85,7 +88,20 @@ internal sealed class PointStatuses
         select row with { Status = status };
 
     public SummaryRow[] Mark(IEnumerable<SummaryRow> rows) =>
-        [.. rows.Select(row => row with { Status = _byPoint.GetValueOrDefault(Locate(row.Scheme, row.Swept)) })];
+    [
+        .. from row in rows
+           select row with { Status = _byPoint.GetValueOrDefault(Locate(row.Scheme, row.Swept)), Score = Score },
+    ];
+
+    private static bool IsGuessing(ILookup<Metric, Measurement> numbers, ResolvedScenario scenario)
+    {
+        var (score, learning) = (LearningScore.Choose(scenario), scenario.Settings.World.Learning);
+
+        // An undefined accuracy means that the parameters overflowed.
+        return learning.ProgramFacts is not { LoadsOwnData: true }
+            && numbers[score.Metric].Any(one => one.Value is not null || learning.ProgramFacts is null)
+            && score.IsGuessing(Measurement.GetFinal(numbers[score.Metric], score.Metric) ?? 0, learning.Profile);
+    }
 
     private static string Locate(string design, IEnumerable<SweptValue> swept) =>
         $"{design} {string.Join(',', swept.OrderBy(value => value.Key, StringComparer.Ordinal))}";

@@ -137,6 +137,7 @@ internal sealed class RunBatch
                 }
             },
             _threadsPerRun);
+        _factories[planned.Scenario].OnFinished?.Invoke(run);
         var readDevices = KeepInMemory(devices?.Finish());
         return results.Select(result =>
             result.WithMeasurements([.. setUp, .. result.Measurements]) with { ReadDevices = readDevices });
@@ -162,7 +163,7 @@ internal sealed class RunBatch
                 Conclude(report.Episode, run.VerifyLedgers());
             }
 
-            if (mayStop && !stop.IsCancellationRequested && PointStatuses.IsRuined(report, run.Episodes))
+            if (mayStop && !stop.IsCancellationRequested && PointStatuses.IsRuined(report, served[0].Scenario))
             {
                 Conclude(run.Episodes, run.VerifyLedgers());
                 stop.Cancel();
@@ -194,7 +195,10 @@ internal sealed class RunBatch
 
     private static ReplicationResult Measure(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
-        var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
+        var judging = LearningScore.Choose(planned.Scenario);
+        var targets = planned.Scenario.Settings.Compare.TargetAccuracy;
+        var timesToAccuracy = new[] { LearningScore.Plain, judging }.Distinct()
+            .SelectMany(score => AccuracyTarget.Measure(reports, targets, score));
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         var ofEpisodes = TaskMetrics.Retime(run, Measurement.Collect(reports, planned.WarmUpEpisodes));
         return ReplicationResult.Finished(planned.Key, [.. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
@@ -205,7 +209,7 @@ internal sealed class RunBatch
                 HasLeakedState = run.Tasks.Any(entry =>
                     entry.Task.Learning is RealLearning { Trainer: ProgramTrainer { HasLeakedState: true } }),
             },
-            Activity = RunActivity.Count(run),
+            Activity = RunActivity.Count(run) with { IsJudgedBalanced = judging == LearningScore.Balanced },
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),
         };

@@ -74,6 +74,9 @@ internal sealed class RunFactory(
     /// <summary>The warning that a real system would refuse the scheme's settings, or null.</summary>
     public ScenarioDiagnostic? SchemeWarning { get; set; }
 
+    /// <summary>Gets each run that has finished its episodes. Several threads may call it.</summary>
+    public Action<SchemeRun>? OnFinished { get; set; }
+
     /// <summary>Checks that the devices of a replication can be placed in their cells.</summary>
     /// <exception cref="ArgumentException">The devices do not fit.</exception>
     /// <exception cref="InputException">Listed devices do not fit the sites that the replication draws.</exception>
@@ -87,7 +90,7 @@ internal sealed class RunFactory(
         var streams = new RandomStreams(scenario.Seed, replication);
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())
         {
-            var devices = tasks.Length * _world.DevicesPerMec;
+            var devices = _world.TableDevices?[cell] ?? (tasks.Length * _world.DevicesPerMec);
 
             // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
             if (_world.DeviceList is null && !Placement.HasRoom(_world.Placement, devices))
@@ -138,8 +141,12 @@ internal sealed class RunFactory(
         var aggregation = material is null || reserved is null
             ? null
             : LearningPrograms.CreateAggregation(reserved, options, material.Data);
-        ILearningTask CreateBuiltIn(int task) =>
-            material is null ? CreateTimedLearning(world, task) : CreateRealLearning(material, world, task, threads);
+        var counts = trains || isSetUpOnly
+            ? (null, _world.Learning.ValidationSamples)
+            : new SampleDivision(scenario.Settings, world).Count();
+        ILearningTask CreateBuiltIn(int task) => material is null
+            ? CreateTimedLearning(world, task, counts)
+            : CreateRealLearning(material, world, task, threads);
         var sharedLearning = options.Load is { Parameters.IsEmpty: true, TaskEpisodes: 0 } ? CreateBuiltIn(0) : null;
 
         var sessions = new List<ProgramSession>();
@@ -251,17 +258,21 @@ internal sealed class RunFactory(
 
     private LearningOptions GetLearning(int task) => _world.Load.Resize(_world.Learning, task);
 
-    private TimedLearning CreateTimedLearning(SimulatedWorld world, int task) => new(
-        data is null ? GetLearning(task).SizeOfModel() : GetLearning(task).SizeOfModel(data.Train.FeatureCount),
-        scenario.Settings.World.Learning.SamplesPerDevice,
-        scenario.Settings.World.Learning.ValidationSamples,
-        _world.Learning.Passes)
+    private TimedLearning CreateTimedLearning(SimulatedWorld world, int task, (int[]? ByDevice, int Validation) samples)
     {
-        // Without a model to test, the update check's verdicts on updates are drawn at random. The draws use a
-        // device's StableId, which, unlike its Id, stays the same when a study varies the number of devices.
-        Verdicts = new(
-            world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId, world.Streams),
-    };
+        var learning = GetLearning(task);
+        var size = data is null ? learning.SizeOfModel() : learning.SizeOfModel(data.Train.FeatureCount);
+        return new(size, learning.SamplesPerDevice, samples.Validation, learning.Passes)
+        {
+            SamplesByDevice = samples.ByDevice,
+
+            // Without a model to test, the update check's verdicts on updates are drawn at random. The draws use a
+            // device's StableId, which, unlike its Id, stays the same when a study varies the number of devices.
+            Verdicts = new(
+                world.Options.Attacks, world.IsMalicious, device => world.Topology.Devices[device].StableId,
+                world.Streams),
+        };
+    }
 
     private RealLearning CreateRealLearning(LearningMaterial material, SimulatedWorld world, int task, int threads) =>
         new(material, device => world.Topology.Devices[device].StableId, world.Streams, threads)
@@ -277,25 +288,16 @@ internal sealed class RunFactory(
     {
         Require.That(data is not null, "a run that trains needs images");
         var backdoor = BackdoorSetup.Prepare(scenario, data);
-        TargetedClasses.Validate(scenario, data.Train.ClassCount);
+        if (TargetedClasses.FindAbsent(scenario) is [_, ..] absent)
+        {
+            throw new InputException(absent);
+        }
+
         var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 
-        // Every cell that belongs to a task gets a validation set, even a cell without devices.
-        int[] taskCells =
-            [.. FederatedTask.CellsOfTasks(world.Options).SelectMany(cells => cells).Distinct().Order()];
-        var partition = DataPartition.Create(
-            data.Train,
-            new()
-            {
-                Devices = topology.PhysicalDeviceCount,
-                SamplesPerDevice = scenario.Settings.World.Learning.SamplesPerDevice,
-                ValidationSets = taskCells.Length,
-                ValidationSize = scenario.Settings.World.Learning.ValidationSamples,
-                UsesValidationSets = scenario.Settings.UsesValidationSets,
-            },
-            scenario.Settings.World.Learning.Partitioner,
-            world.Streams.Stream("partition"));
+        var division = new SampleDivision(scenario.Settings, world);
+        var (partition, taskCells) = (division.Divide(data.Train), division.Cells);
         var training = scenario.Settings.World.Learning.Training;
         var trainer = programs?.CreateTrainer(scenario, world, runData, threads);
         var model = trainer is null ? _world.Learning.CreateModel(data.Train.FeatureCount) : null;
@@ -351,7 +353,7 @@ internal sealed class RunFactory(
         }
 
         var shard = new TrainingShard((backdoor?.Data ?? data!).Train, samples);
-        return shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, random));
+        return TamperLabels(shard, attacks, random);
     }
 
     /// <summary>
@@ -371,6 +373,9 @@ internal sealed class RunFactory(
         var random = world.Streams.Stream("label-tampering", device.StableId);
         var attacks = world.Options.Attacks;
         return backdoor?.Poison(samples, attacks.BackdoorShare, random)
-            ?? shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, random));
+            ?? TamperLabels(shard, attacks, random);
     }
+
+    private TrainingShard TamperLabels(TrainingShard shard, AttackOptions attacks, RandomStream random) =>
+        shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, data!.Profile.Classes, random));
 }

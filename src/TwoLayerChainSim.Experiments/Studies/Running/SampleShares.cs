@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The division of a data set that is too small for the default numbers of samples.</summary>
 internal static class SampleShares
 {
-    public const string Key = "learning.samples-per-device";
+    public const string Key = DataFiles.SamplesKey;
     public const string Origin = "the size of the data set";
 
     private const string ValidationKey = "learning.validation-samples";
@@ -18,7 +18,7 @@ internal static class SampleShares
     {
         var largest = points.Distinct()
             .Where(point => point is { Trains: true, Settings.World.Learning.Data: ImageOrigin.Idx })
-            .Where(point => !point.IsChosen(Key))
+            .Where(point => !point.IsChosen(Key) && point.Settings.World.Learning.Table is null)
             .MaxBy(point => ScenarioWork.SamplesNeeded(point.Settings.World));
         if (largest is null)
         {

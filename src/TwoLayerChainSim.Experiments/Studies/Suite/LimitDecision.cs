@@ -34,7 +34,7 @@ internal sealed class LimitDecision
                let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(
                    design.Key, baselines.Max(run => statuses[run.Key]), [.. design],
-                   Measure(baselines.Where(run => run.Trains), Metrics.Accuracy),
+                   Measure(baselines.Where(run => run.Trains), plan.Score.Metric),
                    Measure(baselines.Where(run => !run.Trains), Metrics.Delay)),
         ];
         Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -37,6 +38,7 @@ internal sealed class LimitPlan
         var chosen = FindChosenDesigns(scenario);
         var designs = chosen ?? new Axis(DesignNames.Key, ListDefaultDesigns(scenario));
         var rows = new Study(scenario, [designs], Replications: 1).PlanRuns();
+        Score = LearningScore.Choose(rows.Select(row => introduce(row.Scenario)));
         IsModelSmall = rows.All(row => SmallModel.CanReplace(row.Scenario) && !MayHaveOwnModel(row.Scenario));
         TriesBackdoors = scenario.Trains && rows.Select(row => introduce(row.Scenario))
             .DistinctBy(design => (DataSource.GetIdentity(design), design.Settings.World.Learning.Program))
@@ -51,6 +53,8 @@ internal sealed class LimitPlan
     }
 
     public StressSettings Settings { get; }
+
+    public LearningScore Score { get; }
 
     public bool IsModelSmall { get; }
 
@@ -79,7 +83,8 @@ internal sealed class LimitPlan
     public static int? FindBound(ResolvedScenario timed)
     {
         var plain = timed.Changed(
-            new(ProgramRecord.ProgramKey, "[]"), new("learning.data", "generated"), new("learning.partition", "iid"));
+            new(ProgramRecord.ProgramKey, "[]"), new("learning.partition", "iid"),
+            new("learning.data", timed.Settings.World.Learning.Table is null ? "generated" : "idx"));
         var world = new RunFactory(plain, data: null).Create(replication: 0).World;
         return ChainSafety.Compute(plain.Settings, world)?.Capture.NodesToBreakOne;
     }

@@ -27,7 +27,7 @@ internal enum AttackOutcome
 }
 
 /// <summary>The measurements of one run from which the attack suite derives its outcome.</summary>
-/// <param name="Accuracy">The lowest accuracy in the last episodes.</param>
+/// <param name="Accuracy">The lowest <see cref="LearningScore"/> in the last episodes.</param>
 /// <param name="BackdoorSuccess">The highest success of a backdoor in the last episodes; null without one.</param>
 /// <param name="UndecidedShare">The share of all episodes in which no update went into the global model.</param>
 /// <param name="DelaySeconds">The mean duration of an episode.</param>
@@ -40,6 +40,9 @@ internal sealed record RunHealth(
     /// <summary>Keeps a value that equals a threshold from exceeding it through a rounding error.</summary>
     private const double Tolerance = 1e-9;
 
+    /// <summary>The lowest accuracy, for the CSV columns of that name.</summary>
+    public double PlainAccuracy { get; private init; }
+
     /// <summary>Measures a finished run. With several learning tasks, the episodes of all tasks count.</summary>
     public static RunHealth Measure(ReplicationResult result)
     {
@@ -51,15 +54,18 @@ internal sealed record RunHealth(
             .Select(number => number.Value);
 
         // An undefined accuracy means that the model's parameters overflowed, so it counts as 0.
-        var accuracies = GetLastValues(Metrics.Accuracy).Select(accuracy => accuracy ?? 0);
+        double GetLowest(Metric score) => GetLastValues(score).DefaultIfEmpty().Min(accuracy => accuracy ?? 0);
         var updatesByEpisode = byMetric[Metrics.Aggregated].ToArray();
         var undecidedEpisodes = updatesByEpisode.Count(updates => updates.Value == 0);
         return new RunHealth(
-            Accuracy: accuracies.DefaultIfEmpty(0).Min(),
+            Accuracy: GetLowest(result.Activity?.Score.Metric ?? Metrics.Accuracy),
             BackdoorSuccess: GetLastValues(Metrics.BackdoorSuccess).Max(),
             UndecidedShare: (double)undecidedEpisodes / Math.Max(1, updatesByEpisode.Length),
             DelaySeconds: byMetric[Metrics.Delay].Average(delay => delay.Value) ?? 0,
-            IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged));
+            IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged))
+        {
+            PlainAccuracy = GetLowest(Metrics.Accuracy),
+        };
     }
 
     /// <summary>Returns the most severe way in which this run is broken, or that it holds.</summary>

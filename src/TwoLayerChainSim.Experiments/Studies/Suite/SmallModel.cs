@@ -12,7 +12,8 @@ internal static class SmallModel
     public static ResolvedScenario Suite => LazySuite.Value;
 
     public static bool CanReplace(ResolvedScenario design) =>
-        design.Trains && !design.IsChosen("learning.model") && !design.IsChosen("learning.hidden-units");
+        design.Trains && !design.IsChosen("learning.model") && !design.IsChosen("learning.hidden-units")
+        && design.Settings.World.Learning is { Table: null, Profile.HasUnequalClasses: false };
 
     /// <summary>Replaces the keys that the user left open. Transfers and training take as long as before.</summary>
     public static ResolvedScenario Apply(ResolvedScenario design)

@@ -46,7 +46,13 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
 /// <param name="Value">The label, from 0.</param>
 /// <param name="Classes">Number of classes, at least 2.</param>
 /// <param name="Stream">The random stream of the attacking device.</param>
-public readonly record struct TrueLabel(int Value, int Classes, AttackOptions Options, RandomStream Stream);
+public readonly record struct TrueLabel(int Value, int Classes, AttackOptions Options, RandomStream Stream)
+{
+    /// <summary>The labels that occur in the data, in ascending order; by default all.</summary>
+    internal ImmutableArray<int> Present { get => field.IsDefault ? [.. Enumerable.Range(0, Classes)] : field; init; }
+
+    internal int Rank => Present.IndexOf(Value);
+}
 
 /// <summary>The input of an attack on an update.</summary>
 /// <param name="Parameters">Local minus global parameters; empty if training is only timed, not performed.</param>
@@ -88,17 +94,20 @@ internal static class LearningAttacks
     /// <summary>Standard deviation of the noise in a copied update, relative to its root mean square.</summary>
     private const double CopyNoise = 0.05;
 
-    /// <summary>The attack that maps label y to classes - 1 - y, which is 9 - y for ten classes.</summary>
-    public static LearningAttack FlippedLabels { get; } = new("flip", "y becomes 9 - y", "[P]")
+    /// <summary>The attack that reverses the order of the classes that occur, which is 9 - y for ten classes.</summary>
+    public static LearningAttack FlippedLabels { get; } = new(
+        "flip", "The classes swap in reverse order: 9 - y for digits", "[P]")
     {
-        Label = label => label.Classes - 1 - label.Value,
+        Label = label => label.Present[^(label.Rank + 1)],
     };
 
     /// <summary>The attack that replaces each label y by one that is drawn uniformly from the other classes.</summary>
     public static LearningAttack RandomLabels { get; } = new("random", "y becomes uniform", "[P]")
     {
-        // A cyclic shift by 1 to Classes - 1 can reach every class except the true one.
-        Label = label => (label.Value + 1 + label.Stream.NextInt(label.Classes - 1)) % label.Classes,
+        // A cyclic shift by 1 to count - 1 can reach every class except the true one.
+        Label = label => label.Present.Length is > 1 and var count
+            ? label.Present[(label.Rank + 1 + label.Stream.NextInt(count - 1)) % count]
+            : label.Value,
     };
 
     /// <summary>

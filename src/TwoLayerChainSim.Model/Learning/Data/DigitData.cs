@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The training and test images of a learning task. Despite the name, they need not show digits.</summary>
@@ -5,9 +7,14 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <param name="Test">Images on which the global model is measured; no device ever trains on them.</param>
 public sealed record DigitData(LabelledImages Train, LabelledImages Test)
 {
+    // A field would take part in the record's equality, and a copy with other owners would keep it.
+    private static readonly ConditionalWeakTable<DigitData, DataProfile> Profiles = [];
+
     /// <summary>The number of each training sample's owner, such as its writer; empty if the data name none.</summary>
     internal ImmutableArray<int> Owners { get; init; } = [];
 
     /// <summary>A sentence for the answer about a choice that the reader had to make; empty if it made none.</summary>
     internal string Note { get; init; } = "";
+
+    internal DataProfile Profile => Profiles.GetValue(this, DataProfile.Measure);
 }

@@ -1,16 +1,20 @@
+using System.Text.RegularExpressions;
 using CsvHelper;
 
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The reader for one CSV file in which a row has the label and the pixels of a square grey image.</summary>
 /// <remarks>Without headings, the label comes first. A first column of row numbers is skipped.</remarks>
-internal sealed class ImageCsvReader
+internal sealed partial class ImageCsvReader
 {
     /// <summary>The longest row in bytes: 32 for each pixel of the largest image, enough for numpy.savetxt.</summary>
     private const int MaximumRowBytes = 32 * ImageLimits.MaximumPixels;
 
     /// <summary>The smallest image has 2 x 2 pixels. Shorter rows above the table are titles.</summary>
     private const int MinimumPixels = 4;
+
+    /// <summary>The pixels of scikit-learn's digits. A table may have a smaller square of columns by chance.</summary>
+    private const int SmallestUsualImage = 8 * 8;
 
     private const int NoColumn = -1;
 
@@ -55,6 +59,11 @@ internal sealed class ImageCsvReader
                 + "bytes; expected one image per row");
         }
     }
+
+    public static bool IsPixelHeading(string heading) => PixelHeading().IsMatch(heading.ToLowerInvariant());
+
+    [GeneratedRegex(@"\A(pix.*|px?[ _]?[0-9]+|[0-9]+(x[0-9]+)?)\z")]
+    private static partial Regex PixelHeading();
 
     private static bool IsSquare(int count) => count >= MinimumPixels && double.IsInteger(Math.Sqrt(count));
 
@@ -120,6 +129,13 @@ internal sealed class ImageCsvReader
         }
 
         var layout = new Layout(hasHeadings, firstColumn, columnCount, labelColumn);
+        var pixelHeadings = cells[firstColumn..columnCount].Where((_, index) => firstColumn + index != labelColumn);
+        var isTiny = IsSquare(layout.PixelCount) && layout.PixelCount < SmallestUsualImage;
+        if (hasHeadings && isTiny && !pixelHeadings.All(IsPixelHeading))
+        {
+            throw CreateError("the headings do not name pixels, as pixel0 or 1x1 would");
+        }
+
         return IsSquare(layout.PixelCount) && layout.PixelCount <= ImageLimits.MaximumPixels
             ? layout
             : throw CreateError(

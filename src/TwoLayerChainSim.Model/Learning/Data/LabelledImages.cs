@@ -17,6 +17,9 @@ public sealed class LabelledImages
     private readonly ImmutableArray<byte> _pixels;
     private readonly ImmutableArray<byte> _labels;
 
+    /// <summary>The features of a table, which take the place of pixels; null for images.</summary>
+    private readonly float[]? _values;
+
     /// <summary>Creates a data set and validates its sizes and labels.</summary>
     /// <param name="pixels">All images one after the other, row major.</param>
     /// <param name="labels">One label per image, below <paramref name="classCount"/>.</param>
@@ -38,6 +41,13 @@ public sealed class LabelledImages
         {
             Require.That(labels[i] < classCount, $"label {labels[i]} of image {i} is not below {classCount}");
         }
+    }
+
+    /// <summary>Creates the rows of a table.</summary>
+    internal LabelledImages(float[] values, byte[] labels, int featureCount, int classCount)
+    {
+        (_values, _pixels, _labels) = (values, [], [.. labels]);
+        (FeatureCount, ClassCount) = (featureCount, classCount);
     }
 
     /// <summary>Number of images.</summary>
@@ -70,14 +80,23 @@ public sealed class LabelledImages
     /// <summary>Reads the features of consecutive images. The length of the destination determines how many.</summary>
     /// <param name="first">Index of the first image, from 0.</param>
     /// <param name="features">The destination, which is filled completely with values in [0, 1].</param>
-    public void Read(int first, Span<float> features) =>
-        Scale(_pixels.AsSpan(first * FeatureCount, features.Length), features);
+    public void Read(int first, Span<float> features)
+    {
+        if (_values is null)
+        {
+            Scale(_pixels.AsSpan(first * FeatureCount, features.Length), features);
+        }
+        else
+        {
+            _values.AsSpan(first * FeatureCount, features.Length).CopyTo(features);
+        }
+    }
 
     /// <summary>Prefetches an image into the processor cache. This affects only speed.</summary>
     /// <param name="index">Index of the image, from 0.</param>
     public unsafe void Prefetch(int index)
     {
-        if (Sse.IsSupported)
+        if (Sse.IsSupported && _values is null)
         {
             fixed (byte* image = _pixels.AsSpan(index * FeatureCount, FeatureCount))
             {

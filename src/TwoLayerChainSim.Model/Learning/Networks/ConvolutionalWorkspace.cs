@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// the two convolutions are called the <em>head</em> and use a nested <see cref="DenseWorkspace"/>. A <em>delta</em> is
 /// a gradient of the loss with respect to activations.
 /// </summary>
-internal sealed class ConvolutionalWorkspace : IModelWorkspace
+internal sealed class ConvolutionalWorkspace : IModelWorkspace, IPredicts
 {
     private readonly ConvolutionalNetwork _network;
     private readonly DenseWorkspace _head;
@@ -24,6 +24,8 @@ internal sealed class ConvolutionalWorkspace : IModelWorkspace
         _second = new Stage(network.Second, capacity);
         _delta = new float[capacity * network.Second.Outputs];
     }
+
+    public ReadOnlySpan<int> Predictions => _head.Predictions;
 
     public int Capacity => _head.Capacity;
 

@@ -9,9 +9,10 @@ namespace TwoLayerChainSim.Model.Learning;
 /// same bits with and without vector instructions. A <em>delta</em> is a gradient of the loss with respect to a layer's
 /// values.
 /// </summary>
-internal sealed class DenseWorkspace : IModelWorkspace
+internal sealed class DenseWorkspace : IModelWorkspace, IPredicts
 {
     private readonly DenseNetwork _network;
+    private readonly int[] _predictions;
 
     /// <summary>Each layer's outputs. The last buffer holds logits, then probabilities, then their deltas.</summary>
     private readonly float[][] _outputs;
@@ -30,6 +31,7 @@ internal sealed class DenseWorkspace : IModelWorkspace
         Require.That(capacity >= 1, $"a batch holds at least one sample, got {capacity}");
         _network = network;
         Capacity = capacity;
+        _predictions = new int[capacity];
         var layers = network.Layers;
         _outputs = [.. layers.Select(layer => new float[capacity * layer.Outputs])];
         _deltas = [.. layers.SkipLast(1).Select(layer => new AlignedBuffer(capacity * layer.Outputs))];
@@ -37,6 +39,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
     }
 
     public int Capacity { get; }
+
+    public ReadOnlySpan<int> Predictions => _predictions;
 
     public double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient) =>
@@ -100,7 +104,8 @@ internal sealed class DenseWorkspace : IModelWorkspace
         var correctCount = 0;
         for (var sample = 0; sample < labels.Length; sample++)
         {
-            if (IndexOfLargest(logits.Slice(sample * classes, classes)) == labels[sample])
+            _predictions[sample] = IndexOfLargest(logits.Slice(sample * classes, classes));
+            if (_predictions[sample] == labels[sample])
             {
                 correctCount++;
                 if (!correct.IsEmpty)

@@ -69,6 +69,13 @@ public interface IModelWorkspace
         Span<int> correct = default);
 }
 
+/// <summary>A workspace that keeps the classes which it predicted.</summary>
+internal interface IPredicts
+{
+    /// <summary>The predictions, which begin with those of the batch that was scored last.</summary>
+    ReadOnlySpan<int> Predictions { get; }
+}
+
 /// <summary>Score of one batch.</summary>
 /// <param name="Correct">
 /// The number of samples whose label is the class with the largest output. In a tie, the lowest class is predicted.

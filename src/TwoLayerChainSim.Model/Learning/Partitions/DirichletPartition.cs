@@ -61,9 +61,10 @@ public sealed partial record DirichletPartition : IDataPartitioner
     private double[] DrawMixture(Queue<int>[] classes, int poolSize, RandomStream stream)
     {
         var logarithms = new double[classes.Length];
+        var presentClasses = classes.Count(samples => samples.Count > 0);
         for (var label = 0; label < classes.Length; label++)
         {
-            var shape = Alpha * classes.Length * classes[label].Count / poolSize;
+            var shape = Alpha * presentClasses * classes[label].Count / poolSize;
             logarithms[label] = shape > 0 ? GammaDistribution.LogSample(shape, stream) : double.NegativeInfinity;
         }
 

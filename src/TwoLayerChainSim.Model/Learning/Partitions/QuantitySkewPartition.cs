@@ -18,7 +18,11 @@ public sealed partial record QuantitySkewPartition : IDataPartitioner
     /// <param name="data">The training set. This partition ignores it, because labels play no role.</param>
     /// <param name="stream">The random numbers for the sizes.</param>
     public ImmutableArray<ImmutableArray<int>> Assign(
-        ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream)
+        ReadOnlySpan<int> pool, int total, int devices, LabelledImages data, RandomStream stream) =>
+        Shares.Cut(pool, DrawSizes(total, devices, stream));
+
+    /// <summary>Draws the number of samples of each device.</summary>
+    internal int[] DrawSizes(long total, int devices, RandomStream stream)
     {
         var cumulative = new double[devices];
         var sum = 0.0;
@@ -31,15 +35,14 @@ public sealed partial record QuantitySkewPartition : IDataPartitioner
         // Every device gets one sample, and the other samples are divided in proportion to the log-normal weights.
         // Rounding the running total, rather than each size, makes the sizes add up to the total exactly.
         var sizes = new int[devices];
-        var extraBefore = 0;
+        var extraBefore = 0L;
         for (var i = 0; i < devices; i++)
         {
-            var extraSoFar = (int)Math.Round((total - devices) * (cumulative[i] / sum));
-            sizes[i] = 1 + extraSoFar - extraBefore;
+            var extraSoFar = (long)Math.Round((total - devices) * (cumulative[i] / sum));
+            sizes[i] = int.CreateSaturating(1 + extraSoFar - extraBefore);
             extraBefore = extraSoFar;
         }
 
-        // The pool is already shuffled, so consecutive pieces of it are random subsets.
-        return Shares.Cut(pool, sizes);
+        return sizes;
     }
 }

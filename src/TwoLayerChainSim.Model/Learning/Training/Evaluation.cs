@@ -16,23 +16,32 @@ public sealed class Evaluation(IModel model)
     {
         var sum = default(BatchScore);
         var correctByClass = new int[model.ClassCount];
+        var predictedByClass = new int[model.ClassCount];
         for (var start = 0; start < data.Count; start += BatchSize)
         {
             var count = Math.Min(BatchSize, data.Count - start);
             var inputs = _inputs.AsSpan(0, count * data.FeatureCount);
             data.Read(start, inputs);
             sum = Add(sum, _workspace.Score(parameters, inputs, data.Labels.Slice(start, count), correctByClass));
+            foreach (var label in _workspace is IPredicts scored ? scored.Predictions[..count] : [])
+            {
+                predictedByClass[label]++;
+            }
         }
 
-        var samplesByClass = new int[correctByClass.Length];
-        foreach (var label in data.Labels)
-        {
-            samplesByClass[label]++;
-        }
-
+        var samplesByClass = DataProfile.CountClasses(data.Labels, model.ClassCount);
         var recall = correctByClass.Zip(
             samplesByClass, (correct, all) => all == 0 ? double.NaN : (double)correct / all);
-        return EvaluationResult.FromScore(sum, data.Count) with { Recall = new ClassShares([.. recall]) };
+        var f1 =
+            from label in Enumerable.Range(0, model.ClassCount)
+            let mentions = samplesByClass[label] + predictedByClass[label]
+            where mentions > 0
+            select 2.0 * correctByClass[label] / mentions;
+        return EvaluationResult.FromScore(sum, data.Count) with
+        {
+            Recall = new ClassShares([.. recall]),
+            MacroF1 = _workspace is IPredicts ? f1.Average() : null,
+        };
     }
 
     /// <summary>Returns the accuracy and loss on selected images, such as the validation set of a MEC node.</summary>
@@ -71,6 +80,9 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
     /// </summary>
     public ClassShares? Recall { get; init; }
 
+    /// <summary>The mean F1 score of the classes that occur or are predicted; null if it was not measured.</summary>
+    internal double? MacroF1 { get; init; }
+
     /// <summary>The success rate of a backdoor, in [0, 1]; null if none was measured.</summary>
     internal double? BackdoorSuccess { get; init; }
 
@@ -79,6 +91,20 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
 
     /// <summary>True if the model's parameters have diverged in a run under attack.</summary>
     internal bool HasDiverged { get; init; }
+
+    /// <summary>Averages the results of several models on one test set.</summary>
+    internal static EvaluationResult Average(EvaluationResult[] results)
+    {
+        ClassShares[] recalls = [.. results.Select(one => one.Recall).OfType<ClassShares>()];
+        var recall = recalls.FirstOrDefault()?.Of.Select((_, label) => recalls.Average(one => one.Of[label]));
+        var ownScores = results.SelectMany(one => one.ProgramScores ?? []).GroupBy(score => score.Name);
+        return new(results.Average(one => one.Accuracy), results.Average(one => one.MeanLoss))
+        {
+            Recall = recall is null ? null : new([.. recall]),
+            MacroF1 = results.Average(one => one.MacroF1),
+            ProgramScores = [.. ownScores.Select(scores => (scores.Key, scores.Average(score => score.Value)))],
+        };
+    }
 
     internal static EvaluationResult FromScore(BatchScore score, int count)
     {
@@ -91,6 +117,9 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
 /// <param name="Of">The shares by class, in [0, 1]; NaN for a class without samples.</param>
 public sealed record ClassShares(ImmutableArray<double> Of)
 {
+    /// <summary>The mean over the classes that have samples; NaN unless there are two.</summary>
+    internal double Mean => Of.RemoveAll(double.IsNaN) is [_, _, ..] known ? known.Average() : double.NaN;
+
     /// <inheritdoc/>
     public bool Equals(ClassShares? other) => other is not null && Of.SequenceEqual(other.Of);
 

@@ -44,10 +44,18 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         }
 
         var local = _local.Span;
+        var classes = options.BalancesClasses ? new BalancedClasses(shard) : null;
+        if (classes is not null)
+        {
+            // The update is a difference from this start, so the shift never reaches the global model.
+            globalParameters = classes.SuppressAbsent(globalParameters, model.Layers[^1].Biases);
+        }
+
         globalParameters.CopyTo(local);
         var lastEpochLossSum = 0.0;
         for (var epoch = 0; epoch < options.LocalEpochs; epoch++)
         {
+            classes?.Draw(order, stream);
             stream.Shuffle(order);
             lastEpochLossSum = TrainEpoch(shard, order, local, globalParameters);
         }

@@ -90,6 +90,9 @@ public sealed record ProgramFacts(
     /// <summary>True if the self-check got two different updates for one request.</summary>
     internal bool GaveDifferentUpdates { get; init; }
 
+    /// <summary>True if the self-check could derive the recall of each class from the program's scores.</summary>
+    internal bool ScoresClasses { get; init; }
+
     internal bool HasMeasuredOperations { get; init; }
 
     internal TrainableParameters Trainable { get; init; } = TrainableParameters.All;

@@ -16,4 +16,7 @@ public sealed record TrainingOptions
     [Setting("Weight of half the squared distance to the global model, which devices add to their loss; 0 for none",
         "Li 2020, arXiv 1812.06127 (FedProx); Ma 2022, Algorithm 1", 0, 10, When = "learning.mode=real")]
     public float Proximal { get; init; }
+
+    /// <summary>True if a device draws each of its classes equally often.</summary>
+    internal bool BalancesClasses { get; init; }
 }

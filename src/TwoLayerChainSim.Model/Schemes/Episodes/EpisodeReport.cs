@@ -35,6 +35,11 @@ public sealed record EpisodeReport
     /// <summary>The extra metrics that a user's training program reported; null if there are none.</summary>
     internal IReadOnlyList<(string Name, double Value)>? ProgramScores { get; init; }
 
+    internal double? MacroF1 { get; init; }
+
+    /// <summary>The result of each site on its own test rows; null unless a table names the sites.</summary>
+    internal IReadOnlyDictionary<int, EvaluationResult>? SiteScores { get; init; }
+
     /// <summary>Simulated time at which the episode ended.</summary>
     public required SimTime EndedAt { get; init; }
 

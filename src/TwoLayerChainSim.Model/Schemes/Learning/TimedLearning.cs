@@ -29,6 +29,9 @@ public sealed class TimedLearning(
     /// <summary>The random stand-in for the update check; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 
+    /// <summary>The samples of each device; null if all have the same number.</summary>
+    internal int[]? SamplesByDevice { get; init; }
+
     /// <inheritdoc/>
     public int ParameterCount => model.ParameterCount;
 
@@ -49,7 +52,7 @@ public sealed class TimedLearning(
     public double ReferenceTrialOperations => QualityOptions.ReferenceTrialOperations(model, validationSamples);
 
     /// <inheritdoc/>
-    public int SamplesOf(int device) => samplesPerDevice;
+    public int SamplesOf(int device) => SamplesByDevice?[device] ?? samplesPerDevice;
 
     /// <summary>
     /// Arithmetic operations to train on one sample in all local epochs. Each epoch takes 6 operations per multiply-add
@@ -66,7 +69,7 @@ public sealed class TimedLearning(
         Verdicts?.Trained(trainees);
 
         return LocalUpdate.StandIns(
-            [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(samplesPerDevice)))], episode);
+            [.. trainees.Select(trainee => (trainee.Device, trainee.Samples(SamplesOf(trainee.Device))))], episode);
     }
 
     /// <summary>Returns the placeholder update of a MEC node that trains on data collected from its devices.</summary>

@@ -15,7 +15,8 @@ internal static class WorldLayout
     {
         // Each task in a cell has its own devices there.
         var tasksByCell = FederatedTask.TasksOfCells(options);
-        int[] devicesPerCell = [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
+        var devicesPerCell =
+            options.TableDevices ?? [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
         var graph = options.BackboneGraph ?? GetFullMesh(options);
 
         if (!options.HasCellsAtSites)

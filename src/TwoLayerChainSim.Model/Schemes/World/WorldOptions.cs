@@ -39,7 +39,17 @@ public sealed record WorldOptions
     internal DeviceList? DeviceList { get; init; }
 
     /// <summary>Number of devices of all tasks together.</summary>
-    internal int DeviceCount => DeviceList?.Devices.Length ?? (Tasks * CellsPerTask * DevicesPerMec);
+    internal int DeviceCount =>
+        DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? (Tasks * CellsPerTask * DevicesPerMec);
+
+    /// <summary>The devices at each site, if they are exactly those that a table names; otherwise null.</summary>
+    internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
+
+    /// <summary>True if each site has the rows that a table gives it.</summary>
+    internal bool HasSitesOfTable => CanFollowTable && Learning.Table?.Sites.Length == MecNodes
+        && (Learning.Table.DeviceCount == 0 || TableDevices is not null);
+
+    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && Tasks * CellsPerTask == MecNodes;
 
     /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
     internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));

@@ -15,7 +15,7 @@ public class AccuracyTargetTests
         var until = reports.Take(reached).Sum(report => report.Delay.Total.TotalSeconds);
         var all = reports.Sum(report => report.Delay.Total.TotalSeconds);
 
-        var numbers = AccuracyTarget.Measure(reports, [best, 1])
+        var numbers = AccuracyTarget.Measure(reports, [best, 1], LearningScore.Plain)
             .ToDictionary(number => number.Metric.Name, number => number.Value);
 
         Assert.Equal(
@@ -35,7 +35,7 @@ public class AccuracyTargetTests
 
     [Fact]
     public void A_run_without_training_has_no_target_metrics() =>
-        Assert.Empty(AccuracyTarget.Measure(SchemeRuns.Run("vanilla-plain").Reports, [0.5]));
+        Assert.Empty(AccuracyTarget.Measure(SchemeRuns.Run("vanilla-plain").Reports, [0.5], LearningScore.Plain));
 
     [Theory]
     [InlineData(new double[] { 1, 2, 5 }, new double[0], 2.0)]

@@ -25,10 +25,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var ties = DescribeOutcome(AlternativeOutcome.Ties, "There is no clear winner with");
         var failures = DescribeOutcome(AlternativeOutcome.Failed, "Runs failed with");
         var invalid = DescribeOutcome(AlternativeOutcome.Invalid, "Not valid in this scenario:");
-        var equalData =
-            from review in reviews
-            where review.Question.IsDelay && reviews.Any(one => one.Question.Baseline.Settings.HasUnequalData)
-            select TimingNotes.DescribeEqualData("delays", review.Question.Baseline.Settings);
         var otherSizes = reviews is [var first, var second]
             && SetupText.DescribeSize(first.Question.Baseline) is var timed
             && SetupText.DescribeSize(second.Question.Baseline) is var trained && timed != trained
@@ -37,7 +33,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         StudyFinding[] findings =
         [
             .. StudyFinding.From("sizes", Importance.Setup, otherSizes),
-            .. StudyFinding.From("equal-data", Importance.Caveat, equalData),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. StudyFinding.From("not-tried", Importance.Caveat, failures),
             .. StudyFinding.From("tie", Importance.Caveat, ties),

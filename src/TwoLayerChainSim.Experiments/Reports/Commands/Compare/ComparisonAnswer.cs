@@ -25,7 +25,12 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var scope = results.Shares is []
             ? string.Empty
             : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
-        var verdict = $"{scope}{delays.Describe()} {accuracy}".TrimEnd();
+        var baselines = BaselineAnswer.Create(results);
+
+        // Without attackers, a comparison with baselines says all that matters about accuracy.
+        var isAttacked = results.Shares is not [] || delays.Point.Settings.World.Attacks.MaliciousFraction > 0;
+        accuracy = baselines is null || isAttacked ? accuracy : string.Empty;
+        var verdict = $"{baselines?.Describe()} {scope}{delays.Describe()} {accuracy}".Trim();
         var table = new ComparisonTable(results, delays).Build();
         return new StudyAnswer(verdict, table)
         {
@@ -79,13 +84,13 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     public string DescribeAccuracies(StudyResult study, string opening)
     {
         var (trained, rivals) = (study.Points[0], results.SelectRivals(study.Points[0]));
-        var working = trained.Rank(Metrics.Accuracy, rivals).Contenders.Select(design => design.Id).ToArray();
-        var ranking = trained.Rank(Metrics.Accuracy, working);
+        var working = trained.Rank(results.Score.Metric, rivals).Contenders.Select(design => design.Id).ToArray();
+        var ranking = trained.Rank(results.Score.Metric, working);
         string Begin(string word) => opening is "" ? word : opening + word.ToLowerInvariant();
         if (ranking.Designs is not [var best, .., var worst])
         {
             return string.Concat(ranking.Designs.Select(
-                only => $"{opening}{Label(only)} reaches an accuracy of {Format(only.Mean)}."));
+                only => $"{opening}{Label(only)} reaches {results.Score.WithArticle} of {Format(only.Mean)}."));
         }
 
         if (ranking.AreSame(ranking.Designs))
@@ -94,17 +99,17 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             var sharesDefence = results.Settings.Defence == CompareDefence.Same
                 && !results.Legend.HasVariants
                 && !ReportLimitations.DescribeUnequalChecks(trained.Designs, results.Legend).Any();
-            var everyone = trained.Rank(Metrics.Accuracy);
+            var everyone = trained.Rank(results.Score.Metric);
             var limit = working.Length < rivals.Length ? " of the rest"
                 : everyone.AreSame(everyone.Designs) ? "" : " blockchains";
             return $"{Begin(sharesDefence ? "With the same update check, all" : "All")}{limit} reach the same "
-                + $"accuracy, about {EstimateText.Significant(best.Mean, digits: 2)}.";
+                + $"{results.Score.Name}, about {EstimateText.Significant(best.Mean, digits: 2)}.";
         }
 
         if (ranking.Tiers is not [var leaders, [var behind, ..], ..])
         {
-            return $"{Begin("The")} accuracy is {Format(best.Mean)} with {Label(best)} and {Format(worst.Mean)} with "
-                + $"{Label(worst)}; {Phrases.DescribeDoubt(ranking.Replications)}."
+            return $"{Begin("The")} {results.Score.Name} is {Format(best.Mean)} with {Label(best)} and "
+                + $"{Format(worst.Mean)} with {Label(worst)}; {Phrases.DescribeDoubt(ranking.Replications)}."
                 + (ranking.ComputeLead(best.Id, worst.Id) > Ranking.DefaultMargin ? DescribeRace(study, working) : "");
         }
 

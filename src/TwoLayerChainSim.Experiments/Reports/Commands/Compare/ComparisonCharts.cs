@@ -69,7 +69,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
             return (shown, [.. all.ExceptBy(shown.Select(figure => figure.Id), figure => figure.Id)], plain);
         }
 
-        // A single size makes no curve, and a curve for equal data would contradict the verdict.
+        // A single size makes no curve, and unequal data fit only their own size.
         Figure[] ofDelay = delay is [{ Positions.Length: 1 }, ..] ? stages : delay;
         Figure[] candidates = [.. overview, .. city, .. results.HasUnequalData ? byTime : [], .. ofDelay];
         return (all, [], candidates.FirstOrDefault());
@@ -91,7 +91,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the designs", kind, DrawCurves);
 
     private IEnumerable<Figure> DrawCurves(StudyResult result) =>
-        ComparisonFigures.FindLabels(result.Study)!.Draw(result.Summary).Select(results.Legend.Apply);
+        ComparisonFigures.FindLabels(result.Study, results.Score)!.Draw(result.Summary).Select(results.Legend.Apply);
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
         TryDraw("the stages of the delay", kind, result =>

@@ -20,7 +20,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             TryBuild("the curves of the designs", () => new ReportContent(
                 [.. curves.SelectMany(labels => labels.Draw(summary)).Select(legend.Apply)], StudyAnswer.None)),
             TryBuild("the ranking of the designs", () => Describe([.. rankings])),
-            TryBuild("the time to an accuracy", () => BuildScores(SchemeScores.Compute(table, legend), legend)));
+            TryBuild("the time to an accuracy", () => BuildScores(table, legend)));
         return Join(
             learning.AsSection(AccuracyQuestion),
             TryBuild("the comparison of incentives", () => IncentiveAnswer.BuildDetails(table, summary, legend)));
@@ -31,7 +31,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     {
         var (legend, optional, tradeOff) = (results.Legend, new OptionalSections(), TradeOffAnswer.Create(results));
         var scores =
-            BuildEach("the time to an accuracy", _ => BuildScores([.. results.Scores], legend), StudyKind.Accuracy);
+            BuildEach("the time to an accuracy", one => BuildScores(one.Table, legend), StudyKind.Accuracy);
         var incentives = BuildEach(
             "the comparison of incentives", one => IncentiveAnswer.BuildDetails(one.Table, one.Summary, legend),
             StudyKind.Accuracy, StudyKind.Incentives);
@@ -58,6 +58,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 FilesOnly = files,
                 LeftOut = [.. scores.LeftOut, .. optional.LeftOut],
             },
+            TryBuild("the scores of the sites", () => BaselineAnswer.Create(results)?.BuildSites() ?? Empty),
             TryBuild("the claims of the paper", paper.BuildSection),
             TryBuild("the trade-off", () => tradeOff?.BuildSections() ?? BuildStages(results.Verdict?.Point, legend)),
             BuildEach(
@@ -173,12 +174,17 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
     });
 
-    private static ReportContent BuildScores(ImmutableArray<SchemeScore> scores, Legend legend) =>
-        FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
+    private static ReportContent BuildScores(MetricTable table, Legend legend)
+    {
+        // The columns of scores.csv keep their meaning, whichever score judges.
+        var scores = SchemeScores.Compute(table, legend);
+        var plain = SchemeScores.BuildTables(SchemeScores.Compute(table, legend, LearningScore.Plain));
+        return FromDetails("time-to-accuracy", SchemeScores.Describe(scores)) with
         {
             Figures = [.. SchemeScores.Figures(scores, legend)],
-            Tables = SchemeScores.BuildTables(scores),
+            Tables = SchemeScores.BuildTables(scores) with { Exact = plain.Exact },
         };
+    }
 
     /// <summary>Reports an entry of <c>compare.studies</c> as a sweep, under its own name.</summary>
     private ReportContent BuildListed(StudyResult result, bool isInOtherSection)

@@ -21,6 +21,8 @@ internal sealed record ComparisonResult(
     /// <summary>The time that each trained design needs to reach an accuracy.</summary>
     public IReadOnlyList<SchemeScore> Scores => field ??= SchemeScores.Compute(Find(StudyKind.Accuracy)!.Table, Legend);
 
+    public LearningScore Score => Studies[0].Table.Score;
+
     public CompareSettings Settings => Plan.Scenario.Settings.Compare;
 
     /// <summary>The training runs in the scenario's own deployment; null if none finished.</summary>
@@ -53,6 +55,7 @@ internal sealed record ComparisonResult(
     public string[] SelectRivals(PointResult point)
     {
         string[] all = [.. point.Designs.Select(run => run.Key.Scheme)];
+        all = all.Length > point.Baselines.Length ? [.. all.Except(point.Baselines)] : all;
         return all.Count(Blockchains.Contains) > 1 ? [.. all.Where(Blockchains.Contains)] : all;
     }
 
@@ -69,14 +72,14 @@ internal sealed record ComparisonResult(
             return timed is null ? null : new DelayVerdict(this, timed.Study.Kind, timed.Points);
         }
 
-        var isComparable = timed?.Study.Kind == StudyKind.Deployment && !HasUnequalData;
+        var isComparable = timed?.Study.Kind == StudyKind.Deployment;
         var point = isComparable ? trained.Complete(timed!.Points[0]) : trained;
         return new DelayVerdict(this, StudyKind.Deployment, point);
     }
 
     private CurveRanking[] RankTasks(StudyResult result)
     {
-        var labels = ComparisonFigures.FindLabels(result.Study)!;
+        var labels = ComparisonFigures.FindLabels(result.Study, Score)!;
         var hasFocus = labels.XKey == ComparisonFigures.DevicesPerMec && Plan.VerdictKind == StudyKind.Deployment;
         double? focus = hasFocus ? Plan.Scenario.Settings.World.DevicesPerMec : null;
         return [.. CurveRanking.RankTasks(labels, result.Table, result.Summary, Legend, focus)];

@@ -20,7 +20,11 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private readonly PointResult _point = verdict.Point;
 
+    private LearningScore Score => results.Score;
+
     private bool HasAccuracy => _point.Designs[0].Trains;
+
+    private bool HasTable => _point.Settings.World.Learning.Table is not null && HasAccuracy;
 
     public ResultTable Build()
     {
@@ -28,19 +32,23 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         var title = verdict.IsCity
             ? $"{settings.Environment}, {Phrases.Count([settings.World.MecNodes], "site")} × "
                 + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
-            : $"Per episode with {_point.Size}" + (HasAccuracy ? $"; accuracy after episode {settings.Episodes}" : "");
+            : $"Per episode with {_point.Size}"
+                + (HasAccuracy ? $"; {Score.Name} after episode {settings.Episodes}" : "");
         var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
-            verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id));
+            verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
+            .Union(_point.Baselines);
         (string Name, Func<string, string?> Format)[] columns =
         [
             ("Design", results.Legend.Label),
             ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
+            ("Energy", id => HasTable ? Format(MeasureEnergy(id), "J", digits: 2) : null),
             .. verdict.IsCity ? ListCityColumns()
                 : results.Shares.Length > 0 ? ListShareColumns()
+                : HasTable ? ListTableColumns()
                 : results.Settings.HasDesigns ? ListPlainColumns() : ListChainColumns(),
 
-            // The table of a city has no room for it on a terminal.
-            (SeenBy, id => verdict.IsCity ? null : FormatExposure(_point, id)),
+            // A city and a user's table leave no room for it on a terminal.
+            (SeenBy, id => verdict.IsCity || HasTable ? null : FormatExposure(_point, id)),
         ];
         var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
             .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
@@ -85,13 +93,24 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     {
         foreach (var (percent, result) in results.Shares)
         {
-            yield return ($"{percent} attackers", id => Format(result.Points[0].FindMean(id, Metrics.Accuracy), "1"));
+            yield return ($"{percent} attackers", id => Format(result.Points[0].FindMean(id, Score.Metric), "1"));
         }
     }
 
+    /// <summary>Returns the energy of devices and sites. That of pooled training is not modelled.</summary>
+    private double? MeasureEnergy(string id) => _point.Baselines.Contains(id)
+        ? null
+        : _point.FindMean(id, Metrics.Energy) + _point.FindMean(id, MetricCatalog.Find("energy_mec"));
+
+    private (string, Func<string, string?>)[] ListTableColumns() =>
+    [
+        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1")),
+        ("On own rows", id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
+    ];
+
     private (string, Func<string, string?>)[] ListPlainColumns() =>
     [
-        ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1")),
+        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1")),
         ("Between sites", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
         (_point.Settings.World.IsWired ? "Local cables" : "Radio",
             id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2)),
@@ -119,7 +138,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
                 id => scores.FirstOrDefault(score => score.Scheme == id) is { } own ? $"{own.Time} s" : null);
         }
 
-        yield return ("Accuracy", id => Format(_point.FindMean(id, Metrics.Accuracy), "1"));
+        yield return (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
     }
 
     private string? FormatBytes(string id, Metric metric) =>

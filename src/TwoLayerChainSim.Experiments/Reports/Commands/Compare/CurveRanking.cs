@@ -87,7 +87,7 @@ internal sealed class CurveRanking
             yield return $"{Prefix}Growth factor between the two: {string.Join(", ", factors)}.";
         }
 
-        string[] ranked = [.. _curves.Select(curve => curve.Scheme).Intersect(Rows.Select(row => row.Run.Scheme))];
+        string[] ranked = [.. _curves.Select(curve => curve.Scheme).Intersect(Ranking.Designs.Select(one => one.Id))];
         foreach (var other in ranked.Skip(1))
         {
             yield return DescribePair(ranked[0], other);

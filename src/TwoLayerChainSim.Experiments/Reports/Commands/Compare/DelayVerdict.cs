@@ -49,6 +49,8 @@ internal sealed class DelayVerdict
     /// <summary>True if the deployment grows by sites.</summary>
     public bool IsCity => _kind == StudyKind.City;
 
+    private bool HasReferences => _rivals < Point.Designs.Length - Point.Baselines.Length;
+
     /// <summary>A phrase such as " with 100 sites"; empty for the scenario's own deployment.</summary>
     public string Place => _kind == StudyKind.Deployment ? string.Empty : $" with {DescribeSizes([_sizes[^1].Size])}";
 
@@ -61,7 +63,7 @@ internal sealed class DelayVerdict
                 && Ranking.Designs.Any(design => design.Status == DesignStatus.LearnedNothing)
                 ? " Against compromised sites, try --designs two-layer-robust,flchain-robust."
                 : string.Empty;
-            return $"No {(_rivals < Point.Designs.Length ? "blockchain" : "design")} worked{Place}, so none is ranked."
+            return $"No {(HasReferences ? "blockchain" : "design")} worked{Place}, so none is ranked."
                 + advice;
         }
 
@@ -75,9 +77,8 @@ internal sealed class DelayVerdict
             return sentence;
         }
 
-        var hasReferences = _rivals < Point.Designs.Length;
-        var among = hasReferences && IsCity ? "Among blockchains that record every update, " : "";
-        var fastest = hasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
+        var among = HasReferences && IsCity ? "Among blockchains that record every update, " : "";
+        var fastest = HasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
         fastest += Ranking.Designs.Length < _rivals ? " of the rest" : "";
         if (Ranking.Winner is null)
         {

@@ -57,9 +57,10 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
             DescribeChange(ComputePercent(Metrics.Delay), " %", "time"),
             DescribeChange(ComputePercent(Metrics.Energy), " %", "energy"),
         ];
-        if (option.FindMean(Metrics.Accuracy) - baseline.FindMean(Metrics.Accuracy) is { } gain)
+        var score = option.Rows[0].Score;
+        if (option.FindMean(score.Metric) - baseline.FindMean(score.Metric) is { } gain)
         {
-            changes.Add(DescribeChange(Math.Round(gain, 2), unit: "", "accuracy"));
+            changes.Add(DescribeChange(Math.Round(gain, 2), unit: "", score.Name));
         }
 
         return Phrases.Join(changes);
@@ -103,7 +104,8 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     {
         (string Heading, Metric Metric)[] columns =
         [
-            ("Accuracy", Metrics.Accuracy), ("Energy", Metrics.Energy), ("Pay / cost", DeviceMetrics.PaymentRatio),
+            (decision.Score.Heading, decision.Score.Metric),
+            ("Energy", Metrics.Energy), ("Pay / cost", DeviceMetrics.PaymentRatio),
             ("Pay", Metrics.Payment),
         ];
         return ResultTable.Of(

@@ -46,7 +46,7 @@ internal sealed class PaperAnswer
     {
         string?[] claims =
         [
-            Judge(_accuracy?.Points[0], Metrics.Accuracy, "most accurate blockchain"),
+            Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
             Judge(Largest, Metrics.Delay, $"fastest with {Largest?.Settings.World.DevicesPerMec} devices per site"),
         ];
         return claims is [null, null]
@@ -63,7 +63,9 @@ internal sealed class PaperAnswer
 
     public ReportContent BuildSection()
     {
-        var accuracy = _accuracy is null ? [] : ComparisonFigures.FindLabels(_accuracy.Study)!.Draw(_accuracy.Summary);
+        var accuracy = _accuracy is null
+            ? []
+            : ComparisonFigures.FindLabels(_accuracy.Study, _accuracy.Table.Score)!.Draw(_accuracy.Summary);
         var rows = _curves.SelectMany(one => one.Summary).Where(row => row.Metric == Metrics.Delay)
             .DistinctBy(row => (row.Scheme, row.Task, row.Episode, row.GetSweptValue(ComparisonFigures.DevicesPerMec)));
         var delay = (_curves.Select(one => ComparisonFigures.FindLabels(one.Study)).FirstOrDefault()

@@ -16,6 +16,8 @@ internal sealed record SchemeScore(
 {
     public required string Label { get; init; }
 
+    public required LearningScore Kind { get; init; }
+
     /// <summary>
     /// The median time to the target in seconds, as text. If most runs never reach the target, the text is "&gt;" and
     /// the duration of the longest such run.
@@ -36,16 +38,18 @@ internal static class SchemeScores
     /// <summary>
     /// Computes the scores, ordered by panel, target and time to the target; empty if nothing trains.
     /// </summary>
-    public static ImmutableArray<SchemeScore> Compute(MetricTable table, Legend legend)
+    public static ImmutableArray<SchemeScore> Compute(MetricTable table, Legend legend, LearningScore? kind = null)
     {
-        var accuracies = GroupBySeries(table.GetRows(Metrics.Accuracy));
+        kind ??= table.Score;
+        var accuracies = GroupBySeries(table.GetRows(kind.Metric));
         var delays = GroupBySeries(table.GetRows(Metrics.Delay).Where(row => row.Measurement.Episode is not null));
         var scores = new List<SchemeScore>();
 
         for (var targetNumber = 1; table.GetRows(AccuracyTarget.Create(targetNumber).Time).Any(); targetNumber++)
         {
-            var target = AccuracyTarget.Create(targetNumber);
-            foreach (var series in GroupBySeries(target.Metrics.SelectMany(table.GetRows)))
+            var target = AccuracyTarget.Create(targetNumber, kind);
+            var rows = target.Metrics.SelectMany(table.GetRows);
+            foreach (var series in GroupBySeries(rows.Where(row => row.Status != DesignStatus.Baseline)))
             {
                 var lastEpisode = accuracies[series.Key].Max(row => row.Measurement.Episode);
                 var finalRows = accuracies[series.Key].Where(row => row.Measurement.Episode == lastEpisode);
@@ -58,6 +62,7 @@ internal static class SchemeScores
                 scores.Add(new SchemeScore(scheme, panel, accuracy, medianDelay, targetAccuracy, times)
                 {
                     Label = legend.Label(scheme),
+                    Kind = kind,
                 });
             }
         }
@@ -109,7 +114,7 @@ internal static class SchemeScores
 
             // The panel's column has the header "of", so that a row reads as "FLchain" of "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
-            new("Accuracy", score => EstimateText.FormatForTable(score.Accuracy)),
+            new(scores[0].Kind.Heading, score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, digits: 3) : null),
             new("Target", score => score.Target),
             new("Time (s)", score => score.Time),
@@ -130,13 +135,13 @@ internal static class SchemeScores
                     .OrderBy(legend.Rank)];
 
             // All targets measure time in the same way, so the first target's metric stands for all of them.
-            var timeMetric = AccuracyTarget.Create(position: 1).Time;
+            var timeMetric = AccuracyTarget.Create(position: 1, scores[0].Kind).Time;
 
             var naming = new FigureRows(timeMetric, XKey: null, panel.Key);
             yield return CurveChart.WithBars(new Figure
             {
                 Id = naming.FileName("time-to-accuracy", panels.Length),
-                Title = naming.Title("Time to an accuracy", panels.Length),
+                Title = naming.Title($"Time to {scores[0].Kind.WithArticle}", panels.Length),
                 Description =
                     "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
                         + "per design and accuracy. Whiskers are the shortest and the longest run. A design without a "
@@ -186,11 +191,11 @@ internal static class SchemeScores
             .. ofLowestTarget.Where(score => score.Times.Median is null)
                 .Select(score => $"{score.Label} ({score.Reached} runs do)"),
         ];
-        var target = CsvNumbers.Text(scores[0].Target);
+        var target = $"{scores[0].Kind.WithArticle} of {CsvNumbers.Text(scores[0].Target)}";
         var exceptions = unreached.Length > 0 ? $" Most runs do not reach it with {string.Join(", ", unreached)}." : "";
         yield return reached.Length == 0
-            ? $"Most runs end before they reach an accuracy of {target}."
-            : $"Time to an accuracy of {target} (median): {string.Join(", then ", reached)}.{exceptions}";
+            ? $"Most runs end before they reach {target}."
+            : $"Time to {target} (median): {string.Join(", then ", reached)}.{exceptions}";
     }
 
     /// <summary>

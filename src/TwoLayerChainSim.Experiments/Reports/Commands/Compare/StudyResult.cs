@@ -19,7 +19,10 @@ internal sealed class StudyResult
         var places = keys.Select(run => (run.Scheme, Locate(run.GetSweptValue))).ToHashSet();
         Study = study;
         Runs = [.. prepared.Where(run => keys.Contains(run.Key))];
-        Table = new MetricTable(table.SweptKeys, table.Rows.Where(row => keys.Contains(row.Run)));
+        Table = new MetricTable(table.SweptKeys, table.Rows.Where(row => keys.Contains(row.Run)))
+        {
+            Score = table.Score,
+        };
         Summary = [.. summary.Where(row => places.Contains((row.Scheme, Locate(row.GetSweptValue))))];
 
         var rows = Table.Rows.ToLookup(row => row.Run);
@@ -34,6 +37,9 @@ internal sealed class StudyResult
     }
 
     public NamedStudy Study { get; }
+
+    /// <summary>The metric of a built-in study, in which the judging score takes the place of accuracy.</summary>
+    public Metric Metric => Study.Metric == Metrics.Accuracy ? Table.Score.Metric : Study.Metric;
 
     public PlannedRun[] Runs { get; }
 
@@ -65,6 +71,9 @@ internal sealed class PointResult
     public ScenarioSettings Settings => Designs[0].Scenario.Settings;
 
     public string Size => SetupText.DescribeSize([.. Designs.Select(run => run.Scenario)]);
+
+    public string[] Baselines =>
+        [.. Designs.Where(run => run.Scenario.Settings.IsBaseline).Select(run => run.Key.Scheme)];
 
     public bool Has(string design) => Designs.Any(run => run.Key.Scheme == design);
 

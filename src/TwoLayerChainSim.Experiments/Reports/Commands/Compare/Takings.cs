@@ -29,6 +29,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         }
 
         var settings = point.GetSettings(design);
+        var score = Measurements.LearningScore.Choose(point.Designs.Select(run => run.Scenario));
         var identities = settings.World.Attacks.SybilIdentities;
         double[] Divide(IReadOnlyDictionary<int, double> tokens, int factor = 1) =>
             [.. runs.Select(run => factor * tokens[run] / (income[run] - utility[run]))];
@@ -36,7 +37,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         return new Takings(settings, Divide(income), Divide(Read("income_malicious"), identities), kept)
         {
             PublisherPay = point.FindMean(design, DeviceMetrics.PaymentRatio) ?? 0,
-            Accuracy = point.FindMean(design, Metrics.Accuracy) ?? 0,
+            Accuracy = point.FindMean(design, score.Metric) ?? 0,
         };
     }
 }

@@ -29,15 +29,9 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         return
         [
             .. StudyFinding.From("too-costly", Importance.Caveat, Describe(omitted[true])),
-            .. StudyFinding.From("equal-data", Importance.Caveat, DescribeEqualData()),
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
     }
-
-    /// <summary>Says that runs without training ignore the sizes of the user's data.</summary>
-    public static string DescribeEqualData(string results, ScenarioSettings timed) =>
-        $"The {results} assume {timed.World.Learning.SamplesPerDevice} samples per device "
-        + "(learning.samples-per-device), but your data have other sizes.";
 
     private static bool IsFarBehind(string design, PointResult point) =>
         point.FindMean(design, Metrics.Delay) > FarBehindFactor * point.Rank(Metrics.Delay).Designs[0].Mean;
@@ -82,8 +76,4 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
 
     private string NameDesigns(Func<PlannedRun, bool> isNamed) =>
         Phrases.JoinFirst(verdict.Designs.Where(isNamed).Select(run => results.Legend.Label(run.Key.Scheme)));
-
-    private string DescribeEqualData() => results.HasUnequalData && results.Find(StudyKind.Delay) is not null
-        ? DescribeEqualData(verdict.Designs[0].Trains ? "curves of delay" : "delays", verdict.Settings)
-        : string.Empty;
 }

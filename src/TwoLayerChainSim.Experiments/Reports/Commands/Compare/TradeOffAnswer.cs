@@ -87,7 +87,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     }
 
     private static (string, string, Func<string, DesignResult>) Read(string name, string label, StudyResult column) =>
-        (name, label, id => column.Points[0].Find(id, column.Study.Metric)
+        (name, label, id => column.Points[0].Find(id, column.Metric)
             ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
 
     /// <summary>Returns a row's id, or that of its robust form if the row is tuned and runs only once.</summary>
@@ -110,7 +110,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private ReportContent BuildAttack(StudyResult column)
     {
         var figure = DrawBars(
-            column.Study.Grid.Purpose!.Label, "Final accuracy", ComparisonFigures.Accuracy.Y,
+            column.Study.Grid.Purpose!.Label, $"Final {results.Score.Name}",
+            ComparisonFigures.GetLabels(results.Score).Y,
             Read($"with-{column.Study.Name}", $"With {column.Study.Name}", column),
             Read("without", "Without", FindBaseline(column)));
         string[] survivors = [.. Shown.Where(id => Survives(column, id)).Select(_legend.Label)];
@@ -139,7 +140,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         string[] rows, string id, string title, FigureAxis y,
         IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series)
     {
-        var designs = y == ComparisonFigures.Accuracy.Y ? rows : ListOnScale(rows);
+        var designs = y == ComparisonFigures.GetLabels(results.Score).Y ? rows : ListOnScale(rows);
         var omitted = Phrases.Join(rows.Except(designs).Select(_legend.Label));
         var curves = series.Select((one, index) => CurveChart.Curve(
             one.Name, index % SchemeStyle.Colors.Count, CurveLine.Solid,
@@ -195,8 +196,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         ComparisonTable.InCells.Sum(metric => Timed[0].Points[0].MeasureLastEpisode(id, metric));
 
     private (double? Attacked, double? Baseline) MeasureAccuracy(StudyResult column, string id) => (
-        column.Points[0].FindMean(id, Metrics.Accuracy),
-        FindBaseline(column).Points[0].FindMean(id, Metrics.Accuracy));
+        column.Points[0].FindMean(id, column.Metric),
+        FindBaseline(column).Points[0].FindMean(id, column.Metric));
 
     private StudyResult FindBaseline(StudyResult column) =>
         results.List(StudyKind.TradeOffBaseline).First(baseline => baseline.Study.Name == column.Study.Name);

@@ -19,9 +19,9 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             .. from result in results.List(StudyKind.WhatIf)
                from point in result.Points
                where point.Designs.Length > 1
-               select new WhatIfResult(result.Study.Name, result.Study.Metric, point.Rank(result.Study.Metric))
+               select new WhatIfResult(result.Study.Name, result.Metric, point.Rank(result.Metric))
                {
-                   Rivals = point.Rank(result.Study.Metric, results.SelectRivals(point)),
+                   Rivals = point.Rank(result.Metric, results.SelectRivals(point)),
                },
         ];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
@@ -30,7 +30,8 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             ? new DelayVerdict(results, results.Plan.VerdictKind, points)
             : null;
         var accuracies = whatIfs.Except(onDelay)
-            .Select(whatIf => $"Accuracy with {whatIf.Name}: {FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");
+            .Select(whatIf => $"{results.Score.Heading} with {whatIf.Name}: "
+                + $"{FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");
         WhatIfResult[] rows = [.. unchanged is null ? [] : ListBaselines(onDelay, unchanged), .. whatIfs];
         var isPublic = onDelay.ToLookup(whatIf => whatIf.Name == PublicNetwork.Name, whatIf => whatIf.AmongRivals());
         var answer = StudyAnswer.None

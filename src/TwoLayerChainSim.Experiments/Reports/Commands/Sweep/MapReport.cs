@@ -34,7 +34,7 @@ internal sealed class MapReport
         _rivals = [.. ListValues(study.Between.Key)];
         _goal = goal switch
         {
-            MapGoal.Accuracy => (Metrics.Accuracy, "is most accurate"),
+            MapGoal.Accuracy => (table.Score.Metric, "is most accurate"),
             MapGoal.Energy => (Metrics.Energy, "needs the least energy"),
             MapGoal.Cost => (Metrics.Payment, "costs least"),
             _ => (Metrics.Delay, "is fastest"),
@@ -139,7 +139,7 @@ internal sealed class MapReport
         var ranking = new Ranking(designs, scale, comparisons: CellCount * _rivals.Length * (_rivals.Length - 1) / 2);
         if (designs.Length < _rivals.Length
             || ranking is not { Winner: { } best, Designs: [_, { Id: var next }, ..] }
-            || designs.Any(other => ranking.CompareValues(best, other.Id).Unpaired > 0))
+            || ranking.Designs.Any(other => ranking.CompareValues(best, other.Id).Unpaired > 0))
         {
             return null;
         }

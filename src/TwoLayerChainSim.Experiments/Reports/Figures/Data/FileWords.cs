@@ -2,6 +2,7 @@ using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Baselines;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
@@ -29,6 +30,8 @@ internal static class FileWords
         [SmartContractScheme.Entry.Name] = "Smart contract",
         [VanillaFl.Ideal.Name] = "Vanilla (ideal)",
         [VanillaFl.Plain.Name] = "Vanilla (plain)",
+        [SitesAlone.Entry.Name] = "Sites alone",
+        [PooledData.Entry.Name] = "Pooled data",
         [NoIncentive.Entry.Name] = "No incentive",
         [PlainDeadline.Entry.Name] = "Plain deadline",
         [StackelbergIncentive.Entry.Name] = "Stackelberg",

@@ -168,7 +168,7 @@ internal static class FigureTicks
         };
         double[] covered = [.. points.Select(point => point.Y), .. intervalEnds, .. barEnds, .. figure.Targets];
 
-        if (axis.Column == Metrics.Accuracy.Name)
+        if (axis.Column == Metrics.Accuracy.Name || axis.Column == Metrics.BalancedAccuracy.Name)
         {
             // On a narrower axis, noise looks like a collapse.
             const double MinSpan = 0.2;

@@ -37,6 +37,14 @@ internal static class ComparisonFigures
             + $"one curve per design. {Bands}",
     };
 
+    private static CurveLabels BalancedAccuracy { get; } = Accuracy with
+    {
+        Metric = Metrics.BalancedAccuracy,
+        Y = FigureAxis.Of(Metrics.BalancedAccuracy, LearningScore.Balanced.Heading),
+        Title = "Balanced accuracy by episode",
+        Description = $"Mean recall of the classes on the test set, against the episode, one curve per design. {Bands}",
+    };
+
     public static CurveLabels Delay { get; } = new(
         Metrics.Delay, DevicesPerMec, new FigureAxis("devices_per_mec", "Devices per site", Unit: "1"),
         FigureAxis.Of(Metrics.Delay, "Delay of an episode"),
@@ -48,16 +56,24 @@ internal static class ComparisonFigures
             + $"design. {Bands}",
     };
 
+    public static CurveLabels GetLabels(LearningScore? score) =>
+        score == LearningScore.Balanced ? BalancedAccuracy : Accuracy;
+
     /// <summary>Returns the labels of a built-in study's curves; null if it has no figure of its own.</summary>
-    public static CurveLabels? FindLabels(NamedStudy study) => (study.Kind, study.Grid.Base.Settings.Compare) switch
+    public static CurveLabels? FindLabels(NamedStudy study, LearningScore? score = null) => study.Kind switch
     {
-        (StudyKind.Accuracy or StudyKind.OtherShare, _) => Accuracy,
-        (StudyKind.PaperAccuracy, _) => Accuracy with
+        StudyKind.Accuracy or StudyKind.OtherShare => GetLabels(score),
+        StudyKind.PaperAccuracy => GetLabels(score) with
         {
             Id = "fig5a-paper",
-            Title = "Accuracy by episode, under the paper's conditions",
-            Description = $"{Accuracy.Description} Each design uses only its own defence.",
+            Title = $"{GetLabels(score).Title}, under the paper's conditions",
+            Description = $"{GetLabels(score).Description} Each design uses only its own defence.",
         },
+        _ => LabelTimes(study),
+    };
+
+    private static CurveLabels? LabelTimes(NamedStudy study) => (study.Kind, study.Grid.Base.Settings.Compare) switch
+    {
         (StudyKind.StatedDelay, { HasEdge: true }) => LabelDelays(DelayModels[0] with
         {
             Name = "under the paper's conditions",

@@ -18,6 +18,7 @@ internal static class ParetoFigures
     [
         (Metrics.Delay, "Delay of an episode"),
         (Metrics.Accuracy, "Final test accuracy"),
+        (Metrics.BalancedAccuracy, "Final balanced accuracy"),
         (Metrics.Energy, "Energy of an episode"),
         (Metrics.Payment, "Payment of an episode"),
         (Metrics.Abstaining, "Abstaining devices"),
@@ -55,15 +56,17 @@ internal static class ParetoFigures
     {
         var measured = Quantities.Where(one => decision.IsMeasured(one.Metric))
             .Where(one => one.Metric != DeviceMetrics.PaymentRatio || decision.Objectives.Contains(one.Metric))
+            .Where(one => !LearningScore.IsScore(one.Metric) || one.Metric == decision.Score.Metric)
             .ToArray();
-        bool? FindDirection(Metric metric) => decision.Objectives.Contains(metric) ? metric == Metrics.Accuracy : null;
+        bool? FindDirection(Metric metric) =>
+            decision.Objectives.Contains(metric) ? LearningScore.IsScore(metric) : null;
         FigureAxis[] axes =
         [
             .. measured.Select(quantity => FigureAxis.Of(quantity.Metric, quantity.Title) with
             {
                 Lowest = 0,
                 IsBetterMore = FindDirection(quantity.Metric),
-                Includes = quantity.Metric == Metrics.Accuracy ? [0.5, 1] : [],
+                Includes = LearningScore.IsScore(quantity.Metric) ? [0.5, 1] : [],
             }),
         ];
         return new Figure

@@ -17,7 +17,6 @@ internal static class StressFigures
     private static readonly FigureAxis MaliciousDevices = new("malicious_devices", "Malicious devices", "%");
 
     private static readonly FigureAxis Failure = FigureAxis.Of(TrialMetrics.FailureProbability, "Failure probability");
-    private static readonly FigureAxis Accuracy = FigureAxis.Of(Metrics.Accuracy, "Test accuracy (fraction)");
 
     /// <summary>Builds every figure for which there are results, the most important first.</summary>
     public static IReadOnlyList<Figure> From(StressResults results) =>
@@ -104,7 +103,7 @@ internal static class StressFigures
                     + $"malicious devices, with {rowsAtCount.Key} malfunctioning sites in each episode. Bands are "
                     + "95 % confidence intervals of the mean over replications.",
             X = MaliciousDevices,
-            Y = Accuracy,
+            Y = ComparisonFigures.GetLabels(results.Score).Y,
             Curves =
             [
                 .. rowsAtCount.GroupBy(row => row.Scheme).OrderBy(curve => results.Legend.Rank(curve.Key))
@@ -134,7 +133,7 @@ internal static class StressFigures
                     + "the number of those who misbehave. "
                     + "Bands are 95 % confidence intervals of the mean over replications.",
             X = new("taken", "Chosen ones that misbehave", "1"),
-            Y = Accuracy,
+            Y = ComparisonFigures.GetLabels(results.Score).Y,
             Curves =
             [
                 .. misbehaviour.GroupBy(row => row.GetSweptValue(StressPlan.Targets)).Select((curve, i) =>
@@ -167,7 +166,7 @@ internal static class StressFigures
             Form = FigureForm.Cells, // a heat map
             X = ByzantineNodes with { Title = "Malfunctioning sites" },
             CurveAxis = MaliciousDevices,
-            Y = Accuracy with { IsBetterMore = true },
+            Y = ComparisonFigures.GetLabels(results.Score).Y with { IsBetterMore = true },
             Curves =
             [
                 .. scheme.GroupBy(row => StressResults.ReadInteger(row, StressPlan.MaliciousDevices)!.Value)

@@ -35,6 +35,8 @@ internal sealed record StressResults(
     /// <summary>The legend that the figures use. The default is that of a study without variants.</summary>
     public Legend Legend { get; init; } = Legend.OfSchemes;
 
+    public LearningScore Score => Accuracies.Concat(Aimed).FirstOrDefault()?.Score ?? LearningScore.Plain;
+
     /// <summary>The accuracies at the number of malfunctioning sites with which most designs ran.</summary>
     public IEnumerable<IGrouping<int?, SummaryRow>> CommonAccuracies => Accuracies
         .GroupBy(row => ReadInteger(row, StressPlan.ByzantineMecNodes))
@@ -86,7 +88,7 @@ internal sealed record StressResults(
 
         // The first task is named "0". A row that names no task counts too.
         static bool IsAccuracyOfFirstTask(SummaryRow row) =>
-            row.Metric == Metrics.Accuracy && (row.Task is "" or "0") && row.Estimate.Mean is not null;
+            row.Metric == row.Score.Metric && (row.Task is "" or "0") && row.Estimate.Mean is not null;
 
         static bool IsTargeted(SummaryRow row) => row.GetSweptValue(StressPlan.Taken).Length > 0;
     }

@@ -1,0 +1,96 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Baselines;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The answer to whether federating is worth it: the best design against the two baselines.</summary>
+/// <param name="best">The id of the most accurate design that federates.</param>
+/// <param name="alone">The id of the baseline in which each site learns alone.</param>
+internal sealed class BaselineAnswer(ComparisonResult results, PointResult point, string best, string alone)
+{
+    private readonly LearningScore _score = results.Score;
+
+    private string[] SiteNames => [.. point.Settings.World.Learning.Table?.Sites.Select(site => site.Name) ?? []];
+
+    /// <summary>Returns null unless the verdict's deployment has trained both together and alone.</summary>
+    public static BaselineAnswer? Create(ComparisonResult results)
+    {
+        if (results is not { Trained: { } point, IsTrainedApart: false })
+        {
+            return null;
+        }
+
+        var ranked = point.Rank(results.Score.Metric).Designs.Select(design => design.Id);
+        return (ranked.Except(point.Baselines).FirstOrDefault(), Find(point, SitesAlone.Entry)) is ({ } best, { } alone)
+            ? new BaselineAnswer(results, point, best, alone)
+            : null;
+    }
+
+    public string Describe()
+    {
+        var unattacked = point.GetSettings(best).World.Attacks.MaliciousFraction > 0 ? " without attackers" : "";
+        var pooled = Find(point, PooledData.Entry) is { } id ? $", and {Format(id, _score.Metric)} pooled" : "";
+        var sentence = $"{Phrases.Capitalise(Judge(_score.Metric))}: {_score.WithArticle} of "
+            + $"{Format(best, _score.Metric)} with {results.Legend.Label(best)}, against "
+            + $"{Format(alone, _score.Metric)} if each site learns alone{unattacked}{pooled}.";
+        return $"{sentence} {DescribeOwnRows()}".Trim();
+    }
+
+    /// <summary>Builds the section with the scores of each site on its own rows.</summary>
+    public ReportContent BuildSites()
+    {
+        if (DescribeOwnRows() is not [_, ..] verdict)
+        {
+            return ReportContent.Empty;
+        }
+
+        var designs = point.Baselines.Prepend(best)
+            .Select(id => new Column<int>(results.Legend.Label(id), site => Format(id, GetOwnScore(site))));
+        var table = ResultTable.Of(
+            "sites", $"{_score.Heading} on each site's own test rows",
+            [new("Site", site => SiteNames[site]), .. designs], Enumerable.Range(0, SiteNames.Length));
+        return new ReportContent([], new StudyAnswer(verdict, table)).AsSection("Which sites gain from federating?");
+    }
+
+    private static string? Find(PointResult point, SchemeEntry baseline) =>
+        point.Baselines.FirstOrDefault(id => point.GetSettings(id).Scheme == baseline.Name);
+
+    private string DescribeOwnRows()
+    {
+        var mean = GetOwnScore(site: null);
+        if (Compare(mean) is not { } standing)
+        {
+            return string.Empty;
+        }
+
+        var sites = SiteNames;
+        string[] losers = [.. sites.Where((_, site) => Compare(GetOwnScore(site), sites.Length) == Standing.Worse)];
+        var exceptions = standing != Standing.Worse && losers is not []
+            ? $"; alone is better for {TableText.Quote(losers, limit: 3)}"
+            : string.Empty;
+        return $"On each site's own rows, {Judge(mean)} ({Format(best, mean)} federated, {Format(alone, mean)} alone)"
+            + $"{exceptions}.";
+    }
+
+    private string Judge(Metric metric) => Compare(metric) switch
+    {
+        Standing.Better => "federating wins",
+        Standing.Worse => "learning alone wins",
+        Standing.Same => "federating gains nothing",
+        _ => Phrases.DescribeDoubt(point.Find(best, metric)!.Values.Count, "a gain or loss from federating"),
+    };
+
+    /// <summary>Compares the values of federating with those of learning alone; null if one has none.</summary>
+    private Standing? Compare(Metric metric, int comparisons = 1)
+    {
+        var pair = point.Measure(metric).Where(design => design.Id == best || design.Id == alone)
+            .Select(design => design with { Status = DesignStatus.Worked }).ToArray();
+        return pair.Length == 2 ? new Ranking(pair, RankingScale.Accuracy, comparisons).Compare(best, alone) : null;
+    }
+
+    private Metric GetOwnScore(int? site) => SiteMetrics.Define(_score.Metric.Name, site);
+
+    private string Format(string design, Metric metric) => $"{point.FindMean(design, metric):0.000}";
+}

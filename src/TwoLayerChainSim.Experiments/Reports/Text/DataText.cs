@@ -1,0 +1,80 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The statements of every answer about the user's data, and the scores of the user's program.</summary>
+internal static class DataText
+{
+    public const string WarningId = "table";
+
+    private const int MaxListed = 4;
+
+    /// <param name="notes">The choices that the readers of the data made.</param>
+    public static IEnumerable<StudyFinding> List(
+        ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results, IEnumerable<string> notes)
+    {
+        var trained = points.RemoveAll(point => !point.Run.Trains);
+        var score = LearningScore.Choose(trained.Select(point => point.Run.Scenario));
+        var byData = trained.Where(point => !point.ProgramLoadsOwnData && GetLearning(point).OwnProfile is not null)
+            .ToLookup(point => GetLearning(point).Profile);
+        var classes = byData.Where(data => data.Key.HasUnequalClasses).Select(data => DescribeClasses(data.Key, score));
+        var isMisleading = score == LearningScore.Plain;
+        string[] sentences = [.. byData.Select(DescribeSamples), .. isMisleading ? [] : classes, .. notes];
+        var warnings = trained.SelectMany(point => GetLearning(point).Table?.Warnings ?? []);
+        return
+        [
+            .. StudyFinding.From(WarningId, Importance.Caveat, string.Join(' ', warnings.Distinct())),
+            .. StudyFinding.From("classes", Importance.Caveat, isMisleading ? classes : []),
+            .. StudyFinding.From("data", Importance.Setup, string.Join(' ', sentences.Except([""]))),
+            .. StudyFinding.From("own-scores", Importance.Setup, DescribeOwnScores(trained, results)),
+        ];
+    }
+
+    private static LearningOptions GetLearning(ObservedPoint point) => point.Settings.World.Learning;
+
+    private static string DescribeSamples(IGrouping<DataProfile, ObservedPoint> points)
+    {
+        var (data, learning) = (points.Key, GetLearning(points.First()));
+        double[] used = [.. points.SelectMany(point => point.Counts).Select(run => run.Samples).Except([0])];
+        if (used is [])
+        {
+            return string.Empty;
+        }
+
+        var noun = learning.Table is null ? "samples" : "rows";
+        var key = learning.Partition == PartitionKind.Natural ? "" : $" ({DataFiles.SamplesKey})";
+        return used.Min() == data.TrainCount
+            ? $"{data.TrainCount:N0} {noun} train, and {data.TestCount:N0} test."
+            : $"Trained on {Phrases.FormatRange(used, "N0")} of your {data.TrainCount:N0} {noun}{key}.";
+    }
+
+    private static string DescribeClasses(DataProfile data, LearningScore score) => score == LearningScore.Plain
+        ? $"The classes are unequal: always answering the commonest has an accuracy of {data.CommonestShare:0.###}."
+        : $"One class has {100 * data.CommonestShare:0.#} %, so balanced accuracy judges: the mean recall of the "
+            + $"classes, {data.ChanceLevel:0.##} by guessing.";
+
+    /// <summary>Gives the final value of each score by design, or its range over many points.</summary>
+    private static string DescribeOwnScores(IEnumerable<ObservedPoint> points, IEnumerable<ReplicationResult> results)
+    {
+        var runs = results.ToLookup(result => result.Run.Point);
+        var scores =
+            from point in points
+            where GetLearning(point).ProgramModel is not null
+            from run in runs[point.Run.Key.Point]
+            from series in run.Measurements.GroupBy(one => one.Metric)
+            where ProgramMetrics.Find(series.Key.Name) is not null
+            let value = Measurement.GetFinal(series, series.Key)
+            where value is not null
+            group (Point: point, value!.Value) by series.Key.Name into score
+            let means = score.GroupBy(one => one.Point, (point, own) => (point.Label, own.Average(one => one.Value)))
+            select $"{score.Key} {FormatMeans([.. means])}";
+        return Phrases.JoinFirst(scores) is [_, ..] list ? $"Your program's final scores: {list}." : string.Empty;
+    }
+
+    private static string FormatMeans((string Label, double Mean)[] points) =>
+        points.Length is > 1 and <= MaxListed && points.DistinctBy(point => point.Label).Count() == points.Length
+            ? $"({string.Join(", ", points.Select(point => $"{point.Label} {point.Mean:G3}"))})"
+            : Phrases.FormatRange(points.Select(point => point.Mean), "G3");
+}

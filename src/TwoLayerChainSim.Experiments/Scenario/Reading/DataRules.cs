@@ -1,0 +1,50 @@
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Scenario.Reading;
+
+/// <summary>The rules between a user's table and the other keys.</summary>
+internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
+    : Rules(scenario, failed, diagnostics)
+{
+    private readonly DataFiles? _files = DataFiles.Find(scenario);
+
+    public override void Check()
+    {
+        var (world, learning) = (Settings.World, Settings.World.Learning);
+        if (learning.Columns.Label == TableOptions.NoColumn)
+        {
+            var namesNoColumn = learning.Columns
+                is { DeviceColumn: TableOptions.NoColumn, SiteColumn: TableOptions.NoColumn, Ignore.IsEmpty: true };
+
+            var hint = namesNoColumn || learning.DataDirectory is not { } path ? null : TableReader.AskForLabel(path);
+            Demand(
+                namesNoColumn, DataFiles.LabelKey, hint ?? "other columns of a table are named",
+                "the column to predict", DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey);
+            return;
+        }
+
+        Demand(
+            learning.Data == ImageOrigin.Idx, DataFiles.LabelKey, "there is no table",
+            "a column of the CSV file that --data names", "learning.data");
+        if (_files?.Problem is { } problem)
+        {
+            Diagnostics.Error(Origin(DataFiles.PathKey), key: "", problem);
+        }
+
+        if (learning.Table is not { } table)
+        {
+            return;
+        }
+
+        Demand(GetYaml("learning.model") != "cnn", "learning.model", "a table has no pixels", "mlp or softmax");
+
+        // A run without training may ask about a deployment of any size, with devices like those of the table.
+        var devices = table.DeviceCount > 0 ? $" with {table.DeviceCount} devices" : "";
+        Demand(
+            learning.Mode != LearningMode.Real || table.Sites.IsEmpty || world.HasSitesOfTable, DataFiles.SiteKey,
+            $"it names {table.Sites.Length} sites{devices}, but the scenario has {world.MecNodes} sites with "
+            + $"{world.DeviceCount} devices",
+            "one task of the table's size; leave out --sites, --devices and --tasks, or this column",
+            Flag.Sites.Key, Flag.Devices.Key);
+    }
+}

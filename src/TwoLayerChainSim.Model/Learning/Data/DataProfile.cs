@@ -1,0 +1,65 @@
+namespace TwoLayerChainSim.Model.Learning;
+
+/// <summary>The classes and sizes of a data set from any source, without its samples.</summary>
+internal sealed record DataProfile
+{
+    /// <summary>The factor between the commonest and the rarest class from which plain accuracy misleads.</summary>
+    private const double UnequalRatio = 2;
+
+    /// <summary>The standard deviations by which equally likely classes may differ in a small data set.</summary>
+    private const double ChanceDeviations = 4;
+
+    /// <summary>The profile of ten equally common classes.</summary>
+    public static DataProfile Digits { get; } = new()
+    {
+        Classes = [.. Enumerable.Range(0, 10)],
+        CommonestShare = 0.1,
+    };
+
+    /// <summary>The labels that occur in the training set, in ascending order.</summary>
+    public required ImmutableArray<int> Classes { get; init; }
+
+    /// <summary>The accuracy on the test set of always answering the commonest class of the training set.</summary>
+    public required double CommonestShare { get; init; }
+
+    public bool HasUnequalClasses { get; private init; }
+
+    public int TrainCount { get; private init; }
+
+    public int TestCount { get; private init; }
+
+    /// <summary>The training samples of each owner, in the order of their numbers; empty without owners.</summary>
+    public ImmutableArray<int> SamplesByOwner { get; private init; } = [];
+
+    /// <summary>The accuracy of random guesses, and the balanced accuracy of any constant answer.</summary>
+    public double ChanceLevel => 1.0 / Classes.Length;
+
+    public static DataProfile Measure(DigitData data)
+    {
+        var counts = CountClasses(data.Train.Labels, data.Train.ClassCount);
+        var (most, fewest) = (counts.Max(), counts.Where(count => count > 0).DefaultIfEmpty().Min());
+        var hasTestedClasses = CountClasses(data.Test.Labels, data.Test.ClassCount).Count(count => count > 0) > 1;
+        var commonest = (byte)Array.IndexOf(counts, most);
+        return new DataProfile
+        {
+            Classes = [.. Enumerable.Range(0, counts.Length).Where(label => counts[label] > 0)],
+            CommonestShare = (double)data.Test.Labels.Count(commonest) / data.Test.Count,
+            HasUnequalClasses = hasTestedClasses
+                && most >= UnequalRatio * fewest && most - fewest > ChanceDeviations * Math.Sqrt(most + fewest),
+            TrainCount = data.Train.Count,
+            TestCount = data.Test.Count,
+            SamplesByOwner = [.. data.Owners.CountBy(owner => owner).OrderBy(one => one.Key).Select(one => one.Value)],
+        };
+    }
+
+    public static int[] CountClasses(ReadOnlySpan<byte> labels, int classCount)
+    {
+        var counts = new int[classCount];
+        foreach (var label in labels)
+        {
+            counts[label]++;
+        }
+
+        return counts;
+    }
+}
