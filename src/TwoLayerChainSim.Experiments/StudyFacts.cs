@@ -46,7 +46,9 @@ internal static class StudyFacts
     /// <param name="runs">All runs of the study; null for a search that derives further scenarios.</param>
     public static string FormatConfig(ResolvedScenario scenario, string comments, IEnumerable<PlannedRun>? runs)
     {
-        var mayMoveDefaults = runs?.Select(run => run.Scenario).Distinct().Any(scenario.HasOtherDefaultsThan) ?? true;
+        var points = runs?.Select(run => run.Scenario).Distinct().ToArray();
+        var mayMoveDefaults = points?.Any(scenario.HasOtherDefaultsThan) ?? true;
+        comments += points is null ? string.Empty : ResultBasis.WritePointsComment(scenario, points);
         return UserExtensions.ConfigComment + comments + scenario.ToYaml(mayMoveDefaults);
     }
 

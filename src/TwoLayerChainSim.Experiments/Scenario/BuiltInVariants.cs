@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.FlChain;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The variants of the built-in scenarios, which any scenario can name.</summary>
@@ -39,7 +41,8 @@ internal static class BuiltInVariants
     public static bool IsRobust(string id) => Robust.Contains(id);
 
     /// <summary>Returns the published design from which the variants of a scheme derive.</summary>
-    public static string GetPublishedForm(string scheme) => scheme == "flchain-edge" ? "flchain" : scheme;
+    public static string GetPublishedForm(string scheme) =>
+        scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme;
 
     /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
     public static string DescribeTuned(bool hasVoters) => hasVoters

@@ -42,8 +42,8 @@ internal static class DesignNames
         ?? scenario.Settings.Scheme;
 
     /// <remarks>With other voters, the robust two-layer design would otherwise match the hardened one.</remarks>
-    public static bool KeepsNameWithChosenVoters(string id, ResolvedScenario scenario) =>
-        id == BuiltInVariants.TwoLayerRobustId && scenario.Settings.Compare.Overrides.Contains(Flag.Voters.Key);
+    private static bool KeepsNameWithChosenVoters(string id, ResolvedScenario scenario) =>
+        id == BuiltInVariants.TwoLayerRobustId && scenario.IsChosen(Flag.Voters.Key);
 
     private static string? FindScheme(string name) =>
         new[] { name, name.ToLowerInvariant() }.FirstOrDefault(ScenarioKeys.Get(Key).IsChoice)

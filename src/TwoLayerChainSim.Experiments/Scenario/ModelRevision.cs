@@ -90,6 +90,8 @@ internal static class ModelRevision
         // Of the plain studies, only stress brings attacks with further identities.
         new(6, "the limits of stress, and the delays of its rows",
             "compare.designs!=none and attacks.sybil-identities!=1"),
+        new(6, "the rank of a design with a backdoor",
+            "attacks.label-attack=backdoor and attacks.malicious-fraction!=0"),
     ];
 
     /// <summary>

@@ -58,7 +58,7 @@ internal static class ScenarioSchema
         KeyKind.Quantity => new()
         {
             ["type"] = "string",
-            ["pattern"] = $"^{NumberPattern} ({string.Join('|', key.Dimension!.Units.Select(unit => unit.Symbol))})$",
+            ["pattern"] = $"^{NumberPattern} *({DescribeUnits(key.Dimension!)})$",
             ["patternErrorMessage"] = $"Allowed: {key.Allowed}", // Editors show it instead of the pattern.
         },
         KeyKind.Number => DescribeRange("number", key),
@@ -82,6 +82,10 @@ internal static class ScenarioSchema
         // Names, texts and paths. YAML reads a name that consists of digits as a number.
         _ => new() { ["type"] = new JsonArray("string", "number") },
     };
+
+    private static string DescribeUnits(Dimension dimension) => dimension == Dimension.DataRate
+        ? Spelling.BitRatePattern
+        : string.Join('|', dimension.Units.Select(unit => unit.Symbol));
 
     private static JsonObject DescribeList(JsonObject item) => new() { ["type"] = "array", ["items"] = item };
 

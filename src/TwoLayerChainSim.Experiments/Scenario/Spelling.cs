@@ -5,6 +5,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The translation of usual ways to type a word, a rate or a list into the form that results store.</summary>
 internal static partial class Spelling
 {
+    /// <summary>The spellings of bits per second, without MBps, MBPS and mb/s, which may mean bytes.</summary>
+    public const string BitRatePattern = "[kKmMgG]?(bps|[bB]its?/s(ec)?)|[kKMG]b/s";
+
     /// <summary>Returns the word that differs from a text only in case, or else the text.</summary>
     public static string MatchCase(string text, IEnumerable<string> words)
     {
@@ -15,8 +18,8 @@ internal static partial class Spelling
     /// <summary>Rewrites a unit such as <c>Mbps</c> as <c>Mbit/s</c>, and returns any other as it is.</summary>
     public static string NormaliseRate(string symbol)
     {
-        var match = BitRate().Match(symbol);
-        return match.Success ? MatchCase(match.Groups["prefix"].Value, ["k", "M", "G"]) + "bit/s" : symbol;
+        var prefix = symbol is [not ('b' or 'B'), ..] ? MatchCase(symbol[..1], ["k", "M", "G"]) : string.Empty;
+        return BitRate().IsMatch(symbol) ? $"{prefix}bit/s" : symbol;
     }
 
     /// <summary>Gives all items the unit of the last one, if the others are bare numbers, as in 1,5,20MB.</summary>
@@ -55,8 +58,7 @@ internal static partial class Spelling
         return double.TryParse(digits, CultureInfo.InvariantCulture, out var number) ? number : double.NaN;
     }
 
-    /// <summary>Matches bits per second, but not MBps, MBPS or mb/s, which may mean bytes.</summary>
-    [GeneratedRegex(@"\A((?<prefix>[kKmMgG]?)(bps|[bB]its?/s(ec)?)|(?<prefix>[kKMG])b/s)\z")]
+    [GeneratedRegex($@"\A({BitRatePattern})\z")]
     private static partial Regex BitRate();
 
     [GeneratedRegex(@"\A\s*(?<number>-?[0-9.]+([eE][+-]?[0-9]+)?)(?<unit>\s*(%|[A-Za-z/]+))?\s*\z")]

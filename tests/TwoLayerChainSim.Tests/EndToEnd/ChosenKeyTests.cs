@@ -116,6 +116,42 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         AssertRepeats("compare", compared);
     }
 
+    [Fact]
+    public void A_network_brings_its_sites_to_a_variant()
+    {
+        var file = Path.Combine(scratch.NewFolder(), "sites.csv");
+        File.WriteAllText(file, "name,latitude,longitude\nA,52,13\nB,53,13\nC,52,14\nD,53,14\nE,54,13\nF,54,14\n");
+        var expected = ReadValues(Ask($"run {Timed} --devices 12 --network", file), "delay");
+
+        foreach (var command in (string[])["run", "sweep"])
+        {
+            var folder = Ask($"{command} {Timed} --devices 12 --variant", $"Mine: network={file}");
+
+            Assert.Equal(expected, ReadValues(folder, "delay"));
+        }
+    }
+
+    [Theory]
+    [InlineData("sites=4", 0)]
+    [InlineData("compromised=1", 2)]
+    public void A_chosen_default_prevents_resuming_only_if_it_changes_a_run(string axis, int exitCode)
+    {
+        var question = $"sweep {Timed} --devices 12 --axis {axis}";
+
+        var resumed = InProcessCli.RunAsTyped(
+            [.. question.Split(' '), "--set", "attacks.placement=random", "--resume", "--output", Ask(question)]);
+
+        Assert.Equal(exitCode, resumed.ExitCode);
+    }
+
+    [Fact]
+    public void A_robust_design_keeps_its_name_with_other_voters()
+    {
+        var folder = Ask($"run {Timed} --devices 12 --variant Mine:scheme=two-layer-robust,voters=all");
+
+        Assert.Contains("An episode of Two-layer robust", File.ReadAllText(Path.Combine(folder, "report.html")));
+    }
+
     [Theory]
     [InlineData("shards=many", "shards: found 'many'")]
     [InlineData("shards=2,gmuc.shards=2", "sets gmuc.shards twice")]

@@ -106,7 +106,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var replay = InProcessCli.RunAsTyped("run", Path.Combine(folder, limit["scenario"]), "--output", again);
 
-        Assert.StartsWith("The backdoor succeeds", replay.Out);
+        Assert.StartsWith("FLchain learned the attackers' backdoor. The backdoor succeeds", replay.Out);
         Assert.DoesNotContain("malicious-votes", replay.Error);
         string[] Read(string results) =>
         [
@@ -117,6 +117,17 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         ];
         Assert.NotEmpty(Read(again));
         Assert.Equal(Read(folder), Read(again));
+    }
+
+    [Fact]
+    public void A_backdoored_design_wins_no_comparison()
+    {
+        var text = Execute(
+            "compare", "--sites", "4", "--devices", "12", "--episodes", "3", "--replications", "1", "--as-published",
+            "--attackers", "50%", "--set", "attacks.label-attack=backdoor", "--variant", "Fast: scheme=flchain",
+            "--variant", "Clean: scheme=flchain, attackers=0, backhaul=10Mbit/s", "--output", study.NewFolder());
+
+        Assert.StartsWith("Fast learned the attackers' backdoor. An episode of Clean takes", text);
     }
 
     [Fact]

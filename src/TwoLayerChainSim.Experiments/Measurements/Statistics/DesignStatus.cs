@@ -8,6 +8,9 @@ internal enum DesignStatus
     /// <summary>It worked, but its devices do not train, so its costs are those of less work.</summary>
     Untrained,
 
+    /// <summary>The final model obeys the attackers' trigger, however accurate it is otherwise.</summary>
+    Backdoored,
+
     /// <summary>Most episodes used no update.</summary>
     Idle,
 

@@ -1,3 +1,4 @@
+using System.Text;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 
@@ -19,6 +20,8 @@ internal static class ResultBasis
 
     private const string OldMetricComment = "# Drawn";
 
+    private const string PointsComment = "# Hash of the varied values ";
+
     private static readonly string[] SweepKeys = ["sweep.axes", "sweep.metrics"];
 
     /// <summary>Keys that a study fills in when it starts, from the files and programs that it reads.</summary>
@@ -31,6 +34,19 @@ internal static class ResultBasis
         $"{VersionKey}: {version}\n{SweptKeysKey}: [{string.Join(", ", sweptKeys)}]\n{configYaml}";
 
     public static string GetConfigYaml(string basis) => basis.Split('\n', 3)[^1];
+
+    /// <summary>Writes the comment of config.yaml that identifies the values which a study's points change.</summary>
+    public static string WritePointsComment(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)
+    {
+        IEnumerable<string> ListChanges(ResolvedScenario point) =>
+            from pair in point.Values.Zip(scenario.Values)
+            let key = pair.First.Key
+            where pair.First.Value.Yaml != pair.Second.Value.Yaml
+            where key.Kind != KeyKind.Folder && !RecordedKeys.Contains(key.Path)
+            select $"{key.Path}={pair.First.Value.SiText(key)}";
+        var text = string.Join('\n', points.Select(point => string.Join(',', ListChanges(point))).Distinct());
+        return $"{PointsComment}{FileHash.Compute(Encoding.UTF8.GetBytes(text))[..12]}\n";
+    }
 
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
     /// <remarks>The version number is ignored. A separate check compares the builds of the simulator.</remarks>
@@ -65,6 +81,13 @@ internal static class ResultBasis
     /// <summary>Describes the keys of equal value that only one of two studies may replace in its runs.</summary>
     private static string[] DescribeOtherChoices(string earlierBasis, string basis)
     {
+        // A search that does not know its points in advance has no such comment.
+        static string? FindPoints(string text) => StoredConfig.Find(text)?.FindComments(PointsComment).FirstOrDefault();
+        if (FindPoints(basis) is { } points && points == FindPoints(earlierBasis))
+        {
+            return [];
+        }
+
         // No command replaces a key outside the sections, so an added --seed 1 changes nothing.
         static IEnumerable<string> ListChosen(string text) =>
             StoredConfig.Find(text) is { } stored ? ChosenKeys.Read(stored).Where(key => key.Contains('.')) : [];

@@ -20,6 +20,7 @@ internal static class PlainNames
         ["consensus.store"] = "time to store a block",
         ["radio.access-mean"] = "mean access delay",
         ["gmuc.shards"] = "shards",
+        ["delay_upload"] = "delay of upload and copying",
         ["delay_to_voters"] = "delay of copying to voters",
         ["bytes_total"] = "traffic",
         ["bytes_between_shards"] = "traffic between shards",

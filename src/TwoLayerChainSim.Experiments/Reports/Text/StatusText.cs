@@ -26,6 +26,7 @@ internal static class StatusText
     {
         DesignStatus.Stopped => "stopped: the chain made no progress",
         DesignStatus.Captured => $"{(designs == 1 ? "was" : "were")} captured by attackers",
+        DesignStatus.Backdoored => "learned the attackers' backdoor",
         DesignStatus.Idle => "used no update in most episodes",
         _ => "learned nothing: the model only guesses",
     };

@@ -44,7 +44,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
             {
-                reader.Add(new TextNode(known.Name, IsPlain: false, origin), known.Changes, known.Flags);
+                reader.Add(new(known.Name, IsPlain: false, origin), known.Changes, known.Flags, known.HasNetworkFlag);
             }
             else if (NameAndChanges().Match(definition) is { Success: true, Groups: var parts })
             {
@@ -95,7 +95,9 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                     changes.Origin, key.Path, $"found {changes.Quoted}", "keys such as {scheme: flchain}");
             }
 
-            Add(name, ParseChanges(binder), [.. flags]);
+            var hasNetworkFlag = changes is SectionNode written
+                && written.Entries.Any(entry => entry.Key.Value == Flag.Network.Name && entry.Value is TextNode);
+            Add(name, ParseChanges(binder), [.. flags], hasNetworkFlag);
         }
 
         return Variant.ToValue(_variants);
@@ -146,14 +148,14 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     /// <param name="changes">The text <c>key=value, ...</c>, in which a flag's name may stand for a key.</param>
     private void AddTyped(TextNode name, string changes)
     {
-        var isFlag = ChangeSeparator().Split(changes.TrimEnd(',', ' '))
+        var pairs = ChangeSeparator().Split(changes.TrimEnd(',', ' '))
             .Where(pair => pair.Length > 0)
-            .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries))
-            .Select(pair => new ScenarioOverride(Flag.Rename(pair[0]), pair[1], Option))
+            .Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries));
+        var isFlag = pairs.Select(pair => new ScenarioOverride(Flag.Rename(pair[0]), pair[1], Option))
             .ToLookup(change => Flag.FindTranslated(change.Key) is not null);
         var binder = CreateBinder();
         binder.BindOverrides(isFlag[false]);
-        Add(name, ParseChanges(binder), [.. isFlag[true]]);
+        Add(name, ParseChanges(binder), [.. isFlag[true]], pairs.Any(pair => pair[0] == Flag.Network.Name));
     }
 
     private KeyBinder CreateBinder() =>
@@ -175,7 +177,9 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         }
     }
 
-    private void Add(TextNode name, ImmutableArray<ResolvedValue> changes, ImmutableArray<ScenarioOverride> flags)
+    private void Add(
+        TextNode name, ImmutableArray<ResolvedValue> changes, ImmutableArray<ScenarioOverride> flags,
+        bool hasNetworkFlag)
     {
         // The problem completes the message "the name '<name>' ...".
         var problem = name.Value switch
@@ -199,6 +203,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes)
             {
                 Flags = flags,
+                HasNetworkFlag = hasNetworkFlag,
                 QuotedName = text.Yaml,
             };
             CheckFlags(variant);

@@ -81,7 +81,10 @@ internal sealed class QuestionResolver
         // Errors are reported when the question itself is resolved.
         var layers = Open(question, text, new DiagnosticList());
         VariantReader.Replace(layers, question.Variants);
-        return question.WithFlags(layers.Draft.Settings.Compare.Variants.LastOrDefault()?.Flags ?? []);
+        var variant = layers.Draft.Settings.Compare.Variants.LastOrDefault();
+        var file = variant?.Changes.FirstOrDefault(one => variant.HasNetworkFlag && one.Key.Path == Flag.Network.Key);
+        question = file is null ? question : question.With(Flag.Network, file.Value.Text);
+        return question.WithFlags(variant?.Flags ?? []);
     }
 
     private static void CheckFlags(Question question, CommandTerms terms)
@@ -115,6 +118,7 @@ internal sealed class QuestionResolver
     {
         RecordOverrides();
         ApplyDesigns();
+        ExpandNetworksOfVariants();
         if (_terms.Plans)
         {
             new OperatorQuestion(_question, _layers).Apply();
@@ -157,6 +161,16 @@ internal sealed class QuestionResolver
     {
         var keys = Draft.Settings.Compare.Overrides.Union([flag.Key]);
         _layers.Set(ScenarioOverride.OfList(CompareSettings.OverridesKey, keys, flag.Option));
+    }
+
+    private void ExpandNetworksOfVariants()
+    {
+        foreach (var listed in Draft.Values.Where(one => one.Value.Variants.Any(variant => variant.HasNetworkFlag)))
+        {
+            _flags.RequireValidValues();
+            var variants = listed.Value.Variants.Select(variant => FlagAxes.ExpandNetwork(variant, _question, Draft));
+            _layers.Set([listed with { Value = Variant.ToValue([.. variants]) }]);
+        }
     }
 
     private void KeepTotalsInVariants()

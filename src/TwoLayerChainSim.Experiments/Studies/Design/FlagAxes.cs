@@ -35,6 +35,27 @@ internal static class FlagAxes
         return variant with { Flags = variant.Flags.AddRange(totals) };
     }
 
+    /// <summary>Adds what the flag <c>network</c> brings to a variant, which a rerun reads as keys.</summary>
+    public static Variant ExpandNetwork(Variant variant, Question question, ResolvedScenario scenario)
+    {
+        if (!variant.HasNetworkFlag || !variant.Sets(Flag.Network.Key))
+        {
+            return variant;
+        }
+
+        var layers = ScenarioLayers.CreateEmpty(scenario.Former);
+        layers.Set(scenario.Values.Concat(variant.Changes));
+        var translator = new FlagTranslator(question, layers, isKept: key => question.Sets(key) || variant.Sets(key));
+        translator.AssumeNetwork(Flag.Network.Option);
+        var changes = layers.Draft.Values
+            .Where(one => variant.Changes.Any(own => own.Key == one.Key) || one.SetBy != scenario[one.Key.Path].SetBy)
+            .Select(one => one with { SetBy = Setter.User });
+        var flags = translator.CountSitesOfNetwork() is { } sites
+            ? variant.Flags.Add(new(Flag.Sites.Name, $"{sites}", Flag.Network.Option))
+            : variant.Flags;
+        return variant with { Changes = [.. changes], Flags = flags };
+    }
+
     /// <summary>Applies a variant and the values of a point. Both may have flags.</summary>
     public static ScenarioReadResult Resolve(
         ResolvedScenario scenario, Variant? variant, IEnumerable<ScenarioOverride> values)

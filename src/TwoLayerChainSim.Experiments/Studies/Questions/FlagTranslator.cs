@@ -34,8 +34,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (question.Has(Flag.Network))
         {
             AssumeNetwork(Flag.Network.Option);
-            var takesAllSites = question is { File: null, Sites: null } && !isKept(Flag.Sites.Key);
-            Set(Flag.Sites, takesAllSites ? BackboneFile.CountSites(layers.Draft) : null);
+            Set(Flag.Sites, CountSitesOfNetwork());
         }
 
         if (question.Has(Flag.Tasks))
@@ -120,6 +119,11 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             layers.Set(new ScenarioOverride(Position, "delay-mean", origin));
         }
     }
+
+    /// <summary>Returns the sites of the network file; null if the question has its own number.</summary>
+    public int? CountSitesOfNetwork() => question is { File: null, Sites: null } && !isKept(Flag.Sites.Key)
+        ? BackboneFile.CountSites(layers.Draft)
+        : null;
 
     /// <summary>Returns the devices of a task at each of its sites, rounded up.</summary>
     public int DivideDevices(int devices)

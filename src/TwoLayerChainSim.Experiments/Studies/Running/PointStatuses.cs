@@ -64,6 +64,7 @@ internal sealed class PointStatuses
                 <= (1.0 / (program?.Data?.Train.ClassCount ?? DigitClasses)) + ChanceMargin;
         return isIdle ? DesignStatus.Idle
             : isGuessing ? DesignStatus.LearnedNothing
+            : HasBackdoor(run, settings) ? DesignStatus.Backdoored
             : settings?.Scheme == CrowdsensingFl.Entry.Name ? DesignStatus.Untrained
             : DesignStatus.Worked;
     }
@@ -86,6 +87,11 @@ internal sealed class PointStatuses
 
     public SummaryRow[] Mark(IEnumerable<SummaryRow> rows) =>
         [.. rows.Select(row => row with { Status = _byPoint.GetValueOrDefault(Locate(row.Scheme, row.Swept)) })];
+
+    /// <remarks>Without attackers, a weak model may give their label to many images by mistake.</remarks>
+    private static bool HasBackdoor(ReplicationResult run, ScenarioSettings? settings) =>
+        settings is { World.Attacks.MaliciousFraction: > 0 } && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
+        && Measurement.GetFinal(run.Measurements, Metrics.BackdoorSuccess) > settings.Stress.MaxBackdoorSuccess;
 
     private static string Locate(string design, IEnumerable<SweptValue> swept) =>
         $"{design} {string.Join(',', swept.OrderBy(value => value.Key, StringComparer.Ordinal))}";

@@ -17,14 +17,15 @@ internal static class PortableScenario
     {
         // The sections of commands would change the deployment.
         var hasVoters = SchemeCatalog.Find(point.Settings.Scheme).Reads(Flag.Voters.Key);
-        var overridesVoters = DesignNames.KeepsNameWithChosenVoters(DesignNames.Identify(point), point);
+        var isNamedByVoters = DesignNames.Identify(point) == BuiltInVariants.TwoLayerRobustId;
         var wanted = KeepProgramDirectory(point).Values
             .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
                 || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee"
-                || (overridesVoters && one.Key.Path == CompareSettings.OverridesKey))
+                || (isNamedByVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(name) });
-        var reduced = ChosenKeys.Reduce([.. wanted], AlwaysWritten.Contains);
+        var reduced = ChosenKeys.Reduce(
+            [.. wanted], key => AlwaysWritten.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key));
         Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
     }
 

@@ -49,6 +49,17 @@ public class ScenarioSchemaTests
     [InlineData("faults: [{kind: crash, count: -1}]", "/faults/0/count")]
     public void The_schema_locates_an_invalid_value(string text, string place) => Assert.Contains(place, Errors(text));
 
+    [Theory]
+    [InlineData("backbone: {rate: 100Mbps}", true)]
+    [InlineData("backbone: {rate: 1 Gb/s}", true)]
+    [InlineData("backbone: {rate: 100 MBps}", false)]
+    [InlineData("time-unit: 100ms", true)]
+    public void The_schema_and_the_reader_take_the_same_units(string text, bool isValid)
+    {
+        Assert.Equal(isValid, !Errors(text).Any());
+        Assert.Equal(isValid, ScenarioReader.ReadText(text, "s.yaml").Scenario is not null);
+    }
+
     [Fact]
     public void A_new_scenario_is_valid_and_conforms_to_the_schema()
     {
