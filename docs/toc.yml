@@ -17,6 +17,7 @@ items:
       - href: guides/why.md
       - href: guides/assumptions.md
       - href: guides/results.md
+      - href: guides/table.md
       - href: guides/hospitals.md
       - href: guides/calibrate.md
       - href: guides/cluster.md

@@ -94,6 +94,8 @@ internal static class ModelRevision
             "learning.mode=timing-only and learning.partition=natural|quantity-skew"),
         new(6, "label attacks and Dirichlet partitions on data that lack some classes",
             "learning.data!=generated and attacks.malicious-fraction!=0 or learning.partition=dirichlet"),
+        new(6, "the rank of a design with a backdoor",
+            "attacks.label-attack=backdoor and attacks.malicious-fraction!=0"),
     ];
 
     /// <summary>

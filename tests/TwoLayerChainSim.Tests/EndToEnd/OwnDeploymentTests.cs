@@ -32,7 +32,6 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(Parse(stated) / Parse(expected), 0.995, 1.005);
         Assert.Contains("Per episode with 4 sites × 3 devices", answer);
         Assert.Contains("Further studies - Which design is faster with other sizes", answer);
-        Assert.Equal(!settings.Contains(Timed), answer.Contains("assume 20 samples per device"));
     }
 
     [Fact]

@@ -16,6 +16,7 @@ internal static class MetricReference
             ("Energy, payments and incentives in each episode", Metrics.ShownOfIncentives),
             ("Reputation, exclusion and utility in each episode", DeviceMetrics.All),
             ("Privacy in each episode", PrivacyMetrics.All),
+            ("The sites of a table in each episode", SiteMetrics.Means),
             .. from entry in SchemeCatalog.Entries
                where entry.Metrics is not null
                select ($"Each episode of {entry.Name}", entry.Metrics!.Shown.Concat<Metric>(entry.Metrics.Others)),

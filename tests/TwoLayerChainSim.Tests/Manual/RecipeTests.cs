@@ -27,6 +27,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "^An episode of Two-layer takes .* It would take")]
     [InlineData("How many shards are safe", "Sites to break one")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
+    [InlineData("Is federated learning worth it", "if each site learns alone .* J more than Central server")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
@@ -41,7 +42,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(9, Recipes.Length);
+        Assert.Equal(10, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
@@ -91,7 +92,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private string[] Shrink(string[] command) =>
     [
-        .. command.Zip(command.Prepend(""), (word, option) => option == "--data" ? study.MakeImages()
+        .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"
             : SmallValues.GetValueOrDefault(option, word)),
         .. command[0] is "compare" or "stress" or "sweep" ? TinyStudy.Small(command) : [],

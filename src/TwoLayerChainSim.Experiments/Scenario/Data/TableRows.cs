@@ -48,6 +48,11 @@ internal sealed class TableRows
         var numbers = places.Distinct().Order().Index().ToDictionary(place => place.Item, place => place.Index);
         (SiteNames, Sites) = (sites.Categories, Array.ConvertAll(sites.Values, code => (int)code));
         Owners = Array.ConvertAll(places, place => numbers[place]);
+        if (Owners.CountBy(owner => owner).FirstOrDefault(owner => owner.Value == 1) is (var lone, 1))
+        {
+            var line = text.Lines[Indices[Array.IndexOf(Owners, lone)]];
+            Warnings.Add($"Line {line} is the only row of its device or site; check the spelling.");
+        }
     }
 
     /// <summary>The columns of the label, the devices and the sites.</summary>

@@ -61,6 +61,7 @@ internal sealed class PointStatuses
             _ when isIdle => DesignStatus.Idle,
             null => DesignStatus.Worked,
             _ when IsGuessing(numbers, scenario) => DesignStatus.LearnedNothing,
+            var settings when HasBackdoor(run, settings) => DesignStatus.Backdoored,
             { IsBaseline: true } => DesignStatus.Baseline,
             { Scheme: var scheme } when scheme == CrowdsensingFl.Entry.Name => DesignStatus.Untrained,
             _ => DesignStatus.Worked,
@@ -102,6 +103,11 @@ internal sealed class PointStatuses
             && numbers[score.Metric].Any(one => one.Value is not null || learning.ProgramFacts is null)
             && score.IsGuessing(Measurement.GetFinal(numbers[score.Metric], score.Metric) ?? 0, learning.Profile);
     }
+
+    /// <remarks>Without attackers, a weak model may give their label to many images by mistake.</remarks>
+    private static bool HasBackdoor(ReplicationResult run, ScenarioSettings? settings) =>
+        settings is { World.Attacks.MaliciousFraction: > 0 } && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
+        && Measurement.GetFinal(run.Measurements, Metrics.BackdoorSuccess) > settings.Stress.MaxBackdoorSuccess;
 
     private static string Locate(string design, IEnumerable<SweptValue> swept) =>
         $"{design} {string.Join(',', swept.OrderBy(value => value.Key, StringComparer.Ordinal))}";

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
@@ -56,6 +56,15 @@ public class ProgramSessionTests
     }
 
     [PythonFact]
+    public void Further_metrics_of_an_evaluation_reach_the_results_and_the_answer()
+    {
+        using var folder = Create("def evaluate_centrally(self, *_): return {'acc': 0.5, 'F1-macro': 0.25, 'by': 'a'}");
+
+        Assert.Contains("final scores: score_f1_macro 0.25.", folder.Run("run"));
+        folder.AssertCurve("score_f1_macro", 0.25, 0.25, 0.25);
+    }
+
+    [PythonFact]
     public void Schemes_share_no_state_and_the_checks_of_MEC_nodes_change_none()
     {
         using var folder = Create();
@@ -71,7 +80,7 @@ public class ProgramSessionTests
         using var folder = Create("def fit(self, device, count): return (count + task.labels.mean()) / 100, 20");
         string[] settings =
         [
-            $"sweep.axes=['scheme={string.Join(',', SchemeCatalog.Entries.Select(entry => entry.Name))}']",
+            $"sweep.axes=['scheme={string.Join(',', SchemeRuns.AllSchemes)}']",
             "network.devices-per-mec=3",
             "attacks.malicious-fraction=0.3",
         ];
@@ -80,7 +89,7 @@ public class ProgramSessionTests
         var expected = folder.Read("accuracy");
         folder.Run("sweep", threads: 4, settings: settings);
 
-        Assert.Equal(3 * SchemeCatalog.Entries.Length, expected.Length);
+        Assert.Equal(3 * SchemeRuns.AllSchemes.Length, expected.Length);
         Assert.Equal(expected, folder.Read("accuracy"));
     }
 

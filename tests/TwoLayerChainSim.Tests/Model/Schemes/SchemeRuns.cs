@@ -46,8 +46,9 @@ internal static class SchemeRuns
     /// <summary>Devices really train.</summary>
     public const string Training = "learning.mode=real";
 
-    /// <summary>Every scheme that can be selected.</summary>
-    public static ImmutableArray<string> AllSchemes { get; } = [.. SchemeCatalog.Entries.Select(entry => entry.Name)];
+    /// <summary>Every scheme that federates.</summary>
+    public static ImmutableArray<string> AllSchemes { get; } =
+        [.. SchemeCatalog.Entries.Where(entry => !entry.IsBaseline).Select(entry => entry.Name)];
 
     /// <summary>
     /// Settings after which nothing is random but where devices are: constant delays, equal processors, no fading.

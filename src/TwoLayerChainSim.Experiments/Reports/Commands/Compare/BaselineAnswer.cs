@@ -38,6 +38,22 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         return $"{sentence} {DescribeOwnRows()}".Trim();
     }
 
+    /// <summary>Says what the fastest blockchain costs beyond a central server; empty unless both worked.</summary>
+    public string DescribeCosts()
+    {
+        var isChain = point.Rank(Metrics.Delay).Contenders.ToLookup(design => results.Blockchains.Contains(design.Id));
+        if ((isChain[true].FirstOrDefault(), isChain[false].FirstOrDefault()) is not ({ } chain, { } server))
+        {
+            return string.Empty;
+        }
+
+        var (seconds, joules) = (chain.Mean - server.Mean, point.FindEnergy(chain.Id) - point.FindEnergy(server.Id));
+        return seconds > 0 && joules > 0
+            ? $"{results.Legend.Label(chain.Id)} needs {ComparisonTable.Format(seconds, "s", digits: 2)} and "
+                + $"{ComparisonTable.Format(joules, "J", digits: 2)} more than {results.Legend.Label(server.Id)}."
+            : string.Empty;
+    }
+
     /// <summary>Builds the section with the scores of each site on its own rows.</summary>
     public ReportContent BuildSites()
     {
@@ -79,7 +95,8 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         Standing.Better => "federating wins",
         Standing.Worse => "learning alone wins",
         Standing.Same => "federating gains nothing",
-        _ => Phrases.DescribeDoubt(point.Find(best, metric)!.Values.Count, "a gain or loss from federating"),
+        _ => (point.FindMean(best, metric) > point.FindMean(alone, metric) ? "federating" : "learning alone")
+            + $" leads, but {Phrases.DescribeDoubt(point.Find(best, metric)!.Values.Count, "it")}",
     };
 
     /// <summary>Compares the values of federating with those of learning alone; null if one has none.</summary>

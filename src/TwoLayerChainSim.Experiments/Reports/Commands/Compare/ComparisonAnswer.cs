@@ -2,7 +2,6 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -27,15 +26,18 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
         var baselines = BaselineAnswer.Create(results);
 
-        // Without attackers, a comparison with baselines says all that matters about accuracy.
-        var isAttacked = results.Shares is not [] || delays.Point.Settings.World.Attacks.MaliciousFraction > 0;
-        accuracy = baselines is null || isAttacked ? accuracy : string.Empty;
-        var verdict = $"{baselines?.Describe()} {scope}{delays.Describe()} {accuracy}".Trim();
+        // If the designs learn alike, the comparison with the baselines says all about accuracy.
+        var learnAlike = results.Shares is [] && results.Trained?.Rank(results.Score.Metric).Tiers is [_];
+        accuracy = baselines is not null && learnAlike ? string.Empty : accuracy;
+        var costs = $"{scope}{delays.Describe()} {baselines?.DescribeCosts()}".TrimEnd();
+        string[] sentences = baselines is null ? [] : [baselines.Describe()];
+        sentences = [.. sentences, $"{costs} {accuracy}".TrimEnd()];
         var table = new ComparisonTable(results, delays).Build();
-        return new StudyAnswer(verdict, table)
+        return new StudyAnswer(sentences[0], table)
         {
             FigureId = figureId,
-            Explanation = [.. DescribeListedSizes(delays), .. tolerance],
+            IsTableWhole = baselines is not null,
+            Explanation = [.. sentences[1..], .. DescribeListedSizes(delays), .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
             [

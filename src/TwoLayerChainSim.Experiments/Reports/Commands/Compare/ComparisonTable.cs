@@ -41,7 +41,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         [
             ("Design", results.Legend.Label),
             ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
-            ("Energy", id => HasTable ? Format(MeasureEnergy(id), "J", digits: 2) : null),
+            ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2) : null),
             .. verdict.IsCity ? ListCityColumns()
                 : results.Shares.Length > 0 ? ListShareColumns()
                 : HasTable ? ListTableColumns()
@@ -96,11 +96,6 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             yield return ($"{percent} attackers", id => Format(result.Points[0].FindMean(id, Score.Metric), "1"));
         }
     }
-
-    /// <summary>Returns the energy of devices and sites. That of pooled training is not modelled.</summary>
-    private double? MeasureEnergy(string id) => _point.Baselines.Contains(id)
-        ? null
-        : _point.FindMean(id, Metrics.Energy) + _point.FindMean(id, MetricCatalog.Find("energy_mec"));
 
     private (string, Func<string, string?>)[] ListTableColumns() =>
     [

@@ -1,0 +1,105 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+public sealed class TableReaderTests : IDisposable
+{
+    private static readonly TableOptions Columns = new() { Label = "fault" };
+
+    private readonly string _path = Path.GetTempFileName();
+
+    [Fact]
+    public void Numbers_are_standardised_on_the_training_rows_and_each_class_gives_a_fifth_for_testing()
+    {
+        var table = Read(Write());
+
+        Assert.Equal(["no", "yes"], table.ClassNames.ToArray());
+        Assert.Equal(["heat", "loadhigh", "loadlow"], table.Features.Select(one => one.Column + one.Category));
+        Assert.Equal([36, 4], DataProfile.CountClasses(table.Data.Test.Labels, classCount: 2));
+        var inputs = new float[160 * 3];
+        table.Data.Train.Read(0, inputs);
+        var heat = inputs.Chunk(3).Select(row => (double)row[0]).Where(value => value != 0).ToArray();
+        Assert.Equal(0, heat.Average(), 1e-6);
+        Assert.Equal(1, heat.Average(value => value * value), 1e-6);
+        Assert.All(inputs.Chunk(3), row => Assert.Equal(1, row[1] + row[2]));
+        Assert.Equal("Left out: 'extra' (constant). Gaps filled: 4.", table.Data.Note);
+        Assert.Empty(table.Warnings);
+    }
+
+    [Theory]
+    [InlineData(",", ";", ".", ",")]
+    [InlineData(",", "\t", "\n", "\r\n\r\n")]
+    [InlineData("load,heat", "Export of March,,,\n,,,\nload,heat")]
+    [InlineData(",,", ",NA,")]
+    [InlineData(",,", ", ? ,")]
+    [InlineData(".5,", ".5 °C,", "fault", "Fault")]
+    public void Other_spellings_give_the_same_samples(params string[] replacements)
+    {
+        var text = replacements.Chunk(2).Aggregate(Write(), (changed, pair) => changed.Replace(pair[0], pair[1]));
+
+        Assert.Equal(new DataSource("", Read(Write()).Data).Sha256, new DataSource("", Read(text).Data).Sha256);
+    }
+
+    [Theory]
+    [InlineData("{0}", "identifier")]
+    [InlineData("#{0}", "too many different texts")]
+    [InlineData("2024-03-1{1}", "timestamp")]
+    public void Identifiers_and_timestamps_are_left_out(string format, string reason) =>
+        Assert.Contains($"'extra' ({reason})", Read(Write(row => string.Format(format, row, row % 7))).Data.Note);
+
+    [Fact]
+    public void A_column_that_gives_the_label_away_is_named_unless_it_is_ignored()
+    {
+        Func<int, object>[] leaks =
+        [
+            row => row % 20 == 0 ? 1 : 0, // One kind of fault.
+            row => row % 10 == 0 ? "repaired" : "",
+            row => (row / 8.0) + (row % 10 == 0 ? 100 : 0),
+        ];
+
+        Assert.All(leaks, leak => Assert.StartsWith("'extra' may give", Assert.Single(Read(Write(leak)).Warnings)));
+        Assert.Empty(Read(Write(leaks[0]), Columns with { Ignore = ["extra"] }).Warnings);
+    }
+
+    [Theory]
+    [InlineData("heat", "", ":1: --label: column 'heat' has 37 different values, like a continuous")]
+    [InlineData("extra", "", "has only one class")]
+    [InlineData("falt", "", "no column 'falt'; the headings are 'load', 'heat'")]
+    [InlineData("fault", "low,hot,1,no", ":202: column 'heat': found 'hot'")]
+    [InlineData("fault", "low,1,5,1,no", ":202: found 5 cells")]
+    public void An_unusable_table_is_refused(string label, string lastRow, string message) => Assert.Contains(
+        message, Assert.Throws<DataFormatException>(() => Read(Write() + lastRow, new() { Label = label })).Message);
+
+    [Fact]
+    public void Too_many_rows_are_refused()
+    {
+        var text = "a,fault\n" + string.Concat(Enumerable.Repeat("1,0\n", TableText.MaximumRows + 100));
+
+        Assert.Contains("more than 2000000 rows", Assert.Throws<DataFormatException>(() => Read(text)).Message);
+    }
+
+    [Fact]
+    public void Nine_named_columns_are_no_image()
+    {
+        File.WriteAllText(_path, "a,b,c,d,e,f,g,h,i,class\n1,1,1,1,1,1,1,1,1,2\n1,1,1,1,1,1,1,1,1,4\n");
+
+        Assert.Throws<DataFormatException>(() => ImageCsvReader.Read(_path, classCount: 10));
+        Assert.EndsWith("--label. Likely columns: 'class'", TableReader.AskForLabel(_path));
+    }
+
+    public void Dispose() => File.Delete(_path);
+
+    private static string Write(Func<int, object>? extra = null) => "load,heat,extra,fault\n" + string.Concat(
+        from row in Enumerable.Range(0, 200)
+        let heat = row % 50 == 7 ? "" : $"{row % 37}.5"
+        let load = row % 3 == 0 ? "high" : "low"
+        select $"{load},{heat},{extra?.Invoke(row) ?? 1},{(row % 10 == 0 ? "yes" : "no")}\n");
+
+    private EncodedTable Read(string text, TableOptions? columns = null)
+    {
+        File.WriteAllText(_path, text);
+        return TableReader.Read(_path, columns ?? Columns);
+    }
+}
