@@ -113,7 +113,7 @@ public sealed record LearningOptions
     public int TestSamples { get; init; } = 5_000;
 
     [Setting("Mean training samples per device; unless it is set, the devices share all rows of a table",
-        "[P]", 1, 1e6, When = "learning.device-column=none")]
+        "[P]", 1, 1e6)]
     public int SamplesPerDevice { get; init; } = 300;
 
     [Setting("Samples that each MEC node keeps for the update check", "[P] as many as a device holds", 1, 1e6)]

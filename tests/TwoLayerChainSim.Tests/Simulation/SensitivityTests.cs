@@ -49,6 +49,9 @@ public class SensitivityTests
     /// <summary>Keys that need files of a data set; their effect is tested by <see cref="DataFileTests"/>.</summary>
     private static readonly string[] OfFiles =
     [
+        // See TableReaderTests and UnequalDataTests:
+        "learning.label", "learning.device-column", "learning.site-column", "learning.ignore",
+
         // And programs, in the folder Programs:
         "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",
         "learning.program", "learning.program-sha256", "learning.program-timeout", "learning.program-directory",
@@ -92,8 +95,11 @@ public class SensitivityTests
 
         Assert.False(clause.HoldsIn(scenario));
         var before = KeyEffect.Numbers(elsewhere);
+
+        // A condition may name values of its own key, which then act.
+        var acting = clause.Terms.Where(term => term.Key == path).SelectMany(term => term.Values);
         Assert.All(
-            KeyEffect.Alternatives(path, elsewhere),
+            KeyEffect.Alternatives(path, elsewhere).Except(acting),
             value => Assert.Equal(before, KeyEffect.Numbers(elsewhere, path, value)));
     }
 

@@ -129,6 +129,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 "has no effect: every message is simulated"),
             (CompareSettings.OverridesKey, !compare.Overrides.All(ScenarioKeys.IsKey),
                 $"lists an unknown key, which has no effect; write whole keys, such as {Flag.Voters.Key}"),
+            (DataFiles.SamplesKey, settings.World.Learning.Table?.DeviceCount > 0,
+                "has no effect: each device has its own rows of the table"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),

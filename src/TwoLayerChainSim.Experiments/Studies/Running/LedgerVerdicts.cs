@@ -47,7 +47,7 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>The problems in a few words, with the worst as an example; null if there are none.</summary>
     public string? Summary => Rows.Where(row => row.Verdict.Problem is not null).ToArray() is [_, ..] problems
         && problems.MaxBy(row => (row.Verdict.Kind, !IsLocal(row.Verdict))) is var (run, worst)
-            ? $"{CountProblems(problems)}, such as a {(IsLocal(worst) ? "local" : "global")} chain of "
+            ? $"{CountProblems(problems)}, such as a {(IsLocal(worst) ? "local chain" : "global chain")} of "
                 + $"{NameDesign(run.Scheme)}{(worst.Reason is "" ? "" : $": {worst.Reason}")} (see verdicts.csv)"
             : null;
 

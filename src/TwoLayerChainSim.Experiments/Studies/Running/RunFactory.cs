@@ -287,12 +287,12 @@ internal sealed class RunFactory(
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
-        var backdoor = BackdoorSetup.Prepare(scenario, data);
         if (TargetedClasses.FindAbsent(scenario) is [_, ..] absent)
         {
             throw new InputException(absent);
         }
 
+        var backdoor = BackdoorSetup.Prepare(scenario, data);
         var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 

@@ -100,6 +100,7 @@ public class ScenarioRoundTripTests
                 .ToString("R", CultureInfo.InvariantCulture),
             KeyKind.Boolean => random.Next(2) == 0 ? "true" : "false",
             KeyKind.Name => "a-" + random.Next(100),
+            KeyKind.Text or KeyKind.TextList when key.Section == "learning" => key.Default, // They need a table.
             KeyKind.Text => "\"a 'b' \\\"c\\\" \\\\ d # e: \u00fc\"",
             KeyKind.Variants => "{'A, \"b\"': {backbone.rate: 20 Mbit/s, faults: [{kind: crash, count: 1}]}, C: {}}",
             KeyKind.FaultList => Faults(random),

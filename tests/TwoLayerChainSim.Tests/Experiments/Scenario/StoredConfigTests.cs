@@ -11,6 +11,9 @@ public class StoredConfigTests
     /// <summary>Later keys without a Before value, because these defaults do what releases without them did.</summary>
     private static readonly Dictionary<string, string> NeutralDefaults = new()
     {
+        ["learning.label"] = "\"none\"",
+        ["learning.device-column"] = "\"none\"",
+        ["learning.site-column"] = "\"none\"",
         ["input-files"] = "[]",
         ["load.parameters"] = "[]",
         ["movement.trace-offset"] = "0 s",

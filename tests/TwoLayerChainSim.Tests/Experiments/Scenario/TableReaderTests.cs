@@ -16,14 +16,14 @@ public sealed class TableReaderTests : IDisposable
         var table = Read(Write());
 
         Assert.Equal(["no", "yes"], table.ClassNames.ToArray());
-        Assert.Equal(["heat", "loadhigh", "loadlow"], table.Features.Select(one => one.Column + one.Category));
+        Assert.Equal(["loadhigh", "loadlow", "heat"], table.Features.Select(one => one.Column + one.Category));
         Assert.Equal([36, 4], DataProfile.CountClasses(table.Data.Test.Labels, classCount: 2));
         var inputs = new float[160 * 3];
         table.Data.Train.Read(0, inputs);
-        var heat = inputs.Chunk(3).Select(row => (double)row[0]).Where(value => value != 0).ToArray();
+        var heat = inputs.Chunk(3).Select(row => (double)row[2]).Where(value => value != 0).ToArray();
         Assert.Equal(0, heat.Average(), 1e-6);
         Assert.Equal(1, heat.Average(value => value * value), 1e-6);
-        Assert.All(inputs.Chunk(3), row => Assert.Equal(1, row[1] + row[2]));
+        Assert.All(inputs.Chunk(3), row => Assert.Equal(1, row[0] + row[1]));
         Assert.Equal("Left out: 'extra' (constant). Gaps filled: 4.", table.Data.Note);
         Assert.Empty(table.Warnings);
     }

@@ -16,7 +16,8 @@ public class EvaluationTests
         var whole = evaluation.Evaluate(parameters, Data);
 
         Assert.Equal(
-            whole with { Recall = null }, evaluation.Evaluate(parameters, Data, [.. Enumerable.Range(0, Data.Count)]));
+            whole with { Recall = null, MacroF1 = null },
+            evaluation.Evaluate(parameters, Data, [.. Enumerable.Range(0, Data.Count)]));
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public sealed class ImageFilesTests : IDisposable
     [Theory]
     [InlineData("mnist_train.csv", "mnist_test.csv", "3,0,1,2,255\n9,4,5,6,7\n")]
     [InlineData("mnist_train_small.csv", "mnist_test.csv", "label,1x1,1x2,2x1,2x2\r\n3,0,1,2,255\r\n9,4,5,6,7")]
-    [InlineData("train.csv", "test.csv", "Digits\n\nLabel;a;b;c;d\n3;0;1;2;255\n;;;;\n9;4;5;6;7")]
+    [InlineData("train.csv", "test.csv", "Digits\n\nLabel;p0;p1;p2;p3\n3;0;1;2;255\n;;;;\n9;4;5;6;7")]
     [InlineData("Train.csv", "Test.csv", ",0,1,2,3,class\n0,0.0,1.0,2.0,255.0,3\n1,4.0,5.0,6.0,7.0,9")]
     public void A_pair_of_tables_gives_its_images(string train, string test, string text)
     {
@@ -83,8 +83,8 @@ public sealed class ImageFilesTests : IDisposable
     public void Without_test_labels_every_seventh_image_is_held_out()
     {
         var rows = Enumerable.Range(0, 14).Select(row => $"\n{row % 10},{row},0,0,0");
-        Write("train.csv", $"label,a,b,c,d{string.Concat(rows)}");
-        Write("test.csv", "a,b,c,d\n1,2,3,4");
+        Write("train.csv", $"label,p0,p1,p2,p3{string.Concat(rows)}");
+        Write("test.csv", "p0,p1,p2,p3\n1,2,3,4");
 
         var data = ImageFiles.Load(_folder, classCount: 10, split: null);
 
@@ -102,7 +102,7 @@ public sealed class ImageFilesTests : IDisposable
     [InlineData("24,0,1,2,3", "column 1, label: found '24'")]
     [InlineData("0,1,2,255,3\n0,5,6,7,9", "found only the label 0")]
     [InlineData("1,2,3,4,5,6", "found 6 columns")]
-    [InlineData("a,b,c,d\n1,2,3,4", "found only pixels")]
+    [InlineData("p0,p1,p2,p3\n1,2,3,4", "found only pixels")]
     [InlineData("", "found no row")]
     public void An_unusable_table_is_refused(string text, string expected)
     {

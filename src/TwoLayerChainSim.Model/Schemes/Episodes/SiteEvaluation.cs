@@ -10,14 +10,15 @@ internal interface IHasSiteModels
 }
 
 /// <summary>The scores of the models that the sites hold after an episode; null in runs without training.</summary>
-internal static class SiteEvaluation
+/// <param name="sites">Null if all sites hold the global model.</param>
+internal sealed class SiteEvaluation(FederatedTask task, GlobalModel global, IHasSiteModels? sites)
 {
     /// <summary>Returns the result on the whole test set. Sites with their own models give their mean.</summary>
-    public static EvaluationResult? ScoreOnAllRows(FederatedTask task, IScheme scheme)
+    public EvaluationResult? ScoreOnAllRows()
     {
-        if (scheme is not IHasSiteModels sites)
+        if (sites is null)
         {
-            return task.Learning.Evaluate(scheme.Model);
+            return task.Learning.Evaluate(global);
         }
 
         var results = sites.ModelsBySite.Values.Select(task.Learning.Evaluate).OfType<EvaluationResult>().ToArray();
@@ -25,8 +26,7 @@ internal static class SiteEvaluation
     }
 
     /// <summary>Returns the result of each site that has test rows of its own.</summary>
-    public static Dictionary<int, EvaluationResult>? ScoreOnOwnRows(
-        WorldOptions world, FederatedTask task, IScheme scheme)
+    public Dictionary<int, EvaluationResult>? ScoreOnOwnRows(WorldOptions world)
     {
         if (task.Learning is not RealLearning learning || !world.HasSitesOfTable)
         {
@@ -37,7 +37,7 @@ internal static class SiteEvaluation
             from site in task.Cells
             let test = world.Learning.Table!.Sites[site].Test
             where test.Count > 0
-            let model = (scheme as IHasSiteModels)?.ModelsBySite[site] ?? scheme.Model
+            let model = sites?.ModelsBySite[site] ?? global
             select (site, learning.Trainer.Evaluate(model.Parameters!, test));
         return scores.ToDictionary();
     }
