@@ -148,6 +148,9 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
     /// <summary>Tells the runs that the answer's setup describes. Default: all.</summary>
     public Func<PlannedRun, bool> IsDescribed { get; init; } = _ => true;
 
+    /// <summary>A run that a search added, and that the setup describes instead; null for none.</summary>
+    public PlannedRun? FoundRun { get; init; }
+
     /// <summary>A collector of means over the runs, filled before <see cref="BuildContent"/> is called.</summary>
     public RunMeans? Means { get; init; }
 

@@ -80,9 +80,17 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     {
         var session = new PlanSession(Study, clock);
         Show(new PlanAnswer(Study, session.Beforehand).Preamble.Select(Vocabulary.Reword), null);
-        _state = session.Run(
-            CreateProgressCallback(Study, runner.Progress),
-            surveyed => Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Rounded)));
+        _state = session.Run(CreateProgressCallback(Study, runner.Progress), surveyed =>
+        {
+            if (new PlanAnswer(Study, surveyed).EarlyAdvice is { } advice)
+            {
+                Show([Vocabulary.Reword($"{advice} {Continuation}")], null);
+            }
+            else if (Study is { Survey: SurveyKind.Shards, IsEstimate: false })
+            {
+                Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Rounded));
+            }
+        });
         return !_state.IsInterrupted;
     }
 
@@ -98,6 +106,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         return new StudyAnalysis((table, _) => answer.BuildContent(table))
         {
             IsDescribed = run => advice is null || run.Key == advice.Key,
+            FoundRun = advice?.Size is { } size ? Study.PlanVariationRun(advice with { Size = null }, size) : null,
             BuildTables = content => content.Tables,
             AdjustFacts = facts => facts with
             {
@@ -138,12 +147,13 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             nextForecast = elapsed + ForecastInterval;
             var state = getState();
             var answer = new PlanAnswer(study, state);
-            var isSurveying = surveysShards && state.Candidates.All(candidate => candidate.Trial is null);
+            var isSurveying = (study.Survey != SurveyKind.None || study.SeeksCapacity)
+                && state.Candidates.All(candidate => candidate.Trial is null);
             var limitSeconds = TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue;
             var totalSeconds = Math.Min(elapsed.TotalSeconds + getSecondsLeft(), limitSeconds);
 
             // Reporting zero seconds done suppresses the forecast.
-            var doneSeconds = state.Runs < RunsBeforeForecast ? 0 : elapsed.TotalSeconds;
+            var doneSeconds = state.Runs < RunsBeforeForecast || study.SeeksCapacity ? 0 : elapsed.TotalSeconds;
             progress.Report(new ExperimentProgress(doneSeconds, totalSeconds, answer.SoFar));
             if (!study.IsQuick && answer.LikelyAnswer is { } likely && likely != shownAnswer)
             {

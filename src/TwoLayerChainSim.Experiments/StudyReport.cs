@@ -117,8 +117,8 @@ internal sealed class StudyReport(
 
     private ImmutableArray<ObservedPoint> Observe(StudyResults results, StudyAnalysis analysis) =>
         ObservedPoint.Collect(
-            _runs.Where(run => !run.IsAside && analysis.IsDescribed(run)), _ended, experiment.Legend,
-            experiment.ReportsFailures ? null : results.Statuses);
+            analysis.FoundRun is { } found ? [found] : _runs.Where(run => !run.IsAside && analysis.IsDescribed(run)),
+            _ended, experiment.Legend, experiment.ReportsFailures ? null : results.Statuses);
 
     private ReportContent BuildContent(
         StudyResults results, StudyAnalysis analysis, MetricTable table, IReadOnlyList<SummaryRow> summary) =>

@@ -33,7 +33,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var file = SharedOptions.CreateFileArgument(
             "Scenario file, such as one from new; not needed with --devices", isRequired: false);
         var command = new CommandWithExample(
-            "plan", "Finds the number of shards, or the cheapest configuration that meets your targets",
+            "plan", "Finds the most devices, the number of shards, or the cheapest way to meet your targets",
             OperatorQuestion.Example, file,
             [
                 .. QuestionOptions.All, .. SharedOptions.PlanOptions.Select(entry => entry.Option), Quick, Time,

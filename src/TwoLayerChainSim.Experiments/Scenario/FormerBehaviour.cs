@@ -43,6 +43,10 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 
+    public bool PlanSkipsSettling => ResumedRevision < 6;
+
+    public bool PlanTriesFewLayouts => ResumedRevision < 6;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -86,6 +86,7 @@ internal static class ModelRevision
         new(5, "the model that the selection rules of learning programs get", "learning.program!=none"),
         new(5, "the model that a selection rule in C# gets", "device-rules!=built-in"),
         new(5, "the identities that rules see after whitewashing", "attacks.whitewashing=true"),
+        new(6, "the downlink and the timed episodes of concurrent tasks", "load.tasks!=0 and load.tasks!=1"),
 
         // Of the plain studies, only stress brings attacks with further identities.
         new(6, "the limits of stress, and the delays of its rows",

@@ -1,9 +1,8 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The measurement of throughput and utilisation when tasks share MEC nodes. It starts when every task has finished its
-/// warm-up, the first fifth of its episodes, and ends when the slowest task has finished its last one. Unequal tasks
-/// have no warm-up, and a <see cref="TaskWindow"/> decides the end.
+/// The measurement of throughput and utilisation when tasks share MEC nodes. A <see cref="TaskWindow"/> decides
+/// the length of the warm-up, and the end.
 /// </summary>
 /// <param name="tasks">Number of tasks.</param>
 /// <param name="episodes">
@@ -14,30 +13,20 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The largest number of Byzantine MEC nodes for which the report gives the risk to a chain.</summary>
     private const int MaxByzantineNodes = 4;
 
-    /// <summary>The warm-up is one fifth of the episodes, rounded down.</summary>
-    private const int WarmUpDivisor = 5;
+    /// <summary>The longest warm-up of a window that closes early. It bounds the number of snapshots.</summary>
+    private const int MaxEarlyWarmUp = 20;
 
-    private readonly int _warmUpEpisodes = episodes / WarmUpDivisor;
-    private readonly TaskWindow? _window = world.Options.Load.HasUnequalTasks ? new(tasks, episodes) : null;
-    private readonly List<SimDuration> _delays = [];
+    /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
+    private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
+    private readonly List<EpisodeReport> _reports = [];
 
-    /// <summary>The number of tasks that have finished their warm-up; all of them if the warm-up is empty.</summary>
-    private int _warmedUpTasks = episodes < WarmUpDivisor || world.Options.Load.HasUnequalTasks ? tasks : 0;
-    private int _finishedTasks;
-    private long _updates;
-
-    /// <summary>The number of models that the measured episodes submitted to chains.</summary>
-    private long _submittedModels;
-
-    /// <summary>The bits that the measured episodes sent from one shard to another.</summary>
-    private long _crossingBits;
-    private Snapshot? _start;
+    public TaskWindow Window { get; } = new(tasks, episodes);
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
 
     /// <summary>Records an episode that has just ended.</summary>
-    /// <param name="createReport">Creates the episode's report, which only unequal tasks need.</param>
+    /// <param name="createReport">Creates the episode's report, which a single task does not need.</param>
     public void RecordEpisode(Episode episode, Func<EpisodeReport> createReport)
     {
         if (Report is not null)
@@ -45,33 +34,35 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return;
         }
 
-        if (_warmedUpTasks == tasks)
+        if (tasks > 1)
         {
-            _delays.Add(world.Simulator.Now - episode.StartedAt);
-            _updates += episode.Counts.Aggregated;
-            _submittedModels += episode.Counts.Parts;
-            _crossingBits += episode.Traffic.CrossingBits;
-        }
-        else if (episode.Number == _warmUpEpisodes)
-        {
-            _warmedUpTasks++;
-            if (_warmedUpTasks == tasks)
-            {
-                _start = TakeSnapshot();
-            }
+            _reports.Add(createReport());
         }
 
-        _finishedTasks += episode.Number == episodes ? 1 : 0;
-        if (_window?.Add(createReport()) == false || _finishedTasks == tasks)
+        var timed = new TimedEpisode(
+            episode.Task.Index, world.Simulator.Now - episode.StartedAt, episode.Counts.Aggregated,
+            episode.Counts.Parts, episode.Traffic.CrossingBits);
+        if (!Window.Add(timed))
         {
-            Report = CreateReport(_start) with { TimedEpisodes = _window?.Reports ?? [] };
+            Report = CreateReport();
+        }
+        else if (Window.Rounds > _starts[^1].Rounds && CanEndWarmUp(Window.Rounds))
+        {
+            _starts.Add((Window.Rounds, Window.Episodes.Count, TakeSnapshot()));
         }
     }
 
-    /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
-    /// <param name="start">The counters at the end of the warm-up; null if there was none.</param>
-    private LoadReport CreateReport(Snapshot? start)
+    private bool CanEndWarmUp(int rounds)
     {
+        var longest = Window.CountWarmUpRounds(Window.MaxRounds);
+        return rounds == longest || rounds <= Math.Min(longest, MaxEarlyWarmUp);
+    }
+
+    /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
+    private LoadReport CreateReport()
+    {
+        var (_, warmUp, start) = _starts.Last(one => one.Rounds <= Window.CountWarmUpRounds(Window.Rounds));
+        var measured = Window.Episodes[warmUp..];
         var end = TakeSnapshot();
         var length = end.At - (start?.At ?? SimTime.Zero);
 
@@ -88,10 +79,13 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         return new LoadReport
         {
             Length = length,
-            Delays = [.. _delays.Order()],
-            Updates = _updates,
-            Parts = _submittedModels,
-            CrossingBits = _crossingBits,
+            Delays = [.. measured.Select(episode => episode.Delay).Order()],
+            Updates = measured.Sum(episode => episode.Updates),
+            Parts = measured.Sum(episode => episode.Parts),
+            CrossingBits = measured.Sum(episode => episode.CrossingBits),
+            TimedEpisodes = _reports,
+            WarmUpEpisodes = warmUp,
+            HasUnequalTasks = world.Options.Load.HasUnequalTasks,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
 
             // Other users' transactions are counted only if they arrive one by one and go into the chains' blocks.

@@ -110,7 +110,7 @@ public static class LoadMetrics
 
     /// <summary>Returns null for unequal tasks, whose episodes must not be pooled.</summary>
     private static double? GetQuantile(LoadReport report, double share) =>
-        report.TimedEpisodes.Count > 0 ? null : report.DelaySeconds(share);
+        report.HasUnequalTasks ? null : report.DelaySeconds(share);
 
     private static string GetName(StationKind kind) => kind.ToString().ToLowerInvariant();
 
@@ -122,7 +122,7 @@ public static class LoadMetrics
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
         new("load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
-            report => report.TimedEpisodes.Count > 0 ? null
+            report => report.HasUnequalTasks ? null
                 : report.Delays.IsEmpty ? double.NaN
                 : report.Delays.Average(delay => delay.TotalSeconds)),
         DelayOfHalf,

@@ -52,8 +52,13 @@ public sealed record LoadReport
     /// </summary>
     internal TransactionCounts? Transactions { get; init; }
 
-    /// <summary>The episodes of a <see cref="TaskWindow"/>; empty if all tasks have the same model.</summary>
+    /// <summary>The episodes of a <see cref="TaskWindow"/>; empty for a single task.</summary>
     internal IReadOnlyList<EpisodeReport> TimedEpisodes { get; init; } = [];
+
+    /// <summary>The number of <see cref="TimedEpisodes"/> that belong to the warm-up.</summary>
+    internal int WarmUpEpisodes { get; init; }
+
+    internal bool HasUnequalTasks { get; init; }
 
     /// <summary>Number of chains of MEC nodes.</summary>
     internal int ChainCount { get; init; }

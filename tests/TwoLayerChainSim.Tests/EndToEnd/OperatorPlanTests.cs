@@ -33,7 +33,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(
             @"^Use two-layer with 1 shard of 4 sites: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
             answer);
-        Assert.Matches(@"costs no updates.*\nBottleneck: ", answer);
+        Assert.Matches(@"costs no updates.*\nBusiest: ", answer);
         Assert.Contains("chooses the sites needs 2 to break a shard", answer);
         Assert.Matches("Simulated: .*4 sites × 2 devices.*100 kB", answer);
         Assert.Matches(@"\n(With .*\n){3}", answer);

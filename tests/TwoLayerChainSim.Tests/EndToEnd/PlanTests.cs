@@ -34,7 +34,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
                 + @" 80 % of ",
             one.Out);
         Assert.Matches(
-            @"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Bottleneck: chains \(\d+ % busy",
+            @"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Busiest: chains \(\d+ % busy",
             one.Out);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "plan.csv"));
         Assert.Equal(["1", "2", "3", "4"], rows.Select(row => row["gmuc.shards"]));

@@ -22,10 +22,10 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
             Find(plan, "If all 12 vote, as published, it takes"));
-        Assert.Contains("Unlike run, plan assumes 4 voters, chains that never give up and 1 episode.", plan);
+        Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);
-        Assert.DoesNotContain("assumes 4 voters", Ask($"plan {Flags} --voters 4 --quick").Text);
+        Assert.DoesNotContain("assumes up to 4 voters", Ask($"plan {Flags} --voters 4 --quick").Text);
     }
 
     [Theory]

@@ -28,8 +28,8 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
     [InlineData($"{SlowChain} --set attacks.malicious-mec-nodes=4", 0, "Use 1 shard.*More shards are not safe")]
     [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick", 4, "Sites to break one .* unsafe")]
-    [InlineData($"{SlowChain} --set plan.runs=2", 4, "No recommendation")]
-    [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*stage is 'Training' .[5-9]. %")]
+    [InlineData($"{SlowChain} --set plan.runs=1", 4, "No recommendation")]
+    [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*Bottleneck: training.* saves [5-9]. %")]
     [InlineData("--sites 8 --devices 8 --compromised 1 --set gmuc.consensus=raft", 4, "No number of shards is safe")]
     [InlineData("--sites 8 --devices 8 --deadline 1h --set plan.byzantine-mec-nodes=3", 4, "No number of shards is")]
     [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1 --shards 2", 4, "1 failed site .* is 43 %")] // 3/7

@@ -20,7 +20,8 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Plan_run_and_why_give_each_task_the_same_delay()
     {
-        var (plan, folder) = Execute($"plan {Unequal}");
+        // Longer runs have a warm-up, which only plan leaves out.
+        var (plan, folder) = Execute($"plan {Unequal} --episodes 4");
         var times = Regex.Match(plan, @"an episode takes (\S+ s) for 100 kB and (\S+ s) for 1 MB").Groups;
         var advice = Path.Combine(folder, "recommended.yaml");
 
@@ -31,6 +32,16 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
             ["one chain for all", "a chain per task"],
             ResultFolderCheck.Rows(Path.Combine(folder, "layouts.csv")).Select(row => row["layout"]).Distinct());
         Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
+
+    [Fact]
+    public void A_run_of_the_advice_comes_close_to_the_settled_delay()
+    {
+        var (plan, folder) = Execute($"plan {Small} --model-size 1MB --backhaul 20Mbit/s");
+        var run = Execute("run", Path.Combine(folder, "recommended.yaml")).Text;
+
+        static double Read(string text) => double.Parse(Regex.Match(text, @"takes (\S+) s").Groups[1].Value);
+        Assert.InRange(Read(run) / Read(plan), 0.95, 1.05);
     }
 
     [Theory]

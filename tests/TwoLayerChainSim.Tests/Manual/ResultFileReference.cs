@@ -43,6 +43,7 @@ internal static class ResultFileReference
         ("break-probabilities.csv", "of version 2 of the attack suite: how many runs broke at each share"),
         ("without-attack.csv", "of the attack suite: each design's accuracy and delay without attackers"),
         ("plan.csv", "each candidate configuration, and whether it meets the targets"),
+        ("capacity.csv", "the delay for several numbers of devices, if `plan` seeks the most"),
         ("shards.csv", "delay, throughput and safety for each number of shards"),
         ("changes.csv", "the changes that were tried, and whether each meets the deadline"),
         ("calibration.csv", "each measurement beside its simulated value"),

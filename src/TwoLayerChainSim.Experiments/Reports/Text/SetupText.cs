@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
@@ -62,7 +63,8 @@ internal static class SetupText
         string[] voters =
         [
             .. points.Where(point => point.Settings.Scheme == TwoLayerScheme.Entry.Name)
-                .Select(point => point.Run.Scenario[Flag.Voters.Key].Value.Text).Distinct(),
+                .Select(point => PlanVariation.FindFewerVoters(point.Run.Scenario) is { } few ? $"{few}" : "all")
+                .Distinct(),
         ];
         return voters switch
         {

@@ -43,4 +43,8 @@ internal static class BoundarySearch
 
         return count;
     }
+
+    /// <summary>Gallops down from an index that passes, and returns the first one that does.</summary>
+    public static int GallopBack(int passing, Func<int, bool> passes) =>
+        passing + 1 - Gallop(start: 1, count: passing + 1, distance => !passes(passing - distance));
 }

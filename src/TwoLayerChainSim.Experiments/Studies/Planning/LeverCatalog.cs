@@ -69,16 +69,30 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     public PlanLever CreateLargerModel(double maxFactor) => new(
         "model-size", [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
 
-    /// <summary>Creates the lever of up to four times as many devices. It has no steps for a list of devices.</summary>
-    public PlanLever CreateMoreDevices()
+    /// <summary>Creates the lever of up to four times as many devices.</summary>
+    public PlanLever CreateMoreDevices() => CreateDevices(4 * _world.DevicesPerMec, above: _world.DevicesPerMec);
+
+    /// <summary>Creates a lever of devices per site and task. It has no steps for a list of devices.</summary>
+    public PlanLever CreateDevices(int most, int above)
     {
-        const string Key = "network.devices-per-mec";
-        var perCell = _world.DevicesPerMec;
-        var cells = _world.DeviceCount / perCell;
-        var counts = _world.DeviceFile is null ? ListWholeNumbers(start: 4.0 * perCell, end: perCell) : [];
-        var steps = counts.Select(count => CreateStep(Key, count, Invariant($"{count * cells:N0} devices")));
-        return new PlanLever("devices", [.. steps]);
+        var counts = _world.DeviceFile is null ? ListWholeNumbers(start: most, end: above) : [];
+        return new PlanLever("devices", [.. counts.Select(CreateDeviceStep)]);
     }
+
+    public PlanVariation CreateDeviceStep(double perCell) => CreateStep(
+        Flag.Devices.Key, perCell, Invariant($"{perCell * _world.DeviceCount / _world.DevicesPerMec:N0} devices"));
+
+    /// <summary>Lists the improvements of the operator's network.</summary>
+    public IEnumerable<PlanLever> ListUpgrades() => _world.IsWired
+        ? [CreateFasterBackhaul(), CreateFasterCables()]
+        : [CreateFasterBackhaul(), CreateMoreSpectrum("downlink"), CreateMoreSpectrum("uplink"), CreateMoreSpectrum()];
+
+    /// <summary>Lists the remedies that need no new hardware, and with which all devices still take part.</summary>
+    public IEnumerable<PlanLever> ListSoftwareChanges() =>
+    [
+        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), CreateCompression(),
+        .. _world.Load.Parameters.IsEmpty ? [CreateSmallerModel()] : Array.Empty<PlanLever>(), CreateLessTraining(),
+    ];
 
     /// <summary>Lists the round numbers between two positive limits, in order from the start to the end.</summary>
     private static IEnumerable<double> ListRoundNumbers(double start, double end)
@@ -175,18 +189,19 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         return new PlanLever("backhaul", [.. steps]) { AffectsLearning = false };
     }
 
-    /// <summary>
-    /// Creates the lever that widens both radio bands. Updates use the downlink too, to reach the validating devices.
-    /// </summary>
-    private PlanLever CreateMoreSpectrum()
+    /// <summary>Creates the lever that widens a radio band. Updates use the downlink too, to reach voters.</summary>
+    /// <param name="link">"uplink" or "downlink"; null for both.</param>
+    private PlanLever CreateMoreSpectrum(string? link = null)
     {
-        static ScenarioOverride SetBand(string key, double hertz) => new(key, Invariant($"{hertz / 1e6:0.######} MHz"));
+        var name = link is null ? "spectrum" : $"{link}-spectrum";
+        string[] links = link is null ? ["uplink", "downlink"] : [link];
+        ScenarioOverride Widen(string key, double factor) =>
+            new(key, Invariant($"{factor * scenario[key].Value.Number / 1e6:0.######} MHz"));
         var steps = ListRoundNumbers(start: 1.1, end: 16).Select(factor => new PlanVariation(
-            Invariant($"spectrum-{factor}"),
-            Invariant($"{factor} times the radio spectrum"),
-            SetBand("radio.uplink-bandwidth", factor * _world.Radio.UplinkBandwidthHz),
-            SetBand("radio.downlink-bandwidth", factor * _world.Radio.DownlinkBandwidthHz)));
-        return new PlanLever("spectrum", [.. steps]) { AffectsLearning = false };
+            Invariant($"{name}-{factor}"),
+            Invariant($"{factor} times the {link ?? "radio"} spectrum"),
+            [.. links.Select(one => Widen($"radio.{one}-bandwidth", factor))]));
+        return new PlanLever(name, [.. steps]) { AffectsLearning = false };
     }
 
     private PlanLever CreateFasterCables()

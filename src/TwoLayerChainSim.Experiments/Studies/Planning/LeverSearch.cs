@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>The search for the first step of a <see cref="PlanLever"/> that meets an operator's deadline.</summary>
@@ -7,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// so these are likely to be slow again. The estimate is then confirmed on new replications, which makes the
 /// confirmation independent of it.
 /// </remarks>
-/// <param name="targets">The targets of the plan. The first one is the deadline.</param>
+/// <param name="targets">The targets of the plan.</param>
 /// <param name="baseline">The runs without any change.</param>
 /// <param name="runs">
 /// Enumerates the runs of a step from a given replication on. The sequence ends when a run fails or the plan must stop,
@@ -18,7 +20,7 @@ internal sealed class LeverSearch(
     IReadOnlyCollection<PlanSample> baseline,
     Func<PlanVariation, int, IEnumerable<PlanSample>> runs)
 {
-    private const int ScreeningRuns = 8;
+    public const int ScreeningRuns = 8;
 
     /// <summary>The factor by which an estimate leaves room for slower runs than those that it has seen.</summary>
     private const double Margin = 1.03;
@@ -28,17 +30,18 @@ internal sealed class LeverSearch(
 
     private const int MaxConfirmationRuns = 150;
 
+    /// <summary>The stake with which a test of a 95th percentile takes 78 runs, and survives two late ones.</summary>
+    private const double TolerantStake = 0.75;
+
     /// <summary>
     /// The attempts to confirm an estimate: the number of steps beyond it, and the permitted probability of a false
     /// confirmation. The probabilities add up to 5 %.
     /// </summary>
     private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
 
-    private readonly PlanTarget _deadline = targets[0];
-
     private readonly int[] _slowestReplications =
     [
-        .. baseline.OrderByDescending(run => targets[0].Measure([run])).Take(ScreeningRuns)
+        .. baseline.OrderByDescending(run => PlanTarget.ComputeShareOfLimit(targets, run)).Take(ScreeningRuns)
             .Select(run => run.Replication),
     ];
 
@@ -91,9 +94,7 @@ internal sealed class LeverSearch(
                 break;
             }
 
-            var isConfirmed = meetsTargets.Value && IsUseful(lever, samples);
-            result = new LeverResult(
-                lever, index, isConfirmed ? LeverStatus.Confirmed : LeverStatus.Insufficient, samples);
+            result = CreateResult(lever, index, meetsTargets.Value, samples);
             if (meetsTargets.Value)
             {
                 break;
@@ -103,14 +104,39 @@ internal sealed class LeverSearch(
         return result;
     }
 
+    /// <summary>Finds the mildest step that passes the test, starting from an estimate.</summary>
+    /// <returns>The estimate itself if the runs ended before they could judge it.</returns>
+    public LeverResult ConfirmMildest(LeverResult estimate)
+    {
+        var (lever, first) = (estimate.Lever, estimate.StepIndex);
+        LeverResult? Judge(int index) =>
+            Test(lever.Steps[index], Attempts.Sum(one => one.Error), TolerantStake) is ({ } isMet, var samples)
+                ? CreateResult(lever, index, isMet, samples)
+                : null;
+        bool Passes(int index) => Judge(index)?.Status == LeverStatus.Confirmed;
+
+        var found = Passes(first)
+            ? BoundarySearch.GallopBack(first, Passes)
+            : BoundarySearch.Gallop(first + 1, lever.Steps.Length, Passes);
+        return Judge(found < lever.Steps.Length ? found : first) ?? estimate;
+    }
+
+    private LeverResult CreateResult(PlanLever lever, int index, bool isMet, ImmutableArray<PlanSample> samples)
+    {
+        var status = isMet && IsUseful(lever, samples) ? LeverStatus.Confirmed : LeverStatus.Insufficient;
+        return new LeverResult(lever, index, status, samples);
+    }
+
     /// <summary>Tests a step against all targets on new replications.</summary>
     /// <remarks>
     /// For each target, the evidence is the product of the runs' scores, each divided by the required mean score. If
     /// the true mean is too low, this product ever reaches 1 / error with a probability of at most error (Ville's
     /// inequality). For a 95th percentile and an error of 4 %, that takes 63 runs without a late episode.
     /// </remarks>
+    /// <param name="stake">The share of the evidence that each run puts at risk.</param>
     /// <returns>The outcome, which is null if the runs ended too early, and the runs that were used.</returns>
-    private (bool? MeetsTargets, ImmutableArray<PlanSample> Samples) Test(PlanVariation step, double error)
+    private (bool? MeetsTargets, ImmutableArray<PlanSample> Samples) Test(
+        PlanVariation step, double error, double stake = 1)
     {
         var evidence = targets.Select(_ => 1.0).ToArray();
         var samples = new List<PlanSample>();
@@ -120,7 +146,7 @@ internal sealed class LeverSearch(
             samples.Add(run);
             foreach (var (index, target) in targets.Index())
             {
-                evidence[index] *= Math.Max(0, target.Score(run)) / target.Least;
+                evidence[index] *= 1 - stake + (stake * Math.Max(0, target.Score(run)) / target.Least);
             }
 
             var weakest = evidence.Min();
@@ -143,7 +169,7 @@ internal sealed class LeverSearch(
         foreach (var run in Screen(lever.Steps[0]))
         {
             samples.Add(run);
-            if (_deadline.Score(run) < _deadline.Least)
+            if (ComputeShare(run) > 1 || run.Status.HasFailed())
             {
                 return new LeverResult(lever, StepIndex: 0, LeverStatus.Insufficient, [.. samples]);
             }
@@ -156,21 +182,23 @@ internal sealed class LeverSearch(
     private IEnumerable<PlanSample> Screen(PlanVariation step) =>
         _slowestReplications.SelectMany(replication => runs(step, replication).Take(1));
 
-    private bool IsInTime(PlanSample run) => Margin * _deadline.Measure([run]) <= _deadline.LimitSeconds;
+    private double ComputeShare(PlanSample run) => PlanTarget.ComputeShareOfLimit(targets, run);
+
+    private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1;
 
     /// <summary>Returns whether all screening runs of a step stay below the deadline by both margins.</summary>
     private bool HasRoom(PlanVariation step)
     {
-        double[] delays = [.. Screen(step).TakeWhile(IsInTime).Select(run => _deadline.Measure([run]))];
-        if (delays.Length < _slowestReplications.Length)
+        double[] shares = [.. Screen(step).TakeWhile(IsInTime).Select(ComputeShare)];
+        if (shares.Length < _slowestReplications.Length)
         {
             return false;
         }
 
-        var mean = delays.Average();
-        var sumOfSquares = delays.Sum(delay => (delay - mean) * (delay - mean));
-        var deviation = Math.Sqrt(sumOfSquares / Math.Max(1, delays.Length - 1));
-        return (Margin * delays.Max()) + (SpreadMargin * deviation) <= _deadline.LimitSeconds;
+        var mean = shares.Average();
+        var sumOfSquares = shares.Sum(share => (share - mean) * (share - mean));
+        var deviation = Math.Sqrt(sumOfSquares / Math.Max(1, shares.Length - 1));
+        return (Margin * shares.Max()) + (SpreadMargin * deviation) <= 1;
     }
 
     /// <summary>Returns whether the runs still produce models. An episode that fails can be very short.</summary>

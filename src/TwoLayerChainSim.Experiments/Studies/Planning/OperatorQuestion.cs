@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// </remarks>
 internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 {
-    public const string Example = "plan --sites 64 --devices 1500 --tasks 12 --compromised 10%";
+    public const string Example = "plan --sites 20 --model-size 2MB --environment public-lte --deadline 1min";
 
     private const string TargetsKey = "plan.targets";
     private const string VaryKey = "plan.vary";
@@ -87,16 +87,19 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     {
         var hasOwnPlan = !Plan.Targets.IsEmpty || (!Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != "--backhaul");
         var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
-        if (!hasDeployment && Plan.Devices == 0 && (IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan))
+        var lacksDevices =
+            !hasDeployment && Plan.Devices == 0 && (IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan);
+        if (lacksDevices && Plan.Deadline == SimDuration.Zero)
         {
             throw new InputException(IsAsked(Draft) || World.BackboneFile is not null
-                ? "plan also needs the number of devices: add, for example, --devices 8000"
+                ? "plan also needs the number of devices (--devices), or a deadline for which it finds the most "
+                    + "devices that fit (--deadline 1min)"
                 : $"plan needs a scenario file or a question, such as: twolayerchain {Example}");
         }
 
         if (IsAsked(Draft) || !hasOwnPlan)
         {
-            Expand();
+            Expand(seeksCapacity: lacksDevices);
         }
         else
         {
@@ -116,7 +119,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
     }
 
-    private void Expand()
+    private void Expand(bool seeksCapacity = false)
     {
         const string Origin = PlanAssumptions.Origin;
         if (!Draft.Settings.Compare.HasDesigns && DeviceFile.Load(Draft) is { } list)
@@ -124,7 +127,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             layers.Assume(Origin, ("plan.devices", $"{list.Devices.Length}"));
         }
 
-        var isAsItIs = Plan.Devices == 0;
+        var isAsItIs = Plan.Devices == 0 && !seeksCapacity;
         if (!isAsItIs || question.Has(Flag.Network))
         {
             _flags.AssumeNetwork(Origin);
@@ -157,21 +160,22 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             PlanAssumptions.Apply(question, layers);
         }
 
-        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", "800"));
+        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", seeksCapacity ? "2000" : "800"));
         layers.Set(Plan.Vary.IsEmpty ? [ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin)] : []);
         string[] ofTasks = [.. AssignDeadlines()];
         var targets = ListTargets(Draft).Concat(ofTasks);
         Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
     }
 
-    /// <summary>Returns the axis of the survey. Layouts have only the fewest and the most shards by area.</summary>
+    /// <summary>Returns the axis of the survey.</summary>
     private string WriteAxis(int sites)
     {
         // A shard needs 3f + 1 sites to survive the outage of f of them.
         var design = new PlanDesign(Draft);
         var maxShards = design.HasShards ? sites / Math.Max(MinSites, (3 * Plan.Outages) + 1) : 1;
         int[] counts = [.. ShardCounts.Where(count => count <= maxShards)];
-        var byArea = counts.Take(2).Union(counts.TakeLast(1)).Select(count => $"{count}+area");
+        var layouts = Draft.Former.PlanTriesFewLayouts ? counts.Take(2).Union(counts.TakeLast(1)) : counts;
+        var byArea = layouts.Select(count => $"{count}+area");
         return World.Load.HasUnequalTasks && design.SharesChains
             ? $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task"
             : $"gmuc.shards={string.Join(',', counts)}";
@@ -201,10 +205,29 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         layers.Assume(PlanAssumptions.Origin, [.. FlagTranslator.AreaShards, (Flag.Tasks.Key, "1")]);
         var hasOwnCells = World.Load.Tasks > 1 && Draft.IsWritten(FlagTranslator.TaskCellsKey);
         Derive("plan.sites", FlagTranslator.TaskCellsKey, hasOwnCells ? World.Load.TaskCells : World.MecNodes);
+        if (Plan.Devices == 0)
+        {
+            AssumeFewestDevices();
+        }
+
         if (World.DeviceFile is null)
         {
             Derive("plan.devices", Flag.Devices.Key, _flags.DivideDevices(Plan.Devices));
         }
+    }
+
+    /// <summary>Gives each task one device per site, from which the search for the capacity starts.</summary>
+    private void AssumeFewestDevices()
+    {
+        if (question.Attackers.Any(one => one is { IsShare: false, Value: > 0 }))
+        {
+            throw new InputException(
+                $"{Flag.Attackers.Option}: without --devices, plan varies the devices, so give a share, such as 10%");
+        }
+
+        layers.Unset("plan.devices");
+        layers.Assume(
+            PlanAssumptions.Origin, ("plan.devices", $"{Math.Max(World.MecNodes, World.Tasks * World.CellsPerTask)}"));
     }
 
     /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>

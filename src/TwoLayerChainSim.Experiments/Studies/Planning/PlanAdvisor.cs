@@ -124,11 +124,36 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Remedies = [.. results.OrderByDescending(result => result.Status)] };
     }
 
+    /// <summary>Finds the first sufficient upgrade of the network, and the first such change of software.</summary>
+    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
+    /// <param name="refines">True to try milder steps than the estimate, which leaves room.</param>
+    public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
+    {
+        var search = new LeverSearch(targets, baseline, RunWithOutage);
+        var results = new List<LeverResult>();
+        Func<LeverResult, LeverResult> confirm = refines ? search.ConfirmMildest : search.Confirm;
+        foreach (var levers in new[] { _levers.ListUpgrades(), _levers.ListSoftwareChanges() })
+        {
+            foreach (var estimate in levers.Select(search.Estimate).OfType<LeverResult>())
+            {
+                var isWorthConfirming = _confirms && estimate.Status == LeverStatus.Estimated;
+                results.Add(isWorthConfirming ? confirm(estimate) : estimate);
+                if (results[^1].Status != LeverStatus.Insufficient)
+                {
+                    break;
+                }
+            }
+        }
+
+        return new PlanAdvice { Remedies = [.. results] };
+    }
+
     /// <summary>
     /// Finds how large the model may become and, separately, how large the number of devices may become.
     /// </summary>
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
-    public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline)
+    /// <param name="confirmsModel">False to leave the largest model an estimate.</param>
+    public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline, bool confirmsModel)
     {
         var search = new LeverSearch(targets, baseline, RunWithOutage);
 
@@ -136,7 +161,7 @@ internal sealed class PlanAdvisor(
         // search therefore tries up to 4 times the allowed slowdown, but at most 1000 times the model's size.
         var allowedSlowdown = targets[0].LimitSeconds / targets[0].Measure(baseline);
         var model = search.Estimate(_levers.CreateLargerModel(maxFactor: Math.Min(4 * allowedSlowdown, 1000)));
-        if (model is { Status: LeverStatus.Estimated })
+        if (confirmsModel && model is { Status: LeverStatus.Estimated })
         {
             model = search.Confirm(model);
         }
@@ -146,6 +171,6 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Headroom = [.. results.OfType<LeverResult>()] };
     }
 
-    private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) => runs(
-        scenario.Settings.Plan.Outages > 0 ? change.Add(PlanVariation.Outage(scenario)) : change, firstReplication);
+    private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) =>
+        runs(change.AddOutage(scenario), firstReplication);
 }

@@ -10,6 +10,8 @@ internal static class PlanAssumptions
 {
     public const string Origin = "assumed by plan";
 
+    private const string Settled = "settled queues";
+
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
     private const int Parameters = 25_000;
 
@@ -24,7 +26,7 @@ internal static class PlanAssumptions
     private static readonly (string Key, string Value, string Words, Predicate<ResolvedScenario>? When)[] All =
     [
         (Flag.Parameters.Key, $"{Parameters}", "a small model", draft => !ModelKeys.Any(draft.IsWritten)),
-        (Flag.Voters.Key, "4", "4 voters", null),
+        (Flag.Voters.Key, "4", "up to 4 voters", null),
         (Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name, null),
         (Flag.Attackers.Key, "0", "no attackers", null),
         (ComparisonTerms.MalfunctioningNodes, "0", "no malfunctions", null),
@@ -40,10 +42,10 @@ internal static class PlanAssumptions
         ("consensus.patience", "0", "chains that never give up", null),
 
         // A much smaller task already runs many episodes during one of the largest.
-        (Flag.Episodes.Key, "1", "1 episode", draft => draft.Settings.World.Load.SizeRatio > MaxSizeRatio),
+        (Flag.Episodes.Key, "1", Settled, draft => draft.Settings.World.Load.SizeRatio > MaxSizeRatio),
 
         // Concurrent tasks delay each other, so they need a warm-up.
-        (Flag.Episodes.Key, "5", "5 episodes", draft => draft.Settings.World.Load.Tasks > 1),
+        (Flag.Episodes.Key, "5", Settled, draft => draft.Settings.World.Load.Tasks > 1),
         (Flag.Episodes.Key, "8", "8 episodes", draft => HasUntypicalStart(draft) && !draft.Former.PlanTimesOneEpisode),
         (Flag.Episodes.Key, "1", "1 episode", null),
     ];
@@ -61,16 +63,18 @@ internal static class PlanAssumptions
     public static IEnumerable<string> ListDifferences(ResolvedScenario scenario)
     {
         var assumed = All.Where(one => IsAssumed(scenario, one.Key) && scenario[one.Key].Value.Yaml == one.Value)
+            .Where(one => one.Key != Flag.Episodes.Key || (one.Words == Settled) == Settles(scenario))
             .ToArray();
         var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
         var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
         ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
         var draft = DependentDefaults.Apply(ofRun.Draft);
+        var limitsVoters = SeeksCapacity(scenario) || PlanVariation.FindFewerVoters(scenario) is not null;
         return
             from one in assumed
             where draft[one.Key].Value.Yaml != one.Value && new PlanDesign(scenario).Reads(one.Key)
                 && ScenarioKeys.Get(one.Key).When.HoldsIn(scenario) && !PlanStudy.IsVaried(scenario, one.Key)
-                && (one.Key != Flag.Voters.Key || PlanVariation.FindFewerVoters(scenario) is not null)
+                && (one.Key != Flag.Voters.Key || limitsVoters)
             group one by one.Words into same
             select same.Key;
     }
@@ -79,6 +83,14 @@ internal static class PlanAssumptions
         scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
 
     public static bool HasChosenEnvironment(ResolvedScenario scenario) => !IsAssumed(scenario, Flag.Environment.Key);
+
+    /// <summary>Returns whether runs last until the queues of concurrent tasks are steady.</summary>
+    public static bool Settles(ResolvedScenario scenario) => scenario.Settings.World.Load.Tasks > 1
+        && IsAssumed(scenario, Flag.Episodes.Key) && !scenario.Former.PlanSkipsSettling;
+
+    /// <summary>Returns whether the user left the number of devices open, so that the plan seeks the most.</summary>
+    public static bool SeeksCapacity(ResolvedScenario scenario) =>
+        IsAssumed(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null;
 
     private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].SetBy == Setter.Assumption;
 
@@ -91,7 +103,7 @@ internal static class PlanAssumptions
             .Any(value => value == "practical" || value.StartsWith("public-", StringComparison.Ordinal));
 
     /// <summary>Returns whether reputations, prices, positions or faults make later episodes differ.</summary>
-    private static bool HasUntypicalStart(ResolvedScenario draft) => draft.Settings is not
+    public static bool HasUntypicalStart(ResolvedScenario draft) => draft.Settings is not
     {
         Incentive: "none", Faults.IsEmpty: true, World.Movement.Moves: false,
         World.Attacks: { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 },

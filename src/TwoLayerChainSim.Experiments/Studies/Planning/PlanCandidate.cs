@@ -62,6 +62,12 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The name of the design if it leaves an operator nothing to choose, as FLchain does.</summary>
     public string? SoleDesign { get; init; }
 
+    /// <summary>The estimated processor seconds of one run. They do not depend on the machine.</summary>
+    public double Work { get; init; }
+
+    /// <summary>The change to another number of devices than the question has; null for none.</summary>
+    public PlanVariation? Size { get; init; }
+
     /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }
 
@@ -103,6 +109,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
         }
     }
 
+    public double MeanSeconds => Samples.Average(run => run.MeanSeconds);
+
     public double EpisodesPerSecond => Samples.Average(run => run.EpisodesPerSecond);
 
     /// <summary>
@@ -113,9 +121,11 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
         .Select(run => run.Delays.Min() - run.WaitSeconds).DefaultIfEmpty(0).Min();
 
     /// <summary>The longest stage of an episode and its mean duration in seconds.</summary>
-    public (string Stage, double Seconds) LongestStage => Samples.SelectMany(run => run.Stages)
-        .GroupBy(stage => stage.Stage, stage => stage.Seconds).Select(stage => (stage.Key, Seconds: stage.Average()))
-        .MaxBy(stage => stage.Seconds);
+    public (string Stage, double Seconds) LongestStage => Stages.MaxBy(stage => stage.Seconds);
+
+    /// <summary>The mean duration of each stage of an episode in seconds.</summary>
+    public IEnumerable<(string Stage, double Seconds)> Stages => Samples.SelectMany(run => run.Stages)
+        .GroupBy(stage => stage.Stage, stage => stage.Seconds).Select(stage => (stage.Key, stage.Average()));
 
     /// <summary>Returns a copy that is marked as rejected, with the most fundamental reason that applies.</summary>
     /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>

@@ -16,6 +16,9 @@ internal sealed class PlanForecast(
     /// <summary>The minimum number of runs of each candidate for tables and figures, if the budget allows.</summary>
     public const int RunsToShow = 5;
 
+    /// <summary>The usual factor by which a wide margin reduces the runs that follow the search.</summary>
+    private const int MarginSaving = 6;
+
     /// <summary>The maximum number of recent run times from which the speed is estimated.</summary>
     private const int RecentTimes = 30;
 
@@ -26,14 +29,22 @@ internal sealed class PlanForecast(
     private readonly SortedList<int, ImmutableArray<double>>[] _scores =
         [.. work.Select(_ => new SortedList<int, ImmutableArray<double>>())];
 
+    private readonly PlanSample?[] _latest = new PlanSample?[work.Length];
+
     /// <summary>The number of candidates in the search, which come first.</summary>
     public int Searched { get; init; } = work.Length;
 
     /// <summary>The runs that a survey of shards gives to each candidate.</summary>
     public int[] SurveyRuns { get; init; } = new int[work.Length];
 
-    public void Add(int candidate, PlanSample run) => _scores[candidate][run.Replication] =
-        [.. targets.Select(target => target.Score(run))];
+    /// <summary>Tells the candidates that a <see cref="DeadlineMargin"/> may confirm.</summary>
+    public Predicate<int> MayUseMargin { get; init; } = _ => false;
+
+    public void Add(int candidate, PlanSample run)
+    {
+        _scores[candidate][run.Replication] = [.. targets.Select(target => target.Score(run))];
+        _latest[candidate] = run;
+    }
 
     public void AddTime(int candidate, double seconds) => _times.Add((candidate, seconds / work[candidate]));
 
@@ -64,17 +75,21 @@ internal sealed class PlanForecast(
         }
 
         var counts = new int[work.Length];
-        var search = new PlanSearch(Searched, [.. targets.Select(target => target.Demand)], Replay, budget);
+        var search = new PlanSearch(Searched, [.. targets.Select(target => target.Demand)], Replay, budget)
+        {
+            HasWideMargin = k => MayUseMargin(k) && _latest[k] is { } run
+                && DeadlineMargin.IsWide(targets, Enumerable.Repeat(run, DeadlineMargin.Runs)),
+        };
         var best = isQuick ? search.FindLikely() : Confirm();
 
         // The later runs are counted for the answer or, if there is none, for the cheapest candidate (index 0).
-        counts[best ?? 0] += countLaterRuns(best is not null);
+        counts[best ?? 0] += countLaterRuns(best is not null) / (search.RestsOnMargin ? MarginSaving : 1);
         return [.. counts.Zip(SurveyRuns, Math.Max)];
 
         int? Confirm()
         {
             search.Run();
-            for (var k = 0; k < Searched; k++)
+            for (var k = 0; k < Searched && !search.RestsOnMargin; k++)
             {
                 counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
             }

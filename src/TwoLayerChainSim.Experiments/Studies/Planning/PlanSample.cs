@@ -14,14 +14,17 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The label of training among the <see cref="Stages"/>.</summary>
     public const string TrainingStage = "Training";
 
-    /// <summary>The mean of all episodes, including any warm-up, as the other commands give it.</summary>
-    public double MeanSeconds => Stages.Select(stage => stage.Seconds).Where(double.IsFinite).Sum();
+    /// <summary>The mean episode. For unequal tasks, it is that of the largest.</summary>
+    public double MeanSeconds => Stages.Sum(stage => stage.Seconds);
 
     /// <summary>For unequal tasks, the <see cref="Delays"/> of each; otherwise empty.</summary>
     public ImmutableArray<ImmutableArray<double>> TaskDelays { get; init; } = [];
 
     /// <summary>False if an unequal task finished no episode while all were active.</summary>
     public bool IsEveryTaskTimed { get; init; } = true;
+
+    /// <summary>True if the times were scaled from a run that was too short to settle.</summary>
+    public bool IsScaled { get; private init; }
 
     public int Replication { get; init; }
 
@@ -49,13 +52,26 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == TrainingStage).Seconds;
 
-    /// <summary>
-    /// The metrics that each give the duration of one stage of an episode. For any other metric, <c>Stage</c> is empty.
-    /// </summary>
-    private static readonly ImmutableArray<Metric<EpisodeReport>> AllStages =
-        [.. MetricCatalog.EpisodeMetrics.Where(metric => metric.Stage.Length > 0)];
-
     public PlanSample OfTask(int task) => TaskDelays.IsEmpty ? this : this with { Delays = TaskDelays[task] };
+
+    /// <summary>Corrects a brief run by the ratio between a full and a brief run of a similar deployment.</summary>
+    public PlanSample Scale(PlanSample full, PlanSample brief)
+    {
+        ImmutableArray<double> ScaleTask(int task)
+        {
+            var ratio = full.OfTask(task).Delays.Average() / brief.OfTask(task).Delays.Average();
+            return [.. OfTask(task).Delays.Select(delay => ratio * delay)];
+        }
+
+        ImmutableArray<ImmutableArray<double>> ofTasks = [.. TaskDelays.Select((_, task) => ScaleTask(task))];
+        return this with
+        {
+            IsScaled = true,
+            TaskDelays = ofTasks,
+            Delays = ofTasks.IsEmpty ? ScaleTask(0) : [.. ofTasks.SelectMany(delays => delays)],
+            Stages = [.. Stages.Select(one => (one.Stage, one.Seconds * full.MeanSeconds / brief.MeanSeconds))],
+        };
+    }
 
     /// <summary>Executes a run and returns its run-level measurements, without rows for single episodes.</summary>
     /// <param name="asked">
@@ -72,18 +88,21 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         Measurement[] accuracy =
             lastEpisodes.Average(report => report.Accuracy) is { } mean ? [new(Metrics.Accuracy, mean)] : [];
 
-        var timed = run.Load?.TimedEpisodes.ToLookup(report => report.Task) is { Count: > 0 } byTask ? byTask : null;
+        List<EpisodeReport> timed = run.Load is { TimedEpisodes: [_, ..] inWindow }
+            ? [.. inWindow.Skip(run.Load.WarmUpEpisodes)]
+            : reports;
+        var byTask = run.Load is { HasUnequalTasks: true } ? timed.ToLookup(report => report.Task) : null;
 
         // A task without an episode in the window has at least its first one.
         IEnumerable<EpisodeReport> ListTimed(int task) =>
-            timed![task].DefaultIfEmpty(reports.First(report => report.Task == task));
-        var staged = timed is null ? reports : ListTimed(run.LargestTask.Index);
+            byTask![task].DefaultIfEmpty(reports.First(report => report.Task == task));
+        var staged = byTask is null ? timed : ListTimed(run.LargestTask.Index);
         Measurement[] ofEpisodes =
         [
             .. accuracy,
             new(Metrics.Aggregated, reports.Average(Metrics.Aggregated.Of)),
-            .. AllStages.Select(stage => new Measurement(stage, staged.Average(stage.Of))),
-            .. TaskMetrics.CountTimedEpisodes(run),
+            .. DelayStage.All.Select(stage => new Measurement(stage.Metric, staged.Average(stage.Metric.Of))),
+            .. TaskMetrics.CountTimedEpisodes(run, timed),
         ];
         Measurement[] ofRun;
         IEnumerable<double> delays;
@@ -91,7 +110,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         if (run.Load is { } load)
         {
             ofRun = [.. Measurement.Collect(LoadMetrics.All.Union(asked), load)];
-            delays = timed is null
+            delays = byTask is null
                 ? load.Delays.Select(delay => delay.TotalSeconds)
                 : run.Tasks.SelectMany((_, task) => ListTimed(task), (_, report) => report.Delay.Total.TotalSeconds);
         }
@@ -137,7 +156,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Status = PointStatuses.Judge(run),
             Updates = ValueOf(Metrics.Aggregated),
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
-            Stages = [.. AllStages.Select(stage => (stage.Stage, ValueOf(stage)))],
+            Stages = [.. DelayStage.All.Select(stage => (stage.Label, stage.Measure(metric => ValueOf(metric))))],
         };
         var hasSharedChains = !double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork));
         return !hasSharedChains ? sample : sample with

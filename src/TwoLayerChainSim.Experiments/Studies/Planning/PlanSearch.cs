@@ -38,6 +38,9 @@ internal sealed class PlanSearch(
     private readonly double[][] _surplus = [.. Enumerable.Range(0, count).Select(_ => new double[demands.Length])];
     private ImmutableArray<Trial> _trials = [];
 
+    /// <summary>Tells a candidate that passes a <see cref="DeadlineMargin"/>, and so needs no further runs.</summary>
+    public Predicate<int> HasWideMargin { get; init; } = _ => false;
+
     /// <summary>The cheapest candidate that is known to meet the demands; null when none is.</summary>
     public int? Best { get; private set; }
 
@@ -45,6 +48,8 @@ internal sealed class PlanSearch(
     public int Spent { get; private set; }
 
     public ImmutableArray<Trial> Trials => _trials;
+
+    public bool RestsOnMargin => Best is { } best && _trials[best].RestsOnMargin;
 
     /// <summary>
     /// The undecided candidates that are cheaper than the answer. The answer is certain if there are none.
@@ -56,7 +61,7 @@ internal sealed class PlanSearch(
     {
         // The guess is count if no candidate looks good. Guessing begins with the cheapest candidate, because a
         // candidate that misses the demands takes only a few runs, and one that meets them takes up to a whole batch.
-        var guess = BoundarySearch.Gallop(start: 0, count, k => IsGoodOnAverage(k, Batch));
+        var guess = BoundarySearch.Gallop(start: 0, count, k => HasWideMargin(k) || IsGoodOnAverage(k, Batch));
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
             ComputeErrorShare(k, guess)))];
@@ -148,6 +153,13 @@ internal sealed class PlanSearch(
     private void Test(int candidate)
     {
         var trial = _trials[candidate];
+        if (trial.Runs == 0 && HasWideMargin(candidate))
+        {
+            trial.PassByMargin(runs(candidate, 0).Take(DeadlineMargin.Runs));
+            Best = Math.Min(candidate, Best ?? candidate);
+            return;
+        }
+
         var runsAfterBatch = trial.Runs + Batch;
         foreach (var scores in runs(candidate, Batch + trial.Runs).Take(Math.Min(Batch, budget - Spent)))
         {

@@ -116,7 +116,11 @@ internal sealed class PlanSensitivity(
     private static IEnumerable<PlanVariation> ListAssumptions(ResolvedScenario scenario, bool areWorse) =>
     [
         .. PlanVariation.OfPublicNetwork(scenario),
-        .. scenario.Settings.Plan.Confirm ? PlanVariation.OfAssumptions(scenario, areWorse) : [],
+
+        // At the capacity, every change for the worse would miss the deadline.
+        .. scenario.Settings.Plan.Confirm && !PlanAssumptions.SeeksCapacity(scenario)
+            ? PlanVariation.OfAssumptions(scenario, areWorse)
+            : [],
     ];
 
     /// <summary>Estimates a candidate's delay quantile after a change; NaN if no run is left.</summary>

@@ -33,8 +33,8 @@ internal sealed class PlanSession
     /// <summary>The part of the budget that is reserved for the variations.</summary>
     private readonly int _reserved;
 
-    /// <summary>The runs of each variation of a candidate, so that none is repeated; null if it cannot run.</summary>
-    private readonly Dictionary<(RunKey Candidate, string Variation), PlanRuns?> _variationRuns = [];
+    /// <summary>The stand-in for the runs of each row that a survey only approximates, by position.</summary>
+    private readonly Dictionary<int, ImmutableArray<PlanSample>> _approximations = [];
 
     public PlanSession(PlanStudy study, TimeProvider clock)
     {
@@ -56,14 +56,15 @@ internal sealed class PlanSession
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
-            study.Targets, [.. _tried.Select(i => study.Points[i].Work)], _budget.Runs - _reserved, study.IsQuick)
+            study.Targets, [.. _tried.Select(i => _candidates[i].Work)], _budget.Runs - _reserved, study.IsQuick)
         {
             Searched = _searched,
+            MayUseMargin = MayUseMargin,
             SurveyRuns = [.. _tried.Select((_, k) => surveys ? CountFirstRuns(k) : 0)],
         };
 
         // A risky candidate cannot be the advice, so one run suffices for its row.
-        int CountFirstRuns(int k) => k < _searched ? SurveyDecision.CountFirstRuns(study) : 1;
+        int CountFirstRuns(int k) => k < _searched ? SurveyDecision.CountFirstRuns(study, _candidates[_tried[k]]) : 1;
     }
 
     /// <summary>The state before any run.</summary>
@@ -111,7 +112,7 @@ internal sealed class PlanSession
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
     /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
-    /// <param name="onSurvey">Called when a survey of shards has ended and the search begins.</param>
+    /// <param name="onSurvey">Called when a survey or the search for the capacity has its first result.</param>
     public PlanState Run(Action<Func<PlanState>, Func<double>> onRun, Action<PlanState>? onSurvey = null)
     {
         if (_tried.Length == 0)
@@ -124,35 +125,28 @@ internal sealed class PlanSession
             _searched, [.. _study.Targets.Select(target => target.Demand)],
             (k, first) => runs.EnumerateFrom(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
-            _budget.Runs - _reserved);
+            _budget.Runs - _reserved)
+        {
+            HasWideMargin = k => MayUseMargin(k) && DeadlineMargin.IsWide(_study.Targets, runs.EnumerateFrom(k, 0)),
+        };
         runs.Sampled += _forecast.Add;
         runs.Sampled += (_, _) => ReportProgress();
-        var analysis = new OperatorAnalysis(
-            _study, (candidate, variation, first) => RunVariation(candidate, variation, first, ReportProgress));
-        if (_study.Survey == SurveyKind.Shards)
+        var variations = new VariationRuns(_study, _budget, ReportProgress);
+        var analysis = new OperatorAnalysis(_study, variations);
+        if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand, onSurvey) is { } sized)
         {
-            var surveyed = Survey(runs, search);
+            return Conclude(sized, variations);
+        }
+
+        if (_study.Survey != SurveyKind.None)
+        {
+            var surveyed = Survey(runs, variations, () => Snapshot(runs, search), onSurvey);
             if (_study.IsEstimate)
             {
-                return Conclude(analysis.AddToSurvey(
-                    analysis.AddAllVoting(Recommend(surveyed)),
-                    (rows, variation) => RunEachOnce(rows, variation, ReportProgress)));
+                return Conclude(analysis.AddTo(Recommend(surveyed)), variations);
             }
 
             onSurvey?.Invoke(surveyed);
-        }
-
-        double? secondsAlone = null;
-        if (_study.Survey == SurveyKind.Layouts)
-        {
-            runs.EnsureInTurns(_forecast.SurveyRuns.Index());
-            var alone = PlanVariation.KeepSmallestTask(_study.Scenario.Settings.World);
-            secondsAlone = RunVariation(_candidates[_tried[0]], alone, firstReplication: 0, ReportProgress)
-                .Take(_forecast.SurveyRuns[0]).Average(run => (double?)run.MeanSeconds);
-            if (_study.IsEstimate)
-            {
-                return Conclude(Recommend(Snapshot(runs, search)) with { SecondsAlone = secondsAlone });
-            }
         }
 
         if (_study.IsQuick)
@@ -172,12 +166,10 @@ internal sealed class PlanSession
 
             EnsureRuns(candidates: FirstLook, minimum: 1);
             search.Run();
-            EnsureRuns(candidates: _searched, minimum: PlanForecast.RunsToShow);
+            EnsureRuns(candidates: _searched, minimum: search.RestsOnMargin ? 1 : PlanForecast.RunsToShow);
         }
 
-        return Conclude(_study.Survey == SurveyKind.Layouts
-            ? Snapshot(runs, search) with { SecondsAlone = secondsAlone }
-            : analysis.AddTo(analysis.AddAllVoting(Snapshot(runs, search))));
+        return Conclude(analysis.AddTo(Snapshot(runs, search)), variations);
 
         void EnsureRuns(int candidates, int minimum)
         {
@@ -190,37 +182,69 @@ internal sealed class PlanSession
         void ReportProgress() => onRun(() => Snapshot(runs, search), () => EstimateSecondsLeft(runs));
     }
 
-    private PlanState Conclude(PlanState state) =>
-        state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
+    private bool MayUseMargin(int k) => DeadlineMargin.AppliesTo(_study, _candidates[_tried[k]]);
 
-    /// <summary>Runs all candidates in turns. An estimate adds runs while its recommendation is in doubt.</summary>
-    private PlanState Survey(PlanRuns runs, PlanSearch search)
+    private PlanState Conclude(PlanState state, VariationRuns variations)
     {
-        // The quickest rows come first, unless an early end needs the fewest shards for its answer.
-        var order = Enumerable.Range(0, _tried.Length);
-        if (_study.IsEstimate && _budget.Left >= _tried.Length)
-        {
-            order = order.OrderBy(k => _study.Points[_tried[k]].Work);
-        }
-
-        int used;
-        do
-        {
-            used = _budget.Used;
-            runs.EnsureInTurns(order.Select(k => (k, _forecast.SurveyRuns[k])));
-            var survey = new SurveyDecision(_study, Snapshot(runs, search).Candidates);
-            foreach (var (row, wanted) in _study.IsEstimate ? survey.ListOpenRows() : [])
-            {
-                ref var planned = ref _forecast.SurveyRuns[_positions[row.Key.Point]];
-                planned = Math.Max(planned, wanted);
-            }
-        }
-        while (_budget.Used > used);
-
-        return Snapshot(runs, search);
+        state = state with { Bottleneck = Bottleneck.Find(_study, state, variations) };
+        return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
     }
 
-    /// <summary>Gives the safe candidates of an estimate their verdicts, if all have run.</summary>
+    /// <summary>Runs the rows that decide the advice, and then gives every other row a value.</summary>
+    private PlanState Survey(
+        PlanRuns runs, VariationRuns variations, Func<PlanState> getState, Action<PlanState>? onAdvice)
+    {
+        if (_study.IsEstimate)
+        {
+            RunWhileOpen(survey => survey.ListOpenRows());
+            onAdvice?.Invoke(Recommend(getState()));
+        }
+        else
+        {
+            runs.EnsureInTurns(_forecast.SurveyRuns.Index().Take(_searched));
+        }
+
+        if (_study.UsesBriefRuns)
+        {
+            ApproximateOtherRows(new SurveyDecision(_study, getState().Candidates), variations);
+        }
+        else
+        {
+            runs.EnsureInTurns(_forecast.SurveyRuns.Index());
+        }
+
+        // Fewer shards are not always slower, so one of the other rows can reopen the advice.
+        RunWhileOpen(survey => _study.IsEstimate ? [.. survey.ListOpenRows(), .. survey.ListQuotedRows()] : []);
+        return getState();
+
+        void RunWhileOpen(Func<SurveyDecision, IEnumerable<(PlanCandidate Row, int Runs)>> listOpen)
+        {
+            int used;
+            do
+            {
+                used = _budget.Used;
+                var open = listOpen(new SurveyDecision(_study, getState().Candidates))
+                    .GroupBy(one => _positions[one.Row.Key.Point], (k, same) => (k, same.Max(one => one.Runs)));
+                runs.EnsureInTurns(open);
+            }
+            while (_budget.Used > used);
+        }
+    }
+
+    private void ApproximateOtherRows(SurveyDecision survey, VariationRuns variations)
+    {
+        foreach (var (index, row) in survey.Rows.Index().Reverse())
+        {
+            var nearest = survey.Rows.Where(survey.HasWorked).MinBy(one => Math.Abs(survey.Rows.IndexOf(one) - index));
+            if (nearest is not null && !survey.HasDelay(row) && _positions.TryGetValue(row.Key.Point, out var k))
+            {
+                _approximations[k] = variations.Approximate(row, variation: null, nearest);
+                _forecast.SurveyRuns[k] = 0;
+            }
+        }
+    }
+
+    /// <summary>Gives the safe candidates of an estimate their verdicts, once the advice is known.</summary>
     private PlanState Recommend(PlanState state) =>
         state with { Candidates = [.. state.Candidates.Select(new SurveyDecision(_study, state.Candidates).Judge)] };
 
@@ -238,40 +262,6 @@ internal sealed class PlanSession
         // A search without an answer usually ends early and leaves most of the budget.
         var expected = OperatorAnalysis.ExpectRuns(_study.Scenario, hasAnswer);
         return Math.Min(expected, hasAnswer ? _reserved : _budget.Runs * 3 / 4);
-    }
-
-    /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
-    private IEnumerable<PlanSample> RunVariation(
-        PlanCandidate candidate, PlanVariation variation, int firstReplication, Action onRun)
-    {
-        var id = (candidate.Key, variation.Name);
-        if (!_variationRuns.TryGetValue(id, out var runs))
-        {
-            _variationRuns[id] = runs = _budget.IsOpen && _study.PrepareVariation(candidate, variation) is { } first
-                ? new PlanRuns([first], _study.Runner, _study.Measure, _budget)
-                : null;
-            runs?.Sampled += (_, _) => onRun();
-        }
-
-        return runs?.EnumerateFrom(candidate: 0, firstReplication) ?? [];
-    }
-
-    /// <summary>Returns changed candidates with their first run, or without any if the change is invalid.</summary>
-    private IEnumerable<PlanCandidate> RunEachOnce(
-        ImmutableArray<PlanCandidate> candidates, PlanVariation variation, Action onRun)
-    {
-        ImmutableArray<PlannedRun> first = _budget.IsOpen
-            ? [.. candidates.Select(one => _study.PrepareVariation(one, variation)).OfType<PlannedRun>()]
-            : [];
-        if (first.Length < candidates.Length)
-        {
-            return candidates.Select(one => one with { Samples = [] });
-        }
-
-        var runs = new PlanRuns(first, _study.Runner, _study.Measure, _budget);
-        runs.Sampled += (_, _) => onRun();
-        runs.EnsureInTurns(first.Select((_, k) => (k, Runs: 1)));
-        return candidates.Select((one, k) => one with { Samples = runs.Used(k) });
     }
 
     private ReplicationResult MeasureTimed(RunKey key, RunFactory factory, CancellationToken cancellation)
@@ -292,7 +282,8 @@ internal sealed class PlanSession
         var candidates = _candidates.ToBuilder();
         foreach (var (k, index) in _tried.Index())
         {
-            var samples = runs.Used(k);
+            var samples =
+                runs.Used(k).Count == 0 && _approximations.TryGetValue(k, out var rough) ? rough : runs.Used(k);
             var candidate = candidates[index] with
             {
                 Samples = samples,

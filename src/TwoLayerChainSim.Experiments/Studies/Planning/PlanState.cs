@@ -33,6 +33,12 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
     /// <summary>The ways to meet a missed deadline, or the room to grow within a deadline that is met.</summary>
     public PlanAdvice Advice { get; init; } = new();
 
+    /// <summary>The most devices that fit, if that was asked or the deadline is missed; null if none fit.</summary>
+    public Capacity? Capacity { get; init; }
+
+    /// <summary>Null if no candidate has a run that worked.</summary>
+    public Bottleneck? Bottleneck { get; init; }
+
     /// <summary>The delay of the verdict if all devices vote; null if that was not timed.</summary>
     public double? SecondsWithAllVoting { get; init; }
 

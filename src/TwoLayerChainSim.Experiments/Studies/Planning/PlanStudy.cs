@@ -8,6 +8,12 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <summary>The validated <c>plan</c> section of a scenario: the candidate configurations and the targets.</summary>
 internal sealed class PlanStudy
 {
+    /// <summary>The most episodes of a run that settles, and the episodes of a brief one.</summary>
+    public const int MaxSettlingEpisodes = 32, BriefEpisodes = 2;
+
+    /// <summary>The usual factor by which settling lengthens a run.</summary>
+    private const double SettlingWork = 2;
+
     /// <summary>The size of the smallest committee that tolerates one Byzantine member.</summary>
     private const int SafeCommittee = 4;
 
@@ -62,8 +68,18 @@ internal sealed class PlanStudy
     public ResolvedScenario Scenario { get; }
 
     /// <summary>The title of the report on an operator's question.</summary>
-    public string Title => FormattableString.Invariant(
-        $"A plan for {Scenario.Settings.World.DeviceCount:N0} devices on {Scenario.Settings.World.MecNodes:N0} sites");
+    public string Title =>
+        (SeeksCapacity ? "A plan for the most devices" : $"A plan for {World.DeviceCount:N0} devices")
+        + $" on {World.MecNodes:N0} sites";
+
+    public bool SeeksCapacity => PlanAssumptions.SeeksCapacity(Scenario);
+
+    /// <summary>The estimated processor seconds that are spent on a row although the advice needs fewer runs.</summary>
+    public double SpareSeconds { get; init; } = 2;
+
+    /// <summary>True if settled runs are too costly for the figures that do not decide the advice.</summary>
+    public bool UsesBriefRuns => PlanAssumptions.Settles(Scenario) && !SeeksCapacity
+        && CountCheapRuns(Points.Max(EstimateWork)) == 1;
 
     /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
@@ -120,33 +136,58 @@ internal sealed class PlanStudy
         }
     }
 
+    private WorldOptions World => Scenario.Settings.World;
+
+    public double EstimateWork(PlannedRun run) => run.Work * (PlanAssumptions.Settles(Scenario) ? SettlingWork : 1);
+
+    /// <summary>Counts the runs that fit into <see cref="SpareSeconds"/>, from one to those of a full row.</summary>
+    public int CountCheapRuns(double work) => (int)Math.Clamp(SpareSeconds / work, 1, SurveyDecision.FirstRuns);
+
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
     public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(CreateCandidate)];
 
-    public ResolvedScenario ScenarioOf(PlanCandidate candidate) =>
-        Points.First(point => point.Key == candidate.Key).Scenario;
+    public ResolvedScenario ScenarioOf(PlanCandidate candidate)
+    {
+        var scenario = Points.First(point => point.Key == candidate.Key).Scenario;
+        return candidate.Size is { } size ? scenario.Changed(size.Changes) : scenario;
+    }
 
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
-    public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation) =>
-        PlanSample.Execute(
-            key, factory.Create(key.Replication),
-            [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
+    public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation)
+    {
+        var run = factory.Create(key.Replication);
+        if (PlanAssumptions.Settles(Scenario))
+        {
+            // A variation that sets the episodes is not extended.
+            run.SettleWithin(run.Episodes == Scenario.Settings.Episodes ? MaxSettlingEpisodes : run.Episodes);
+        }
+
+        return PlanSample.Execute(
+            key, run, [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
+    }
 
     /// <summary>Prepares the first run of a changed candidate; null if the change is invalid or too large.</summary>
     public PlannedRun? PrepareVariation(PlanCandidate candidate, PlanVariation variation)
     {
-        var original = candidate.Key;
-        SweptValue[] swept = [.. original.Swept, new SweptValue(PlanVariation.Column, variation.Name)];
         try
         {
-            var changed = ScenarioOf(candidate).Changed(variation.Changes);
-            var key = new RunKey(original.Scenario, changed.Settings.Scheme, swept, replication: 0, original.Seed);
-            return Runner.Prepare(Scenario, [new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed))]).Runs[0];
+            return Runner.Prepare(Scenario, [PlanVariationRun(candidate, variation)]).Runs[0];
         }
         catch (InputException)
         {
             return null;
         }
+    }
+
+    /// <summary>Plans the first run of a changed candidate.</summary>
+    /// <exception cref="InputException">The change is invalid.</exception>
+    public PlannedRun PlanVariationRun(PlanCandidate candidate, PlanVariation variation)
+    {
+        var original = candidate.Key;
+        SweptValue[] swept = [.. original.Swept, new(PlanVariation.Column, variation.Identify(candidate))];
+        var changed = ScenarioOf(candidate).Changed(variation.Changes);
+        var key = new RunKey(original.Scenario, changed.Settings.Scheme, swept, replication: 0, original.Seed);
+        return new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
     }
 
     /// <summary>Lists the scenario of each candidate on demand, without preparing its runs.</summary>
@@ -173,6 +214,7 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
+            Work = EstimateWork(point),
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
                 .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),

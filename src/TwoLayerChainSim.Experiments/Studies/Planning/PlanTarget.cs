@@ -81,6 +81,11 @@ internal sealed partial record PlanTarget(
         return delays.Length == 0 ? double.NaN : delays[Rounding.Up(share * delays.Length) - 1];
     }
 
+    /// <summary>Returns the largest share of its limit that any target on delay takes in some runs.</summary>
+    public static double ComputeShareOfLimit(
+        IEnumerable<PlanTarget> targets, params IReadOnlyCollection<PlanSample> runs) =>
+        targets.Max(target => target.Measure(runs) / target.LimitSeconds);
+
     /// <summary>Parses a target on delay, throughput or accuracy; null for any other text.</summary>
     /// <param name="timeUnitSeconds">The length of the scenario's time unit <c>t</c>, in seconds.</param>
     public static PlanTarget? Parse(string text, double timeUnitSeconds)
@@ -125,6 +130,10 @@ internal sealed partial record PlanTarget(
             _ => null,
         };
     }
+
+    /// <summary>Lists the durations of the episodes to which the target applies.</summary>
+    public IEnumerable<double> ListDelays(params IEnumerable<PlanSample> runs) =>
+        runs.SelectMany(run => (Task is { } task ? run.OfTask(task) : run).Delays);
 
     /// <summary>Returns this target on delay for the episodes of one task.</summary>
     public PlanTarget RestrictTo(int task) => this with

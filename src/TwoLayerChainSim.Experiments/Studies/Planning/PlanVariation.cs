@@ -76,6 +76,13 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         && int.TryParse(scenario[Flag.Voters.Key].Value.Text, out var voters)
         && (voters < world.DevicesPerMec || world.DeviceFile is not null) ? voters : null;
 
+    /// <summary>Returns the label of a candidate's runs with this change.</summary>
+    public string Identify(PlanCandidate candidate) => (candidate.Size?.Add(this) ?? this).Name;
+
+    /// <summary>Adds the outage of the question, if it has one.</summary>
+    public PlanVariation AddOutage(ResolvedScenario scenario) =>
+        scenario.Settings.Plan.Outages > 0 ? Add(Outage(scenario)) : this;
+
     /// <summary>Returns a variation that makes the changes of this one and of another.</summary>
     public PlanVariation Add(PlanVariation other) =>
         new($"{Name}_{other.Name}", $"{Words} and {other.Words}", Changes.AddRange(other.Changes));

@@ -14,7 +14,7 @@ internal static class RecommendedScenario
     {
         var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
-        var runs = study.Survey == SurveyKind.Shards
+        var runs = study.Survey != SurveyKind.None
             ? new SurveyDecision(study, state.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
         ScenarioOverride[] changes =
@@ -25,6 +25,12 @@ internal static class RecommendedScenario
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
                 : Array.Empty<ScenarioOverride>(),
         ];
+
+        // The other commands include the start in their mean, so they need a long run.
+        if (PlanAssumptions.Settles(study.Scenario))
+        {
+            changes = [.. changes, Flag.Episodes.Set(PlanStudy.MaxSettlingEpisodes)];
+        }
 
         var headline = "The advice of plan, for run, compare, why, stress and explore.";
         if (study.HasAttackers && world.Attacks.MaliciousMecNodes == 0)

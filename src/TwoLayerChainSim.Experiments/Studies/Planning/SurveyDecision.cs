@@ -24,26 +24,28 @@ internal sealed class SurveyDecision
     /// <summary>The first runs of each safe number of shards, those added at a time, and their maximum.</summary>
     public const int FirstRuns = 4, AddedRuns = 2, MaxRuns = 12;
 
-    /// <summary>The runs of each layout. One run already has many episodes of the tasks that can be held up.</summary>
-    private const int LayoutRuns = 3;
+    /// <summary>The fewest runs of the advice, which needs an interval.</summary>
+    private const int AdviceRuns = 3;
+
+    /// <summary>The error of a ratio of two single runs, for runs that are too few to show their own spread.</summary>
+    private const double RatioNoise = 0.05;
 
     /// <summary>The replications that count. A search adds later ones to some candidates only.</summary>
     private readonly int _maxRuns;
-    private readonly int _firstRuns;
+    private readonly PlanStudy _study;
     private readonly PlanCandidate[] _eligible;
 
     public SurveyDecision(PlanStudy study, IEnumerable<PlanCandidate> candidates)
     {
-        _firstRuns = CountFirstRuns(study);
+        _study = study;
+        _maxRuns = study.IsQuick ? 1 : study.IsEstimate ? MaxRuns : FirstRuns;
         if (study.Survey == SurveyKind.Layouts)
         {
-            _maxRuns = int.MaxValue;
             Rows = [.. candidates];
             Sizes = study.Scenario.Settings.World.Load.GroupTasksBySize();
         }
         else
         {
-            _maxRuns = study is { IsEstimate: true, IsQuick: false } ? MaxRuns : _firstRuns;
             Rows = [.. candidates.OrderBy(CountShards)];
         }
 
@@ -52,7 +54,12 @@ internal sealed class SurveyDecision
         _eligible = [.. contest.Eligible.Select(option => option.Row)];
         IsComplete = contest.All.Length == Safe.Length;
         Fastest = FindFastest(tasks: null);
-        Recommended = IsComplete ? _eligible.MinBy(row => Math.Max(SimilarDelayRatio, ComputeExcess(row))) : null;
+        var best = _eligible.MinBy(row => Math.Max(SimilarDelayRatio, ComputeExcess(row)));
+
+        // Rows run from the last to the first. Before one that is too slow, all are expected to be slower still.
+        var isBracketed = best is not null && best != _eligible[0]
+            && Safe.SkipWhile(row => row != _eligible[0]).All(HasDelay);
+        Recommended = IsComplete || isBracketed ? best : null;
     }
 
     /// <summary>All candidates, the simplest first.</summary>
@@ -72,23 +79,20 @@ internal sealed class SurveyDecision
     /// <summary>The safe and working row with the lowest delay; null if none has run.</summary>
     public PlanCandidate? Fastest { get; }
 
-    /// <summary>The first safe row in which no task is much slower than it can be; null until all ran.</summary>
+    /// <summary>The first safe row in which no task is much slower than it can be; null until it is known.</summary>
     public PlanCandidate? Recommended { get; }
 
     /// <summary>A row that more runs could move across the limit of a similar delay; null for none.</summary>
-    public PlanCandidate? CloseCall => Recommended is null
-        ? null
-        : Safe.Take(Safe.IndexOf(Recommended) + 1).FirstOrDefault(row => IsNearLimit(row, Fastest!));
+    public PlanCandidate? CloseCall => ListCloseCalls().FirstOrDefault();
 
     public static int CountShards(PlanCandidate candidate) => (int)CsvNumbers.TryParse(candidate.Values[0])!;
 
     /// <summary>Returns a safe row's first runs, which leave most of a small budget to a search.</summary>
-    public static int CountFirstRuns(PlanStudy study) => study switch
+    public static int CountFirstRuns(PlanStudy study, PlanCandidate row) => study switch
     {
         { IsQuick: true } => 1,
-        { Survey: SurveyKind.Layouts } => LayoutRuns,
-        { IsEstimate: true } => FirstRuns,
-        _ => Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, FirstRuns),
+        { IsEstimate: true } => study.CountCheapRuns(row.Work),
+        _ => Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, study.CountCheapRuns(row.Work)),
     };
 
     /// <summary>Returns the time within which a share of the episodes finish, for the slowest of some tasks.</summary>
@@ -98,33 +102,55 @@ internal sealed class SurveyDecision
     /// <summary>Gives a safe row its verdict, once there is a recommendation.</summary>
     public PlanCandidate Judge(PlanCandidate row) => row switch
     {
-        _ when Recommended is null || row.Verdict == PlanVerdict.LeftOut => row,
+        _ when Recommended is null || !HasDelay(row) || row.Verdict == PlanVerdict.LeftOut => row,
         _ when row == Recommended => row with { Verdict = PlanVerdict.Answer },
         _ when Rows.IndexOf(row) > Rows.IndexOf(Recommended) => row with { Verdict = PlanVerdict.Dearer },
         _ => row with { Verdict = PlanVerdict.Refused, Reason = "too-slow" },
     };
 
-    /// <summary>Lists the rows whose further runs could change the answer, with the runs they need.</summary>
+    /// <summary>Lists the rows whose further runs could change the advice, with the runs they need.</summary>
     public IEnumerable<(PlanCandidate Row, int Runs)> ListOpenRows()
     {
         if (Recommended is null)
         {
-            return [];
+            // Many shards are the cheapest to simulate. No advice rests on fewer than two rows.
+            return Safe.Where(row => !HasDelay(row)).Reverse().Take(_eligible is [] ? 2 : 1)
+                .Select(row => (row, CountFirstRuns(_study, row)));
         }
 
-        if (CloseCall is { } close && Math.Min(CountRuns(close), CountRuns(Fastest!)) is var runs && runs < _maxRuns)
+        var deciding = ListCloseCalls().Append(Recommended).SelectMany(row => new[] { row, FindRival(row) });
+        if (deciding.FirstOrDefault(row => row.Samples.Any(run => run.IsScaled)) is { } scaled)
         {
-            return Safe.Where(row => row == close || IsNearLimit(close, row))
-                .Select(row => (row, Math.Min(_maxRuns, runs + AddedRuns)));
+            return [(scaled, 1)];
         }
 
-        // The answer names a risky row that is much faster, which one run cannot show.
+        return ListCloseCalls().Select(ListRunsToDecide).FirstOrDefault(open => open.Any(), []);
+    }
+
+    /// <summary>Lists the rows whose figures the answer quotes, if they need more runs for that.</summary>
+    public IEnumerable<(PlanCandidate Row, int Runs)> ListQuotedRows()
+    {
+        if (Recommended is null)
+        {
+            yield break;
+        }
+
+        yield return (Recommended, Math.Min(AdviceRuns, _maxRuns));
+
+        // The answer names a risky row that is much faster.
         var fastest = Rows.Where(HasDelay).MinBy(row => ComputeRatio(row, Recommended))!;
-        return ComputeRatio(Recommended, fastest) > SimilarDelayRatio ? [(fastest, _firstRuns)] : [];
+        if (ComputeRatio(Recommended, fastest) > SimilarDelayRatio && !IsMeasured(fastest))
+        {
+            yield return (fastest, CountFirstRuns(_study, fastest));
+        }
     }
 
     /// <summary>Returns whether a row has enough runs for a statement on its delay.</summary>
-    public bool IsMeasured(PlanCandidate row) => HasWorked(row) && (Safe.Contains(row) || CountRuns(row) >= _firstRuns);
+    public bool IsMeasured(PlanCandidate row) =>
+        HasWorked(row) && (Safe.Contains(row) || CountRuns(row) >= CountFirstRuns(_study, row));
+
+    /// <summary>Returns whether a row's delay rests on too few runs for a useful interval.</summary>
+    public bool IsRough(PlanCandidate row) => CountRuns(row) is > 0 and < AdviceRuns;
 
     public DesignStatus GetStatus(PlanCandidate row) => PointStatuses.Combine(ListRuns(row).Select(run => run.Status));
 
@@ -137,7 +163,7 @@ internal sealed class SurveyDecision
         Estimate.OfMean([.. ListDelays(row, tasks)]);
 
     public Estimate EstimateEpisodesPerHour(PlanCandidate row) =>
-        Estimate.OfMean([.. ListRuns(row).Select(run => 3600 * run.EpisodesPerSecond)]);
+        Estimate.OfMean([.. ListRuns(row).Select(run => 3600 * ComputeThroughput(run))]);
 
     /// <summary>Divides the delay of a row by that of another. Both must have run.</summary>
     public double ComputeRatio(PlanCandidate row, PlanCandidate other, IEnumerable<int>? tasks = null)
@@ -149,9 +175,31 @@ internal sealed class SurveyDecision
     private PlanCandidate? FindFastest(IEnumerable<int>? tasks) =>
         _eligible.MinBy(row => ComputeRatio(row, _eligible[^1], tasks));
 
+    /// <summary>Uses Little's law for concurrent tasks, because a count misses their unfinished episodes.</summary>
+    private double ComputeThroughput(PlanSample run) => _study.Scenario.Settings.World.Load.Tasks is > 1 and var tasks
+        ? Enumerable.Range(0, tasks).Sum(task => 1 / run.OfTask(task).Delays.Average())
+        : run.EpisodesPerSecond;
+
+    /// <summary>Returns the tasks whose delay in a row is furthest from their best; null for equal tasks.</summary>
+    private IGrouping<int, int>? FindWorstTasks(PlanCandidate row) =>
+        Sizes.MaxBy(tasks => ComputeRatio(row, FindFastest(tasks)!, tasks));
+
+    private PlanCandidate FindRival(PlanCandidate row) => FindFastest(FindWorstTasks(row))!;
+
     /// <summary>Returns the largest ratio of a row's delay to the best one, over the sizes of the tasks.</summary>
-    private double ComputeExcess(PlanCandidate row) =>
-        Sizes.DefaultIfEmpty().Max(tasks => ComputeRatio(row, FindFastest(tasks)!, tasks));
+    private double ComputeExcess(PlanCandidate row) => ComputeRatio(row, FindRival(row), FindWorstTasks(row));
+
+    private IEnumerable<PlanCandidate> ListCloseCalls() => _eligible.Take(Array.IndexOf(_eligible, Recommended) + 1)
+        .Where(row => IsNearLimit(row, FindRival(row)));
+
+    private IEnumerable<(PlanCandidate Row, int Runs)> ListRunsToDecide(PlanCandidate close)
+    {
+        var runs = Math.Min(CountRuns(close), CountRuns(FindRival(close)));
+        var limit = Math.Min(_maxRuns, AdviceRuns * CountFirstRuns(_study, close));
+        var wanted = Math.Min(limit, runs + (runs < FirstRuns ? 1 : AddedRuns));
+        return _eligible.Where(row => CountRuns(row) < wanted && (row == close || IsNearLimit(close, row)))
+            .Select(row => (row, wanted));
+    }
 
     private int CountRuns(PlanCandidate row) => ListRuns(row).Count();
 
@@ -163,8 +211,12 @@ internal sealed class SurveyDecision
 
     private bool IsNearLimit(PlanCandidate row, PlanCandidate faster)
     {
-        var excess = ListDelays(row).Zip(ListDelays(faster), (own, best) => own - (SimilarDelayRatio * best));
-        return row != faster && Estimate.OfMean([.. excess]) is { Low: < 0, High: > 0 };
+        var tasks = FindWorstTasks(row);
+        double[] excess =
+            [.. ListDelays(row, tasks).Zip(ListDelays(faster, tasks), (own, best) => own - (SimilarDelayRatio * best))];
+        return excess.Length < FirstRuns
+            ? Math.Abs(ComputeRatio(row, faster, tasks) - SimilarDelayRatio) < RatioNoise / Math.Sqrt(excess.Length)
+            : row != faster && Estimate.OfMean(excess) is { Low: < 0, High: > 0 };
     }
 
     private sealed record Option(PlanCandidate Row, DesignStatus Status) : IOption;

@@ -20,6 +20,9 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// <summary>Whether the trial ended without a verdict, because a run failed or the plan stopped.</summary>
     public bool HasFailed { get; set; }
 
+    /// <summary>Whether a <see cref="DeadlineMargin"/> gave the verdict.</summary>
+    public bool RestsOnMargin { get; private set; }
+
     /// <summary>The index of the most clearly missed target.</summary>
     public int Worst => Enumerable.Range(0, bets.Length).MaxBy(target => bets[target].MaxLowerWealth);
 
@@ -49,6 +52,17 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
         {
             // Any one target can reject the candidate, so the error probability is split between the targets.
             Meets = false;
+        }
+    }
+
+    /// <summary>Records the scores of the runs that passed a <see cref="DeadlineMargin"/>.</summary>
+    public void PassByMargin(IEnumerable<ImmutableArray<double>> runs)
+    {
+        Meets = true;
+        RestsOnMargin = true;
+        foreach (var scores in runs)
+        {
+            Add(scores);
         }
     }
 

@@ -196,7 +196,7 @@ internal sealed class RunBatch
     {
         var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario.Settings.Compare.TargetAccuracy);
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
-        var ofEpisodes = TaskMetrics.Retime(run, Measurement.Collect(reports, planned.WarmUpEpisodes));
+        var ofEpisodes = TaskMetrics.Collect(run, reports, planned.WarmUpEpisodes);
         return ReplicationResult.Finished(planned.Key, [.. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
         {
             Outcome = RunOutcome.Finished with

@@ -52,7 +52,7 @@ public sealed class SimulatedWorld
         Checkers = new EntryCheckers(simulator, options);
 
         // In one queue, a small model would wait for the whole of a large one, which no base station demands.
-        var downlinkQueues = options.Load.HasUnequalTasks ? _taskByDevice : [];
+        var downlinkQueues = options.Load.Tasks > 1 ? _taskByDevice : [];
         Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions, downlinkQueues)
         {
             Receptions = options.Devices.Power == PowerModel.Measured

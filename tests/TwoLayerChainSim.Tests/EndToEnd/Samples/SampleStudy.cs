@@ -44,6 +44,7 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
         new("plan", ["plan"], "samples/shards.yaml"),
         new("plan-devices", ["plan"], "--devices", "8", "--sites", "4", "--deadline", "10s"),
         new("plan-compromised", ["plan"], "--devices", "12", "--sites", "12", "--compromised", "2"),
+        new("plan-capacity", ["plan"], "--sites", "4", "--model-size", "2MB", "--deadline", "8s", "--quick"),
         new("calibrate", ["calibrate", "examples/etcd/measured.csv"],
             "examples/etcd/etcd.yaml", "--fit", "consensus.store,consensus.processing", "--within", "7"),
         new("run-faults", ["run"], ["faults-example", .. TinyStudy.Small(["episodes="])]),

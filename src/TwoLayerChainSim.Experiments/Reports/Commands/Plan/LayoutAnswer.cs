@@ -33,8 +33,9 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
                 one => SurveyDecision.GetQuantile(one.Row, [one.Task], share: 1)),
             new("episodes", "integer", "The timed episodes of all runs.",
                 one => one.Row.Samples.Sum(run => run.OfTask(one.Task).Delays.Length)),
-            .. ShardTables.SafetyColumns.Select(column => new Column<(PlanCandidate Row, int Task)>(
-                column.Name, column.Type, column.Description, one => column.Cell(one.Row))),
+            .. ShardTables.SafetyColumns.Append(ShardTables.CreatePrecisionColumn(_survey))
+                .Select(column => new Column<(PlanCandidate Row, int Task)>(
+                    column.Name, column.Type, column.Description, one => column.Cell(one.Row))),
         ],
         Worked.SelectMany(_ => _survey.Sizes.SelectMany(tasks => tasks).Order(), (row, task) => (row, task))) with
     {
@@ -45,7 +46,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         Name,
         (study.IsEstimate ? "Mean episode" : "95 % of episodes") + " by model; Sites: the fewest that break a chain",
         [
-            new("Layout", row => Phrases.Capitalise(Names(row))),
+            new("Layout", row => Phrases.Capitalise(Names(row)) + (_survey.IsRough(row) ? " (rough)" : "")),
             .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row =>
                 Worked.Contains(row) ? Seconds(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
             new("Sites", row => row.Safety?.Capture.NodesToBreakOne),

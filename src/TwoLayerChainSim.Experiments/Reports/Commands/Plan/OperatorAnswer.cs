@@ -110,7 +110,7 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
         [
             new("option", option => option.Label),
             new("95 % within", option => $"{Number(_deadline.Measure(option.Samples))} s"),
-            new("in time", option => CountEpisodesInTime(option.Samples)),
+            new("in time", option => CountEpisodesInTime(_deadline, option.Samples)),
             new("updates", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
         ],
         Options);
@@ -139,12 +139,6 @@ internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandi
         && state.Candidates.TakeWhile(candidate => candidate != chosen).LastOrDefault() is { Samples.Count: > 0 } slower
             ? slower
             : null;
-
-    private string CountEpisodesInTime(ImmutableArray<PlanSample> samples)
-    {
-        double[] delays = [.. samples.SelectMany(run => run.Delays)];
-        return Invariant($"{delays.Count(delay => delay <= _deadline.LimitSeconds):N0} of {delays.Length:N0}");
-    }
 
     /// <summary>Names the tasks, the size of the model and the time until the last device has trained it.</summary>
     private string DescribeModel()

@@ -10,7 +10,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
     /// <summary>The share of the deadline that must be left over for a likely answer.</summary>
     private const double ClearShare = 0.1;
 
-    private const string Likely = "Likely answer, not confirmed:";
+    public const string Likely = "Likely answer, not confirmed:";
 
     /// <summary>The first target of an operator's question is its deadline.</summary>
     private readonly PlanTarget _deadline = study.Targets[0];
@@ -52,16 +52,7 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
         (IsDesignVaried || chosen.SoleDesign is not null ? FullName(chosen) : $"{_design.Name} with {FullName(chosen)}")
         + Voters;
 
-    /// <summary>The deadline as the user wrote it, and in seconds too if it has another unit.</summary>
-    private string Deadline
-    {
-        get
-        {
-            var written = study.Scenario["plan.deadline"].Value.Yaml;
-            var isInSeconds = written.EndsWith(" s", StringComparison.Ordinal);
-            return $"your {written}{(isInSeconds ? "" : $" ({Number(_deadline.LimitSeconds)} s)")} deadline";
-        }
-    }
+    private string Deadline => NameDeadline(study);
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 

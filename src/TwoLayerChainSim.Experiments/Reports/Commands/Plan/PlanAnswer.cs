@@ -28,12 +28,13 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <summary>The parts of the report that are specific to an operator's question; null for other plans.</summary>
     private readonly OperatorAnswer? _operator =
         OperatorQuestion.IsAsked(study.Scenario) && study is { IsEstimate: false, Survey: not SurveyKind.Layouts }
-        && (state.Varied ?? state.Best) is { } chosen
+        && (state.Varied ?? state.Best) is { Size: null } chosen
             ? new(study, state, chosen)
             : null;
 
     private readonly ISurveyAnswer? _survey = study.Survey switch
     {
+        _ when state is { Best.Size: not null, Capacity: { } capacity } => new CapacityAnswer(study, state, capacity),
         SurveyKind.Shards => new ShardAnswer(study, state),
         SurveyKind.Layouts => new LayoutAnswer(study, state),
         _ => null,
@@ -58,7 +59,14 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
 
     /// <summary>A short progress text with the best candidate so far.</summary>
     public string SoFar => $"run {state.Runs}"
-        + (study.IsEstimate ? "" : $", best so far: {(state.Best is { } best ? Names(best) : "none")}");
+        + (study.IsEstimate || study.SeeksCapacity
+            ? string.Empty
+            : $", best so far: {(state.Best is { } best ? Names(best) : "none")}");
+
+    /// <summary>The advice of a survey, or the estimated capacity, before the remaining runs; otherwise null.</summary>
+    public string? EarlyAdvice => _survey is CapacityAnswer capacity ? capacity.Verdict
+        : _answer is null ? null
+        : $"Advice: use {Names(_answer)}.";
 
     /// <summary>The verdict on an operator's question while it is likely but not confirmed; otherwise null.</summary>
     public string? LikelyAnswer => _operator is { Verdict.IsLikelyMet: true } ? _operator.Verdict.Text : null;
@@ -179,7 +187,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
                 yield break;
             }
 
-            var results = $"{DescribeResults(shown)}. {DescribeBottleneck(shown)}";
+            var results = $"{DescribeResults(shown)}. {DescribeBusiest(shown)}";
             yield return $"Refused: {Names(shown)} ({shown.Reason}). {results}".TrimEnd();
 
             // "Impossible" means that more chains would not help, because an episode is too slow even without queueing.
@@ -202,7 +210,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
             table.Rows.Where(row => row.Run.GetSweptValue(PlanVariation.Column).Length == 0));
         var figures = sections.TryBuild(
             "the figures",
-            () => study.IsEstimate || study.Scenario.Settings.World.Load.HasUnequalTasks
+            () => study.IsEstimate || _survey is CapacityAnswer || study.Scenario.Settings.World.Load.HasUnequalTasks
                 ? []
                 : PlanFigures.Build(searchRuns, study, state.Candidates),
             fallback: []);
@@ -214,10 +222,12 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         var shown = study.ScenarioOf(state.Best ?? state.Candidates[0]);
         var answer = _survey switch
         {
+            CapacityAnswer capacity => capacity.Build().With(SurveyFindings),
             LayoutAnswer layouts => layouts.Build().With(study.IsEstimate ? SurveyFindings : Findings),
             ShardAnswer { HasVerdict: true } shards => shards.Build().With(SurveyFindings),
             _ => Decision.With(Findings),
         };
+        answer = AddLimits(answer);
         answer = (state.Best is null ? answer : answer with { ScenarioFile = RecommendedScenario.FileName })
             .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")
             .MoveToSection("How safe is the global chain?", ShardFigure.Id, "capture")
@@ -234,20 +244,37 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         };
     }
 
+    /// <summary>Adds the bottleneck and, after a missed deadline, the devices that would fit.</summary>
+    private StudyAnswer AddLimits(StudyAnswer answer)
+    {
+        var hasCapacity = _survey is CapacityAnswer;
+        var fewer = hasCapacity ? string.Empty : CapacityAnswer.DescribeFewer(state.Capacity);
+        string[] sentences = [fewer, .. answer.Explanation, .. BottleneckText.Describe(state.Bottleneck)];
+        var scope = study.SeeksCapacity && !hasCapacity && state.Runs > 0
+            ? $"No capacity was found, so this is for the fewest devices ({study.Scenario.Settings.Plan.Devices:N0}). "
+            : string.Empty;
+        var check = StudyFinding.From("bottleneck", Importance.Detail, BottleneckText.DescribeCheck(state.Bottleneck));
+        return answer.With([.. check]) with
+        {
+            Verdict = scope + answer.Verdict,
+            Explanation = [.. sentences.Where(sentence => sentence.Length > 0)],
+        };
+    }
+
     /// <summary>The verdict of an estimate already says that no shard can break.</summary>
     private Importance Weigh(ChainSafety safety) => !study.HasAttackers ? Importance.Detail
         : safety.Risk.Probability > 0 ? Importance.Caveat
         : study.IsEstimate ? Importance.Detail : Importance.Setup;
 
-    private static string DescribeBottleneck(PlanCandidate candidate) =>
-        candidate.Busiest is { } busy ? $"Bottleneck: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
+    private static string DescribeBusiest(PlanCandidate candidate) =>
+        candidate.Busiest is { } busy ? $"Busiest: {Stations(busy.Kind)} ({Percent(busy.Share)} busy)." : "";
 
     private IEnumerable<StudyFinding> DescribeBestCandidate(PlanCandidate best) =>
     [
         .. StudyFinding.From("best-candidate", Importance.Detail, DescribeResultsAndOutage(best)),
         .. state.Outage is { } outage ? [DescribeLostUpdates(outage)] : (StudyFinding[])[],
         .. StudyFinding.From("ledger-problems", Importance.Caveat, DescribeLedgerProblems(best)),
-        .. StudyFinding.From("best-candidate", Importance.Detail, DescribeBottleneck(best)),
+        .. StudyFinding.From("best-candidate", Importance.Detail, DescribeBusiest(best)),
     ];
 
     private static StudyFinding DescribeLostUpdates(OutageEffect outage) => outage.LostShare > 0

@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
 internal sealed class PlanSetup(PlanStudy study, PlanState state)
 {
+    private static readonly string MarginNote = $"The confidence rests on {DeadlineMargin.Runs} runs below half the "
+        + "deadline, and assumes log-normal delays. ";
+
     private readonly ResolvedScenario _scenario = study.ScenarioOf(state.Best ?? state.Varied ?? state.Candidates[0]);
 
     /// <summary>The clause of the advice on voters; empty if all vote.</summary>
@@ -38,12 +41,15 @@ internal sealed class PlanSetup(PlanStudy study, PlanState state)
     /// <summary>Describes an operator's deployment before any run.</summary>
     public IEnumerable<string> Announce() => !OperatorQuestion.IsAsked(_scenario) ? [] :
     [
-        SetupText.Describe([.. study.Points.Select(point => new ObservedPoint("", point, Counts: []))], "To simulate"),
-        DescribeAssumptions().TrimEnd(),
+        SetupText.Describe(
+            [.. study.Points.Select(point => new ObservedPoint("", point, Counts: []))],
+            study.SeeksCapacity ? "The search for the most devices starts with" : "To simulate"),
+        (DescribeAssumptions() + (study.SeeksCapacity ? "The more devices fit, the longer it takes." : "")).TrimEnd(),
     ];
 
     public string Describe() => (OperatorQuestion.IsAsked(_scenario) ? DescribeAssumptions() : "")
         + (study.AcceptedRisk is { } risk ? $"Accepted risk: {PlanWords.FormatLimit(risk)}. " : "")
+        + (state.Best?.Trial?.RestsOnMargin == true ? MarginNote : "")
         + $"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}"
         + (state.IsOutOfRuns ? " so far, the limit of plan.runs." : state.IsInterrupted ? " so far." : ".");
 

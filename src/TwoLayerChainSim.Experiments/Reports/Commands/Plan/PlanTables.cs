@@ -119,7 +119,8 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         "changes", ChangesTitle,
         [
             new("lever", "string", "The kind of change.", result => result.Lever.Name),
-            new("settings", "string", "The scenario keys and values of the change.", result => ListSettings(result)),
+            new("settings", "string", "The scenario keys and values of the change.",
+                result => ListSettings(result.Step)),
             new("status", "string", "Whether it meets the deadline: confirmed, estimated or insufficient.",
                 result => KeyChoice.Word($"{result.Status}")),
             new("delay_p95_s", "number", "The 95th percentile of the delay in its runs.",
@@ -133,7 +134,7 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     private ResultTable RoundedChanges => ResultTable.Of(
         "changes", ChangesTitle,
         [
-            new("settings", result => ListSettings(result)),
+            new("settings", result => ListSettings(result.Step)),
             new("status", result => KeyChoice.Word($"{result.Status}")),
             new("delay p95", result => $"{Number(targets[0].Measure(result.Samples))} s"),
             new("updates", result => Number(Math.Round(result.Samples.Average(run => run.Updates)))),
@@ -194,9 +195,6 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>Returns the 95 % confidence interval of a candidate's mean score; null if it has no runs.</summary>
     private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate candidate) =>
         candidate.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. candidate.Samples.Select(target.Score)]);
-
-    private static string ListSettings(LeverResult result) =>
-        string.Join("; ", result.Step.Changes.Select(change => $"{change.Key}={change.Value}"));
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Schemes;
 using static System.FormattableString;
@@ -60,6 +61,23 @@ internal static class PlanWords
         : target.IsQuantile ? Invariant($"{target.Least:0.# %} of episodes finish within {Measured(target, candidate)}")
         : $"the {(target.IsMean ? "mean delay" : target.Name)} is {Measured(target, candidate)}";
 
+    /// <summary>Names an operator's deadline as it was written, and in seconds too if it has another unit.</summary>
+    public static string NameDeadline(PlanStudy study)
+    {
+        var written = study.Scenario["plan.deadline"].Value.Yaml;
+        var isInSeconds = written.EndsWith(" s", StringComparison.Ordinal);
+        return $"your {written}{(isInSeconds ? "" : $" ({Number(study.Targets[0].LimitSeconds)} s)")} deadline";
+    }
+
+    public static string CountEpisodesInTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
+    {
+        double[] delays = [.. deadline.ListDelays(runs)];
+        return Invariant($"{delays.Count(delay => delay <= deadline.LimitSeconds):N0} of {delays.Length:N0}");
+    }
+
+    public static string ListSettings(PlanVariation variation) =>
+        string.Join("; ", variation.Changes.Select(change => $"{change.Key}={change.Value}"));
+
     /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
     public static string CountFaultySites(params ChainSafety[] safeties) =>
         Phrases.Count(safeties.Select(one => one.Compromised), "compromised site")
@@ -103,6 +121,8 @@ internal static class PlanWords
     /// </summary>
     public static string Number(double value) =>
         value.ToString(value < 100 ? "G3" : "N0", CultureInfo.InvariantCulture);
+
+    public static string FormatRough(Estimate delay) => EstimateText.Significant(delay.Mean!.Value, digits: 2);
 
     /// <summary>Returns whether the number of shards is the only key that varies.</summary>
     public static bool IsAboutShards(PlanCandidate candidate) =>

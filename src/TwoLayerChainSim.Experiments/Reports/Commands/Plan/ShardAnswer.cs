@@ -9,9 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The report of a <see cref="SurveyDecision"/>: how many shards to use, what they gain and risk.</summary>
 internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAnswer
 {
-    /// <summary>The utilisation from which a shared resource is named as the bottleneck.</summary>
-    private const double BusyShare = 0.8;
-
     private readonly SurveyDecision _survey = new(study, state.Candidates);
 
     /// <summary>The marked candidate. While a deadline awaits its confirmation, there is none.</summary>
@@ -97,23 +94,12 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAns
 
         var more = _survey.Rows.SkipWhile(row => row != best).Skip(1).ToArray();
         var saving = saved < 0.01 ? "less than 1 %" : $"at most {Percent(saved)}";
-        var gain = more.Length == 0 ? "More shards were not tried."
+        return more.Length == 0 ? "More shards were not tried."
             : !more.Any(_survey.IsMeasured) ? "More shards are not safe."
             : more.All(row => _survey.IsMeasured(row) && _survey.ComputeRatio(row, best) >= 1)
                 ? "More shards are no faster."
             : !more.All(_survey.IsMeasured) ? $"More shards save {saving}, or are not safe."
             : $"More shards save {saving}.";
-        return best == _survey.Rows[0] ? $"{gain} {DescribeLongestStage(best)}" : gain;
-    }
-
-    private static string DescribeLongestStage(PlanCandidate candidate)
-    {
-        var (stage, seconds) = candidate.LongestStage;
-        var share = seconds / candidate.Samples.Average(run => run.MeanSeconds);
-        var resource = candidate.Busiest is { Share: >= BusyShare } busy
-            ? $"; the {Stations(busy.Kind)} are up to {Percent(busy.Share)} busy"
-            : string.Empty;
-        return $"The longest stage is '{stage}' ({Percent(share)} of an episode){resource}.";
     }
 
     private string DescribeDoubt() => _survey switch
@@ -126,5 +112,7 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAns
         _ => string.Empty,
     };
 
-    private string FormatDelay(PlanCandidate row) => $"{EstimateText.FormatMean(_survey.EstimateDelay(row))} s";
+    private string FormatDelay(PlanCandidate row) => _survey.IsRough(row) && !study.IsQuick
+        ? $"about {FormatRough(_survey.EstimateDelay(row))} s"
+        : $"{EstimateText.FormatMean(_survey.EstimateDelay(row))} s";
 }

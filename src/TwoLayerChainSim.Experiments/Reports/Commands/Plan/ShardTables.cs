@@ -30,6 +30,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             .. CreateColumns("delay_s", "Mean duration of an episode.", row => survey.EstimateDelay(row)),
             .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
             .. SafetyColumns,
+            CreatePrecisionColumn(survey),
         ],
         survey.Rows);
 
@@ -42,7 +43,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 new("Episode (s)", row => survey.EstimateDelay(row) switch
                 {
                     _ when survey.GetStatus(row).HasFailed() => survey.GetStatus(row).ToWords(),
-                    { Count: 1, Mean: { } only } when survey.Runs > 1 => $"{PlanWords.Number(only)} (1 run)",
+                    var delay when survey.IsRough(row) && !study.IsQuick => $"{PlanWords.FormatRough(delay)} (rough)",
                     { Mean: not null } delay => EstimateText.FormatForTable(delay),
                     _ => null,
                 }),
@@ -73,6 +74,10 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 survey.Rows);
         }
     }
+
+    public static Column<PlanCandidate> CreatePrecisionColumn(SurveyDecision survey) => new(
+        "precision", "string", "rough if the delay rests on fewer than three runs; otherwise empty.",
+        row => survey.IsRough(row) ? "rough" : string.Empty);
 
     private static Column<PlanCandidate>[] CreateColumns(
         string name, string meaning, Func<PlanCandidate, Estimate> estimate) =>

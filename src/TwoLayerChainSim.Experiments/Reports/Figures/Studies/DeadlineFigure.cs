@@ -16,11 +16,7 @@ internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> S
     public ImmutableArray<(string Stage, double Seconds)> ListStagesAtQuantile(PlanTarget deadline)
     {
         var delay = deadline.Measure(Samples);
-
-        // A stage that the run did not measure is NaN and counts as 0 s.
-        var stages = Samples.First(run => run.Delays.Contains(delay)).Stages
-            .Select(stage => stage with { Seconds = double.IsNaN(stage.Seconds) ? 0 : stage.Seconds })
-            .ToArray();
+        var stages = Samples.First(run => run.Delays.Contains(delay)).Stages;
         var scale = delay / stages.Sum(stage => stage.Seconds);
         return [.. stages.Select(stage => (stage.Stage, scale * stage.Seconds))];
     }

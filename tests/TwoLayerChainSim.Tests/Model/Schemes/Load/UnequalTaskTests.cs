@@ -33,6 +33,23 @@ public class UnequalTaskTests
         Execute(Create(Shared, "load.parameters=[50000, 50000]")).Select(report => report.EndedAt));
 
     [Fact]
+    public void One_more_parameter_changes_neither_the_delays_nor_the_timed_episodes()
+    {
+        static LoadReport Measure(int size)
+        {
+            var run = Create(Shared, $"load.parameters=[250000, {size}]", "episodes=5", "radio.fading=none",
+                "radio.downlink-bandwidth=1 MHz");
+            Execute(run);
+            return run.Load!;
+        }
+
+        var (equal, unequal) = (Measure(250_000), Measure(250_001));
+
+        Assert.Equal(equal.Delays.Length, unequal.Delays.Length);
+        Assert.InRange(unequal.Length.TotalSeconds / equal.Length.TotalSeconds, 0.999, 1.001);
+    }
+
+    [Fact]
     public void A_small_task_waits_for_the_rest_of_a_large_block()
     {
         var run = Create(

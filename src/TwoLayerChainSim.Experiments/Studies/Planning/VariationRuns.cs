@@ -1,0 +1,94 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The runs of a plan's candidates with changed settings. None is made twice.</summary>
+/// <param name="onRun">Called after each stored run.</param>
+internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action onRun)
+{
+    private static readonly PlanVariation Brief =
+        new("brief", "a brief run", Flag.Episodes.Set(PlanStudy.BriefEpisodes));
+
+    /// <summary>The runs of each variation of a candidate; null if it cannot run.</summary>
+    private readonly Dictionary<(RunKey Candidate, string Variation), PlanRuns?> _runs = [];
+
+    private int _unstoredRuns;
+
+    /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
+    public IEnumerable<PlanSample> Enumerate(PlanCandidate candidate, PlanVariation variation, int first = 0) =>
+        Open(candidate, variation)?.EnumerateFrom(candidate: 0, first) ?? [];
+
+    /// <summary>Makes the first runs of a changed candidate, and returns them with any later ones.</summary>
+    public ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation variation, int count)
+    {
+        var runs = Open(candidate, variation);
+        runs?.EnsureInTurns([(0, count)]);
+        return [.. runs?.Used(candidate: 0) ?? []];
+    }
+
+    /// <summary>Returns the cheapest stand-in for a candidate's first run; empty if it cannot run.</summary>
+    /// <param name="variation">A change to the candidate; null for none, if the plan uses brief runs.</param>
+    /// <param name="reference">The candidate whose full run corrects a brief one.</param>
+    public ImmutableArray<PlanSample> Approximate(
+        PlanCandidate candidate, PlanVariation? variation, PlanCandidate reference) =>
+        [.. Collect(candidate, Shorten(variation ?? Brief), count: 1).SelectMany(run => Correct(run, reference))];
+
+    /// <summary>Divides the mean episode of a changed candidate by that of a reference, in paired runs.</summary>
+    /// <param name="isRough">True if a brief run suffices.</param>
+    /// <returns>Null if the change is invalid, its runs do not work, or the plan must stop.</returns>
+    /// <remarks>The runs are not stored, because the files of some plans have no column for variations.</remarks>
+    public double? MeasureRatio(
+        PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false)
+    {
+        var count = study.IsQuick || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
+        PlanSample[] baseline = [.. reference.Samples.Take(count)];
+        _unstoredRuns += baseline.Length;
+        if (!budget.IsOpen || _unstoredRuns > budget.Left)
+        {
+            return null;
+        }
+
+        try
+        {
+            var first = study.PlanVariationRun(candidate, isRough ? Shorten(variation) : variation);
+            PlannedRun[] planned = [.. baseline.Select(run => first.WithReplication(run.Replication))];
+            var changed = study.Runner.Simulate(study.Scenario, planned, study.Measure)
+                .Where(result => result.IsFinished).Select(PlanSample.FromResult)
+                .Where(run => !run.Status.HasFailed())
+                .SelectMany(run => isRough ? Correct(run, reference) : [run]).ToArray();
+            return changed.Length == baseline.Length
+                ? changed.Sum(run => run.MeanSeconds) / baseline.Sum(run => run.MeanSeconds)
+                : null;
+        }
+        catch (InputException)
+        {
+            return null;
+        }
+        catch (OperationCanceledException)
+        {
+            budget.IsCancelled = true;
+            return null;
+        }
+    }
+
+    private PlanVariation Shorten(PlanVariation variation) =>
+        study.UsesBriefRuns ? variation with { Changes = [.. variation.Changes.Union(Brief.Changes)] } : variation;
+
+    private IEnumerable<PlanSample> Correct(PlanSample run, PlanCandidate reference) =>
+        study.UsesBriefRuns ? reference.Samples.Zip(Collect(reference, Brief, count: 1), run.Scale) : [run];
+
+    private PlanRuns? Open(PlanCandidate candidate, PlanVariation variation)
+    {
+        var id = (candidate.Key, variation.Identify(candidate));
+        if (!_runs.TryGetValue(id, out var runs))
+        {
+            _runs[id] = runs = budget.IsOpen && study.PrepareVariation(candidate, variation) is { } first
+                ? new PlanRuns([first], study.Runner, study.Measure, budget)
+                : null;
+            runs?.Sampled += (_, _) => onRun();
+        }
+
+        return runs;
+    }
+}

@@ -1,0 +1,106 @@
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Model.Schemes;
+using Xunit.Abstractions;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies;
+
+/// <summary>The advice of plan against long runs of every number of shards, on small random deployments.</summary>
+[Trait("Category", "Soak")]
+public class PlanBruteForceTests(ITestOutputHelper output)
+{
+    /// <summary>The relative error of a delay that the runs of both sides can explain.</summary>
+    private const double Noise = 0.03;
+
+    private const int Episodes = 40, WarmUp = 20;
+
+    /// <summary>TLC_DEPLOYMENTS=40 checks more than the soak tests do.</summary>
+    public static TheoryData<int> Seeds =>
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "2"))];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void The_advice_is_safe_and_follows_its_rule(int seed)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("deployment");
+        T Pick<T>(params T[] choices) => choices[(int)(random.NextDouble() * choices.Length)];
+        var (sites, compromised, tasks) = (Pick(8, 12, 14, 16, 21), Pick(0, 0, 1, 2), Pick(1, 2, 2, 3));
+        var question = new Question()
+            .With(Flag.Sites, $"{sites}").With(Flag.Devices, $"{sites * tasks * Pick(1, 2)}")
+            .With(Flag.Tasks, $"{tasks}").With(Flag.Compromised, $"{compromised}").With(new("seed", $"{seed}"))
+            .With(Flag.ModelSize, tasks == 1 ? "1MB" : Pick("200kB", "1MB", "1MB,1.001MB", "500kB,1MB"))
+            .With(Flag.Backhaul, Pick("10Mbit/s", "30Mbit/s", "100Mbit/s", "300Mbit/s"));
+        var rows = PlanStudy.ListCandidates(Resolve(question))
+            .Where(row => ((sites / row.Settings.World.Shards) - 1) / 3 >= compromised).Select(Time).ToArray();
+
+        double? deadline = seed % 2 == 0 ? Math.Round(Pick(1.15, 1.3, 3) * Pick(rows).Quantile, 2) : null;
+        var advice = Plan(deadline is null ? question : question.With(new("plan.deadline", $"{deadline} s")));
+
+        var index = Array.FindIndex(rows, row => row.Layout == advice);
+        double[] shares =
+        [
+            .. rows.Select(row => row.Quantile / deadline ?? row.Means
+                .Select((mean, size) => mean / rows.Min(other => other.Means[size]) / 1.1).Max()),
+        ];
+        var line = $"{string.Join(' ', question.Flags.Select(flag => $"{flag.Key.Option} {flag.Value}").Order())} "
+            + $"deadline {deadline}: row {index} of {string.Join(", ", shares.Select(share => $"{share:0.000}"))}";
+        output.WriteLine(line);
+        Assert.True(index >= 0, $"Unsafe or missing advice. {line}");
+        var limit = Math.Max(1, shares.Min());
+        Assert.True(shares[index] <= (deadline is null ? limit + Noise : 1), $"Too slow. {line}");
+        Assert.True(shares[..index].All(share => share > limit - Noise), $"Fewer shards suffice. {line}");
+    }
+
+    private static ResolvedScenario Resolve(Question question) =>
+        QuestionResolver.Resolve(question, CommandTerms.Plan).Scenario!;
+
+    private static string Identify(ResolvedScenario row) =>
+        $"{row.Settings.World.Shards} {row["gmuc.chains"].Value.Text}";
+
+    /// <summary>Plans with as few runs as a large deployment gets.</summary>
+    private static string? Plan(Question question)
+    {
+        var scenario = Resolve(question);
+        string[] keys = [.. PlannedRun.ListSweptKeys(new PlanStudy(scenario).Points), PlanVariation.Column];
+        using var folder = ResultFolder.Create(
+            new() { Output = "results" }, new("q", "", [.. keys], []) { IsOpen = true },
+            new Measurements.MemoryStore(), TimeProvider.System);
+        using var stop = new CancellationTokenSource();
+        var runner = new StudyRunner(cancellation: stop.Token) { Folder = folder };
+        var study = new PlanStudy(scenario, runner) { SpareSeconds = 0 };
+
+        // The headroom that follows a decided search is not under test.
+        var state = new PlanSession(study, TimeProvider.System).Run((getState, _) =>
+        {
+            var rows = getState().Candidates;
+            if (rows.Any(row => row.Verdict == PlanVerdict.Answer) && rows.All(row => row.Verdict != PlanVerdict.Open))
+            {
+                stop.Cancel();
+            }
+        });
+        return state.Best is { } best ? Identify(study.ScenarioOf(best)) : null;
+    }
+
+    /// <summary>Times a row by size of model, without the planner's replications or its window.</summary>
+    private static (string Layout, double[] Means, double Quantile) Time(ResolvedScenario row)
+    {
+        var load = row.Settings.World.Load;
+        var (episodes, warmUp, replications) = load.Tasks > 1 ? (Episodes, WarmUp, 5) : (1, 0, 100);
+        var factory = new RunFactory(row.Changed([Flag.Episodes.Set(episodes)]), data: null);
+        var reports = new List<EpisodeReport>();
+        foreach (var run in Enumerable.Range(10_000, replications).Select(number => factory.Create(number)))
+        {
+            run.EpisodeCompleted += reports.Add;
+            run.Execute(CancellationToken.None);
+        }
+
+        var sizes = reports.Where(one => one.Episode > warmUp)
+            .GroupBy(one => load.FindParameters(one.Task), one => one.Delay.Total.TotalSeconds)
+            .OrderBy(size => size.Key).Select(size => size.Order().ToArray()).ToArray();
+        var quantile = sizes.Max(delays => delays[(delays.Length * 95 / 100) - 1]);
+        return (Identify(row), [.. sizes.Select(delays => delays.Average())], quantile);
+    }
+}
