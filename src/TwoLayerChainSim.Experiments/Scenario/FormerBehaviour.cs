@@ -46,6 +46,10 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Stored runs may lack balanced accuracy.</summary>
     public bool JudgesPlainAccuracy => OldestRevision < 6;
 
+    public bool PlanSkipsSettling => ResumedRevision < 6;
+
+    public bool PlanTriesFewLayouts => ResumedRevision < 6;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -200,7 +200,7 @@ internal sealed class RunBatch
         var timesToAccuracy = new[] { LearningScore.Plain, judging }.Distinct()
             .SelectMany(score => AccuracyTarget.Measure(reports, targets, score));
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
-        var ofEpisodes = TaskMetrics.Retime(run, Measurement.Collect(reports, planned.WarmUpEpisodes));
+        var ofEpisodes = TaskMetrics.Collect(run, reports, planned.WarmUpEpisodes);
         return ReplicationResult.Finished(planned.Key, [.. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with
         {
             Outcome = RunOutcome.Finished with

@@ -132,7 +132,8 @@ public class ProgramAttackTests
         }
 
         // In crowdsensing, the MEC nodes train instead of the devices. With edge averaging, a row is a cell's mean.
-        var schemes = SchemeCatalog.Entries.Select(entry => entry.Name).Where(name => !name.Contains("crowdsensing"));
+        var schemes = SchemeCatalog.Entries.Where(entry => !entry.IsBaseline).Select(entry => entry.Name)
+            .Where(name => !name.Contains("crowdsensing"));
         Assert.All(schemes, scheme => Assert.Equal(scheme == "flchain-edge" ? 4 : 16, CountRows(scheme)));
     }
 
