@@ -53,6 +53,8 @@ items:
         href: model/designs/smart-contract.md
       - name: Central server
         href: model/designs/central-server.md
+      - name: Baselines
+        href: model/designs/baselines.md
   - name: Evidence
     items:
       - href: evidence/findings/compare.md

@@ -24,7 +24,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         }
 
         var root = parseResult.RootCommandResult.Command;
-        output.WriteLine($"{root.Description}\n\nUsage:\n  twolayerchain <command> [options]\n");
+        output.WriteLine($"{root.Description}\n\nUsage: twolayerchain <command> [options]\n");
         foreach (var group in groups)
         {
             WriteSection(output, group.Key, group, CommandWidth);
@@ -41,16 +41,17 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         var arguments = command.Arguments.Select(
             one => one.Arity.MinimumNumberOfValues == 0 ? $"[{Name(one)}]" : Name(one));
         output.WriteLine(string.Join('\n', TextTable.ToLines(command.Description!, Width)));
-        output.WriteLine($"\nUsage:\n  twolayerchain {string.Join(' ', path.Concat(arguments))} [options]\n");
+        output.WriteLine($"\nUsage: twolayerchain {string.Join(' ', path.Concat(arguments))} [options]\n");
 
         var options = command.Options.Where(option => !option.Hidden).Append(SharedOptions.Quiet).ToArray();
         var deployment = options.Contains(QuestionOptions.All[0]) ? QuestionOptions.All.Intersect(options) : [];
         var execution = options.IntersectBy(SharedOptions.ExecutionOptions.Select(one => one.Name), one => one.Name);
         var isBrief =
             deployment.Any() && options.Contains(SharedOptions.Verbose) && !parsed.GetValue(SharedOptions.Verbose);
+        var columns = isBrief ? SharedOptions.DataOptions.Except([SharedOptions.Data]) : [];
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
-            ("Arguments:", command.Arguments), ("Deployment:", deployment),
+            ("Arguments:", command.Arguments), ("Deployment:", deployment.Except(columns)),
             ("Options:", options.Except(deployment).Except(execution)),
             ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];
@@ -61,8 +62,9 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
 
         if (isBrief)
         {
-            var lines = TextTable.ToLines(string.Join(", ", execution.Select(option => option.Name)), Width - 2);
-            output.WriteLine("Execution and output (--help --verbose explains all options in full):");
+            var names = columns.Concat(execution).Select(option => option.Name);
+            var lines = TextTable.ToLines(string.Join(", ", names), Width - 2);
+            output.WriteLine("Tables, execution and output (--help --verbose explains all options in full):");
             output.WriteLine($"  {string.Join("\n  ", lines)}\n");
         }
     }

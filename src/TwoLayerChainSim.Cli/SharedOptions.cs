@@ -18,7 +18,7 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "A CSV table, images as IDX, .npz or CSV, or mnist or fashion-mnist, downloaded once",
+            "--data", "A CSV table, image files, mnist or fashion-mnist. A named set is downloaded once",
             "name|dir");
 
     private static ImmutableArray<(Option<string?> Option, string Key)> ColumnOptions { get; } =

@@ -16,7 +16,7 @@ internal sealed record DataProfile
         CommonestShare = 0.1,
     };
 
-    /// <summary>The labels that occur in the training set, in ascending order.</summary>
+    /// <summary>The labels that occur in the training or the test set, in ascending order.</summary>
     public required ImmutableArray<int> Classes { get; init; }
 
     /// <summary>The accuracy on the test set of always answering the commonest class of the training set.</summary>
@@ -38,13 +38,13 @@ internal sealed record DataProfile
     {
         var counts = CountClasses(data.Train.Labels, data.Train.ClassCount);
         var (most, fewest) = (counts.Max(), counts.Where(count => count > 0).DefaultIfEmpty().Min());
-        var hasTestedClasses = CountClasses(data.Test.Labels, data.Test.ClassCount).Count(count => count > 0) > 1;
-        var commonest = (byte)Array.IndexOf(counts, most);
+        var tested = CountClasses(data.Test.Labels, data.Train.ClassCount);
+        var commonest = Array.IndexOf(counts, most);
         return new DataProfile
         {
-            Classes = [.. Enumerable.Range(0, counts.Length).Where(label => counts[label] > 0)],
-            CommonestShare = (double)data.Test.Labels.Count(commonest) / data.Test.Count,
-            HasUnequalClasses = hasTestedClasses
+            Classes = [.. Enumerable.Range(0, counts.Length).Where(label => counts[label] + tested[label] > 0)],
+            CommonestShare = (double)tested[commonest] / data.Test.Count,
+            HasUnequalClasses = tested.Count(count => count > 0) > 1
                 && most >= UnequalRatio * fewest && most - fewest > ChanceDeviations * Math.Sqrt(most + fewest),
             TrainCount = data.Train.Count,
             TestCount = data.Test.Count,

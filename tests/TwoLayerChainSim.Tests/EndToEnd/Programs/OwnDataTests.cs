@@ -85,7 +85,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var result = toy.Execute("stress", "--set", "compare.designs=[central]", "--attackers", "1", "--quick");
 
-        Assert.Contains("0.1 of balanced accuracy", Flatten(result));
+        Assert.Contains("0.05 of balanced accuracy", Flatten(result));
         Assert.Contains(ResultFolderCheck.Rows(toy.PathOf("out/limits.csv")), row => row["breaks_at"] == "1");
     }
 
