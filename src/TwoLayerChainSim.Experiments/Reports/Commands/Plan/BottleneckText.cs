@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
