@@ -27,7 +27,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "^An episode of Two-layer takes .* It would take")]
     [InlineData("How many shards are safe", "Sites to break one")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
-    [InlineData("Is federated learning worth it", "if each site learns alone .* J more than Central server")]
+    [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 

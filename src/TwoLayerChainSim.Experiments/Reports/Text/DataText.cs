@@ -52,8 +52,8 @@ internal static class DataText
 
     private static string DescribeClasses(DataProfile data, LearningScore score) => score == LearningScore.Plain
         ? $"The classes are unequal: always answering the commonest has an accuracy of {data.CommonestShare:0.###}."
-        : $"One class has {100 * data.CommonestShare:0.#} %, so balanced accuracy judges: the mean recall of the "
-            + $"classes, {data.ChanceLevel:0.##} by guessing.";
+        : $"One class has {100 * data.CommonestShare:0.#} %, so balanced accuracy judges "
+            + $"({data.ChanceLevel:0.##} by guessing).";
 
     /// <summary>Gives the final value of each score by design, or its range over many points.</summary>
     private static string DescribeOwnScores(IEnumerable<ObservedPoint> points, IEnumerable<ReplicationResult> results)

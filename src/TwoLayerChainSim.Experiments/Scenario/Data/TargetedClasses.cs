@@ -29,19 +29,15 @@ internal static class TargetedClasses
         return world with { Attacks = attacks with { TargetFrom = from, TargetTo = to } };
     }
 
-    /// <summary>Returns an error for each chosen class that the data lack.</summary>
-    public static ScenarioDiagnostic[] FindAbsent(ResolvedScenario scenario)
-    {
-        var classes = scenario.Settings.World.Learning.Profile.Classes;
-        var allowed = classes[^1] == classes.Length - 1 ? $"0 to {classes[^1]}" : string.Join(", ", classes);
-        return
-        [
-            .. from target in ListTargets(scenario.Settings.World.Attacks)
-               where !classes.Contains(target.Label)
-               let problem = $"found {target.Label}, but the data have {classes.Length} classes"
-               select new ScenarioDiagnostic(Severity.Error, scenario[target.Key].Origin, target.Key, problem, allowed),
-        ];
-    }
+    /// <summary>Returns an error for each chosen class beyond those that the model can answer.</summary>
+    public static ScenarioDiagnostic[] FindInvalid(ResolvedScenario scenario, int classCount) =>
+    [
+        .. from target in ListTargets(scenario.Settings.World.Attacks)
+           where target.Label >= classCount
+           select new ScenarioDiagnostic(
+               Severity.Error, scenario[target.Key].Origin, target.Key,
+               $"found {target.Label}, but the data have {classCount} classes", Allowed: $"0 to {classCount - 1}"),
+    ];
 
     private static (string Key, int Label)[] ListTargets(AttackOptions attacks)
     {

@@ -287,9 +287,9 @@ internal sealed class RunFactory(
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
-        if (TargetedClasses.FindAbsent(scenario) is [_, ..] absent)
+        if (TargetedClasses.FindInvalid(scenario, data.Train.ClassCount) is [_, ..] errors)
         {
-            throw new InputException(absent);
+            throw new InputException(errors);
         }
 
         var backdoor = BackdoorSetup.Prepare(scenario, data);

@@ -76,14 +76,14 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     private string DescribeOwnRows()
     {
         var mean = GetOwnScore(site: null);
-        if (Compare(mean) is not { } standing)
+        if (Compare(mean) is null)
         {
             return string.Empty;
         }
 
         var sites = SiteNames;
         string[] losers = [.. sites.Where((_, site) => Compare(GetOwnScore(site), sites.Length) == Standing.Worse)];
-        var exceptions = standing != Standing.Worse && losers is not []
+        var exceptions = point.FindMean(best, mean) >= point.FindMean(alone, mean) && losers is not []
             ? $"; alone is better for {TableText.Quote(losers, limit: 3)}"
             : string.Empty;
         return $"On each site's own rows, {Judge(mean)} ({Format(best, mean)} federated, {Format(alone, mean)} alone)"
@@ -95,8 +95,8 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         Standing.Better => "federating wins",
         Standing.Worse => "learning alone wins",
         Standing.Same => "federating gains nothing",
-        _ => (point.FindMean(best, metric) > point.FindMean(alone, metric) ? "federating" : "learning alone")
-            + $" leads, but {Phrases.DescribeDoubt(point.Find(best, metric)!.Values.Count, "it")}",
+        _ when point.FindMean(best, metric) > point.FindMean(alone, metric) => "federating leads, unconfirmed",
+        _ => "learning alone leads, unconfirmed",
     };
 
     /// <summary>Compares the values of federating with those of learning alone; null if one has none.</summary>

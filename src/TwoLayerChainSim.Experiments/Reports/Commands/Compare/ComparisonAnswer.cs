@@ -26,8 +26,9 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
         var baselines = BaselineAnswer.Create(results);
 
-        // If the designs learn alike, the comparison with the baselines says all about accuracy.
-        var learnAlike = results.Shares is [] && results.Trained?.Rank(results.Score.Metric).Tiers is [_];
+        // If the working designs learn alike, the comparison with the baselines says all about accuracy.
+        var learnAlike = results.Shares is []
+            && results.Trained?.Rank(results.Score.Metric) is { Tiers: [_] } or { Contenders: [_] };
         accuracy = baselines is not null && learnAlike ? string.Empty : accuracy;
         var costs = $"{scope}{delays.Describe()} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
