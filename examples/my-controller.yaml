@@ -1,5 +1,5 @@
 # twolayerchain compare my-controller.yaml
-description: A learned selection of devices against power-of-choice and all devices, on skewed data
+description: A learned selection with slower clocks against power-of-choice and all devices, on skewed data
 environment: public-5g
 scheme: flchain
 episodes: 20

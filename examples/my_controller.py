@@ -1,4 +1,4 @@
-"""Two controllers that choose who trains. Their scoring takes no simulated time, unlike that of a real site."""
+"""Controllers that choose who trains, and how fast. Their scoring takes no simulated time, unlike a real site's."""
 
 import sys
 
@@ -37,4 +37,12 @@ def bandit(devices: Devices) -> ArrayLike:
     return choose_best(devices, [np.mean(one) + 0.3 * np.sqrt(np.log(devices.episode) / len(one)) for one in past])
 
 
-serve(select=power_of_choice if "power-of-choice" in sys.argv else bandit)
+def allocate(devices: Devices) -> ArrayLike:
+    """Slows the chosen phones to the most frugal speed of a Pixel 3a, but not below the slowest of them."""
+    return np.maximum(0.867 * devices.speed, devices.speed.min())
+
+
+if "power-of-choice" in sys.argv:
+    serve(select=power_of_choice)
+else:
+    serve(select=bandit, allocate=allocate)

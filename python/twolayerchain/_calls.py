@@ -8,11 +8,13 @@ import traceback
 import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from typing import Any, Callable
 
 import numpy as np
 
 from . import _pipe
+from ._task import task
 
 # At up to 4 bytes per character, a frame stays below the simulator's limit.
 _CHARACTERS_PER_FRAME = 100_000
@@ -22,6 +24,7 @@ _PACKAGE = os.path.dirname(__file__)
 def answer(pipe: _pipe.Pipe, kind: str, title: str, call: Callable[[], Sequence[_pipe.Buffer]]) -> None:
     """Sends what the call prints, under a title, and then its answer or the cause of its failure."""
     printed: list[str] = []
+    task._ask = partial(ask, pipe)
     try:
         with _copy_output(printed):
             parts = call()
@@ -30,11 +33,18 @@ def answer(pipe: _pipe.Pipe, kind: str, title: str, call: Callable[[], Sequence[
         if frames:
             printed += ["Traceback:\n", *traceback.format_list(frames), f"{type(error).__name__}: {error}\n"]
         kind, parts = "X", [_explain(error, frames).encode(errors="replace")]
+    task._ask = None
     text = "".join(printed).rstrip("\n")
     text = f"-- {title}\n{text}\n" if text else ""
     for start in range(0, len(text), _CHARACTERS_PER_FRAME):
         pipe.answer("O", text[start : start + _CHARACTERS_PER_FRAME].encode(errors="replace"))
     pipe.answer(kind, *parts)
+
+
+def ask(pipe: _pipe.Pipe, *question: bytes) -> bytearray:
+    """Sends a question of a running rule, and returns the simulator's reply."""
+    pipe.answer("R", *question)
+    return pipe.request()[1]
 
 
 def describe(result: Any) -> str:

@@ -1,9 +1,8 @@
-"""Answers the simulator's requests to rate, select and reward devices with the user's rules."""
+"""Answers the simulator's requests for the user's reputation, selection, allocation and reward."""
 
 from __future__ import annotations
 
 import json
-import struct
 from collections.abc import Mapping, Set
 from contextlib import suppress
 from functools import cached_property
@@ -14,9 +13,10 @@ from numpy.typing import NDArray
 
 from . import _calls, _pipe
 from ._labels import read_labelled
+from ._task import task
 
 # The flag of each rule in the answer to the `H` frame.
-_FLAGS = {"reputation": 4096, "select": 8192, "reward": 16384}
+_FLAGS = {"reputation": 4096, "select": 8192, "reward": 16384, "allocate": 32768}
 
 
 class Devices:
@@ -24,12 +24,12 @@ class Devices:
 
     def __init__(self, pipe: _pipe.Pipe, request: dict[str, Any], state: dict[Any, Any]) -> None:
         def read(name: str, kind: type) -> NDArray[Any]:
-            return np.array([device[name] for device in request["devices"]], kind)
+            return np.array([device.get(name) for device in request["devices"]], kind)
 
         self._pipe = pipe
         self._parameters: int = request["parameters"]
         self.episode: int = request["episode"]
-        """The episode to rate, to select for or to pay for, from 1."""
+        """The episode that the rule decides about, from 1."""
         self.duration: float = np.nan if request.get("duration") is None else request["duration"]
         """The seconds from the start of the observed episode to this call; NaN in the first `select`."""
         self.state = state
@@ -56,6 +56,15 @@ class Devices:
         self.times_passed = read("times_passed", int)
         self.times_rejected = read("times_rejected", int)
         self.total_pay = read("total_pay", float)
+        self.training_cycles = read("training_cycles", float)
+        self.consensus_cycles = read("consensus_cycles", float)
+        """The expected cycles of checking updates, voting and mining."""
+        self.frequency = read("frequency", float)
+        """The frequency in Hz at which the device trains without `allocate`."""
+        self.upload_time = read("upload_time", float)
+        """The seconds from the end of training until the update arrived; NaN if none did."""
+        self.compute_energy = read("compute_energy", float)
+        """The joules of training and of checking updates; NaN if the device did neither."""
 
     def __len__(self) -> int:
         return len(self.ids)
@@ -78,20 +87,22 @@ class Devices:
         """Each device's change of the model, one per row; zeros if none arrived."""
         return self._vectors[1:]
 
-    def score(self, model: Any) -> tuple[float, float]:
-        """Returns the accuracy and the mean loss of any model on a MEC node's validation samples."""
-        accuracy, loss = struct.unpack("<dd", self._ask(b"S", np.asarray(model, np.float32).tobytes()))
-        return accuracy, loss
+    def score(self, model: Any, on: Any = None) -> tuple[Any, Any]:
+        """Returns the accuracy and the mean loss of any model, as `task.score` does."""
+        self._require_training()
+        return task.score(model, on)
 
     @cached_property
     def _vectors(self) -> NDArray[Any]:
         return np.frombuffer(self._ask(b"U"), np.float32).reshape(-1, self._parameters)
 
     def _ask(self, *parts: bytes) -> bytearray:
+        self._require_training()
+        return _calls.ask(self._pipe, *parts)
+
+    def _require_training(self) -> None:
         if not self.has_updates:
             raise RuntimeError("this run does not train: test devices.has_updates, or set learning.mode=real")
-        self._pipe.answer("R", *parts)
-        return self._pipe.request()[1]
 
 
 class Rules:
@@ -123,6 +134,8 @@ class Rules:
         name = request["rule"]
         result = rules[name](Devices(pipe, request, state))
         given = request["devices"]  # The rule may have changed its arrays.
+        if name == "allocate":
+            return _encode_frequencies(result, given)
         return _encode_choice(result, given) if name == "select" else _to_numbers(result, given, name)
 
 
@@ -160,9 +173,35 @@ def _to_ids(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
     return chosen
 
 
+def _split_pair(result: Any) -> tuple[Any, Any]:
+    """Returns the two parts of a pair, or else the result and None."""
+    is_pair = isinstance(result, tuple) and len(result) == 2 and not all(map(np.isscalar, result))
+    return (result[0], result[1]) if is_pair else (result, None)
+
+
+def _to_frequencies(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
+    """Returns a row for each device: whether it gets a frequency, and which. NaN must remain an error."""
+    ids = [device["id"] for device in devices]
+    is_set = [True] * len(ids)
+    labelled = read_labelled(result, ids)
+    if labelled is not None:
+        values = labelled.arrange(ids, [None] * len(ids), attributes=devices[0])
+        is_set = [value is not None for value in values]
+        result = [0 if value is None else value for value in values]
+    vector = _to_vector(result, "frequencies in Hz, one for each device, or a tuple of two such arrays")
+    if vector.size != len(ids):
+        raise ValueError(f"it returned {vector.size} frequencies for {len(ids)} devices; return one for each")
+    return np.column_stack([is_set, vector])
+
+
+def _encode_frequencies(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
+    training, consensus = _split_pair(result)
+    parts = training, {} if consensus is None else consensus
+    return np.hstack([_to_frequencies(part, devices) for part in parts]).ravel()
+
+
 def _encode_choice(result: Any, devices: list[dict[str, Any]]) -> NDArray[Any]:
     """Encodes the ids of the trainers and, after infinity as a separator, those of any voters."""
-    is_pair = isinstance(result, tuple) and len(result) == 2 and not np.isscalar(result[0])
-    trainers, voters = result if is_pair else (result, None)
+    trainers, voters = _split_pair(result)
     chosen = _to_ids(trainers, devices)
     return chosen if voters is None else np.concatenate([chosen, [np.inf], _to_ids(voters, devices)])

@@ -56,6 +56,7 @@ def serve(
     reputation: Any = None,
     select: Any = None,
     reward: Any = None,
+    allocate: Any = None,
 ) -> None:
     """Lets the simulator train and score a model, or apply your rules. Raises SystemExit when the study ends.
 
@@ -78,20 +79,22 @@ def serve(
     aggregate(model, updates, samples): returns the next global model as a vector. It gets numpy arrays: the current
         model, one row per device's update, and each device's number of samples. The rows are in the order of the
         ids, which `task.devices` holds. Set `task.dropped` to the updates that it leaves out, or all are paid.
+        `task.score(model)` scores any model.
         To keep state between episodes, pass a class with such a `__call__` method; each run gets its own instance.
     operations: arithmetic operations of training per sample and episode, which determine the training time.
         By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
     reputation(devices): returns a reputation from 0 to 1 for each of the `Devices`, after each episode.
     select(devices): returns the devices that train, as ids or booleans, or a pair of those and the voters.
-    reward(devices): returns the tokens that a block pays to each of the devices.
-        These three rules may also return a dictionary by id or a pandas Series, whose index is followed.
+    reward(devices): returns the tokens that a block pays to each of the devices; a negative amount is a fine.
+    allocate(devices): returns each device's training frequency in Hz, or a pair of those and the ones for consensus.
+        These four rules may also return a dictionary by id or a pandas Series, whose index is followed.
 
     The rules run in another process than `train` and `score`, and share no variables with them.
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.
     omitted = [name for name, value in (("net", net), ("train", train), ("score", score)) if value is _OMITTED]
-    rules = Rules(reputation=reputation, select=select, reward=reward)
+    rules = Rules(reputation=reputation, select=select, reward=reward, allocate=allocate)
     if not omitted:
         _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run(rules)
     elif len(omitted) < 3 or (aggregate is None and not rules.flags):
@@ -237,7 +240,8 @@ class _Server:
         self, body: bytearray, parameters: NDArray[Any] | None, net: Any = None
     ) -> tuple[float, float, list[Any]]:
         """Returns the accuracy, the loss and the extra metrics of the parameters, or else of `net` as it is."""
-        indices = np.frombuffer(body, np.int32, offset=4)
+        indices = np.frombuffer(body, np.int32, struct.unpack_from("<i", body)[0], offset=4)
+        tampered = np.frombuffer(body[4 + indices.nbytes :], np.uint8)
         split = self._data.train if indices.size > 0 else self._data.test
         if indices.size == 0:
             indices = np.arange(len(split.labels), dtype=np.int32)
@@ -246,7 +250,7 @@ class _Server:
         def call(as_tensor: bool) -> Any:
             if parameters is not None:
                 self._model.load(parameters)
-            self._prepare(0, split, indices, split.labels[indices], as_tensor)
+            self._prepare(0, split, indices, tampered if tampered.size else split.labels[indices], as_tensor)
             with self._model.evaluating(net):
                 return self._score(net, task.samples, task.labels)
 

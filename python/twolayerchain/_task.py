@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Callable
+
+import numpy as np
 
 
 class Task:
@@ -28,6 +30,26 @@ class Task:
     """`aggregate` may set this to the updates that it leaves out: a boolean for each row, or their ids."""
     trainable: Any = None
     """In `aggregate`, a boolean for each column of `updates`. It is false for statistics, such as BatchNorm's."""
+    _ask: Callable[..., bytearray] | None = None  # Puts a question to the simulator, while a rule runs.
+
+    def score(self, model: Any, on: Any = None) -> tuple[Any, Any]:
+        """In a rule, returns the accuracy and the mean loss of any model on a MEC node's validation samples.
+
+        on: ids of devices. The result is then two arrays, with the scores on each device's own samples.
+            An attacker uses its tampered labels.
+        """
+        if self._ask is None:
+            raise RuntimeError("task.score works only in a rule, such as aggregate")
+        vector = np.asarray(model, np.float32).tobytes()
+        if on is None:
+            accuracy, loss = np.frombuffer(self._ask(b"S", vector), "<f8").tolist()
+            return accuracy, loss
+        given = np.atleast_1d(on)
+        if given.ndim != 1 or given.dtype.kind not in "iuf" or not np.array_equal(given, given.astype("<i4")):
+            raise TypeError(f"score got on={on!r:.50}; pass a list or array of ids, such as ids[mask]")
+        head = np.array([given.size, *given], "<i4").tobytes()
+        scores = np.frombuffer(self._ask(b"D", head, vector), "<f8")
+        return scores[0::2], scores[1::2]
 
 
 task = Task()

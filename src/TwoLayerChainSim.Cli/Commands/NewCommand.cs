@@ -18,6 +18,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     {
         ["my-rules"] = ("my_rules.py", "compare"),
         ["my-controller"] = ("my_controller.py", "compare"),
+        ["my-clocks"] = ("my_clocks.py", "compare"),
         ["road"] = ("sites.csv", "sweep"),
     };
 
@@ -28,7 +29,8 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         new("--csharp") { Description = "Add a C# design for the scenario to compare" };
 
     private static readonly Option<string?> From = SharedOptions.CreateTextOption(
-        "--from", "Copies a built-in scenario (see list scenarios), or the example my-rules, my-controller or road",
+        "--from",
+        "Copies a built-in scenario (see list scenarios), or the example my-rules, my-controller, my-clocks or road",
         placeholder: "scenario");
 
     public Command Create()

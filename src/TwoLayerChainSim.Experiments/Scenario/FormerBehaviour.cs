@@ -21,6 +21,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool CompareSkipsCheating => ResumedRevision < 5;
 
+    /// <summary>Pay for fresh work is not tried, and a user's reward runs under every incentive.</summary>
+    public bool CompareHasFirstCheatingStudies => ResumedRevision < 6;
+
     /// <summary>Without training, compare drops the default malfunction. The file has that only as a comment.</summary>
     public bool CompareDropsMalfunction => OldestRevision < 5;
 

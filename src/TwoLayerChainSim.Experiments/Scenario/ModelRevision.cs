@@ -87,6 +87,9 @@ internal static class ModelRevision
         new(5, "the model that a selection rule in C# gets", "device-rules!=built-in"),
         new(5, "the identities that rules see after whitewashing", "attacks.whitewashing=true"),
 
+        new(6, "the energy of mining at an agreed frequency",
+            "incentive=stackelberg|combined and scheme=blade-fl or two-layer.lmuc-consensus=pow"),
+
         // Of the plain studies, only stress brings attacks with further identities.
         new(6, "the limits of stress, and the delays of its rows",
             "compare.designs!=none and attacks.sybil-identities!=1"),

@@ -70,8 +70,8 @@ internal sealed record ScenarioSettings
     public string Incentive { get; init; } = "none";
 
     [DeviceRulesSetting(
-        "Rules for reputation, selection and reward that a C# program has added; Python uses learning.program", "[P]",
-        Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
+        "Rules for devices, such as selection and reward, that a C# program has added; Python uses learning.program",
+        "[P]", Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
     public string DeviceRules { get; init; } = DeviceRulesEntry.BuiltIn;
 
     [Setting("Which studies write devices.csv, if it has at most a million rows", "[P]", Before = "auto",
@@ -130,13 +130,25 @@ internal sealed record ScenarioSettings
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference
-        || HasOwnRules;
+        || HasOwnJudgement;
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>
         DeviceRulesEntry.Find(DeviceRules).Kinds | (World.Learning.ProgramFacts?.Rules ?? RuleKinds.None);
 
     internal bool HasOwnRules => OwnRules != RuleKinds.None;
+
+    /// <summary>True if a user's rule rates, selects or rewards devices, for which it may examine updates.</summary>
+    internal bool HasOwnJudgement => (OwnRules & ~RuleKinds.Allocation) != RuleKinds.None;
+
+    internal bool HasOwnAllocation => OwnRules.HasFlag(RuleKinds.Allocation);
+
+    internal bool HasOwnReward => OwnRules.HasFlag(RuleKinds.Reward);
+
+    /// <summary>True if the incentive pays, and no user's reward replaces its payments.</summary>
+    internal bool PaysByIncentive => IncentiveCatalog.Pays(Incentive) && !HasOwnReward;
+
+    internal bool PaysForFreshWork => PaysByIncentive && Incentives.PayFor == PaidWork.FreshWork;
 
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
     internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;

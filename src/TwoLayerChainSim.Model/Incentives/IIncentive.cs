@@ -68,6 +68,18 @@ public sealed record DeviceTerms(int Device)
 
     /// <summary>True if the device gets no offer because of its reputation.</summary>
     internal bool IsDistrusted { get; init; }
+
+    /// <summary>Returns the terms with other frequencies; null keeps one. The offer and the deadline stay.</summary>
+    internal DeviceTerms WithFrequencies(double? trainingHz, double? consensusHz) => this with
+    {
+        TrainingHz = trainingHz ?? TrainingHz,
+        ConsensusHz = consensusHz ?? ConsensusHz,
+
+        // In the contract's model, the cost of training grows with the square of the frequency.
+        Quote = Quote?.Costs is var (training, other) && trainingHz / TrainingHz is { } ratio
+            ? Quote with { Costs = (training * ratio * ratio, other) }
+            : Quote,
+    };
 }
 
 /// <summary>The work that the devices of a task did in an episode.</summary>
@@ -78,6 +90,9 @@ public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnly
 {
     /// <summary>Devices whose update a block records as rejected by the update check.</summary>
     public IReadOnlyList<int> Refused { get; init; } = [];
+
+    /// <summary>Devices that get no pay, because their update failed the test of <see cref="FreshWork"/>.</summary>
+    internal IEnumerable<int> NotFresh { get; init; } = [];
 
     /// <summary>The updates of all participants, including the late ones.</summary>
     public IReadOnlyList<LocalUpdate> Updates { get; init; } = [];

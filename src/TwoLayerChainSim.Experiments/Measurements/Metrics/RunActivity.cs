@@ -34,6 +34,9 @@ internal sealed record RunActivity(
     /// <inheritdoc cref="ActivityCounter.NamesDropped"/>
     public bool NamesDropped { get; init; }
 
+    /// <inheritdoc cref="ActivityCounter.HasRuleScored"/>
+    public bool HasRuleScored { get; init; }
+
     /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
     public static RunActivity Count(SchemeRun run)
     {
@@ -62,6 +65,7 @@ internal sealed record RunActivity(
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
+            HasRuleScored = counters.Any(counter => counter.HasRuleScored),
         };
     }
 }

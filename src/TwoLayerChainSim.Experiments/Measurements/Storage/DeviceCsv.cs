@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The file devices.csv. Each run keeps its rows compressed in the journal, from which they stream.</summary>
 /// <remarks>
 /// The stored rows are copied to the file as they are, so their words must need no quotes. Released journals hold such
-/// rows too, and would have to be padded for a new column.
+/// rows too, which lack the last columns.
 /// </remarks>
 internal sealed class DeviceCsv : IDisposable
 {
@@ -36,14 +36,19 @@ internal sealed class DeviceCsv : IDisposable
             row => row.Outcomes.DescribeUpdate(row.Device)),
         new("reputation", "number", "reputation after the episode", row => row.Outcomes.GetReputation(row.Device)),
         new("contract_type", "integer", "its type in the contract, from 1", row => row.Quote?.ContractType),
-        new("frequency_hz", "number", "frequency at which it trained", row =>
-            row.Outcomes.Trains(row.Device) ? row.Episode.Participation.TrainingHz(row.Device) : ResultCell.Missing),
+        new("frequency_hz", "number", "frequency at which it trained", row => row.OfTrainer?.TrainingHz(row.Device)),
         new("training_price", "number", "tokens per minute of training", row => row.Quote?.Prices?.Training),
         new("consensus_price", "number", "tokens per minute of consensus", row => row.Quote?.Prices?.Consensus),
         new("payment", "number", "tokens paid in the episode", row => row.Outcomes.GetPayment(row.Device)),
         new("compute_energy_j", "number", "energy of training and of checking updates",
             row => row.Episode.Energy.JoulesByDevice!.GetValueOrDefault(row.Device)),
         new("utility", "number", "payment less the cost of its work", row => row.Outcomes.GetUtility(row.Device)),
+        new("consensus_frequency_hz", "number", "frequency for any checking, voting and mining",
+            row => row.OfTrainer?.ConsensusHz(row.Device)),
+        new("training_share", "number", "share of its samples on which it agreed to train",
+            row => row.OfTrainer?.FindTerms(row.Device)!.TrainingShare),
+        new("speed_hz", "number", "highest frequency of its processor",
+            row => row.Episode.World.FrequencyHz(row.Device)),
     ];
 
     private readonly MemoryStream _buffer = new();
@@ -84,6 +89,17 @@ internal sealed class DeviceCsv : IDisposable
         return new TableDescription(file, "each device in each episode", columns, ["run_id", "episode", "device"]);
     }
 
+    /// <summary>Reads some numeric columns from those rows of a run that have them all.</summary>
+    public static IEnumerable<double[]> ReadNumbers(ReplicationResult result, params string[] names)
+    {
+        var places = Array.ConvertAll(names, name => Array.FindIndex(Columns, column => column.Name == name));
+        return
+            from line in result.ReadDevices is null ? [] : ReadLines(result)
+            let cells = Encoding.UTF8.GetString(line.Span).Split(',')
+            where places.All(place => cells[place].Length > 0)
+            select Array.ConvertAll(places, place => double.Parse(cells[place], CultureInfo.InvariantCulture));
+    }
+
     /// <summary>Ends the recording and returns the compressed rows; null if there are none.</summary>
     public byte[]? Finish()
     {
@@ -101,9 +117,8 @@ internal sealed class DeviceCsv : IDisposable
     {
         var prefix = Csv.EncodeLine(ofRun.Select(column => column.Cell(result.Run)));
         prefix[^1] = (byte)',';
-        using var stored = new DeflateStream(new MemoryStream(result.ReadDevices!()), CompressionMode.Decompress);
         var count = 0;
-        foreach (var (_, line) in FileLines.Read(stored))
+        foreach (var line in ReadLines(result))
         {
             text.Write(prefix);
             text.Write(line.Span);
@@ -112,6 +127,16 @@ internal sealed class DeviceCsv : IDisposable
         }
 
         return count;
+    }
+
+    private static IEnumerable<ReadOnlyMemory<byte>> ReadLines(ReplicationResult result)
+    {
+        using var stored = new DeflateStream(new MemoryStream(result.ReadDevices!()), CompressionMode.Decompress);
+        foreach (var (_, line) in FileLines.Read(stored))
+        {
+            var missing = Columns.Length - 1 - line.Span.Count((byte)',');
+            yield return missing <= 0 ? line : (byte[])[.. line.Span, .. Enumerable.Repeat((byte)',', missing)];
+        }
     }
 
     /// <summary>Writes a row and its line feed as UTF-8, and returns the number of bytes.</summary>
@@ -159,5 +184,8 @@ internal sealed class DeviceCsv : IDisposable
     private readonly record struct Row(Episode Episode, DeviceOutcomes Outcomes, int Device, int Cell)
     {
         public Quote? Quote { get; } = Episode.Participation.FindTerms(Device)?.Quote;
+
+        /// <summary>The episode's participation if the device trains; otherwise null.</summary>
+        public Participation? OfTrainer { get; } = Outcomes.Trains(Device) ? Episode.Participation : null;
     }
 }

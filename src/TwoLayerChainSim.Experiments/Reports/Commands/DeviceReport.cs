@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -34,22 +33,27 @@ internal sealed class DeviceReport(
 
     /// <summary>The sentences that follow a verdict on the same deployment.</summary>
     public string[] Explanation =>
-        [.. _points.Any(point => point.Settings.HasOwnRules) ? DescribeExclusion(Designs) : [], .. DescribePay()];
+        [.. _points.Any(point => point.Settings.HasOwnJudgement) ? DescribeExclusion(Designs) : [], .. DescribePay()];
 
     /// <summary>The figure that belongs beside a verdict on own rules; null without such rules.</summary>
-    public string? LeadingFigureId => Rated.Any(design => design.Point.Settings.HasOwnRules) ? Reputation : null;
+    public string? LeadingFigureId =>
+        Rated.Any(design => design.Point.Settings.HasOwnJudgement) ? Reputation
+        : _points.Any(point => point.Settings.HasOwnAllocation) ? Allocation.FirstOrDefault()?.Id
+        : null;
+
+    private Figure[] Allocation => field ??= DrawAllocation() is { } figure ? [figure] : [];
 
     private Design[] Designs => field ??=
     [
         .. from point in _points
            join run in results.Where(result => result.IsFinished) on point.Run.Key.Point equals run.Run.Point into runs
-           select new Design(point, [.. runs.Select(Read)]),
+           select new Design(point, [.. runs.Select(Read)], runs.FirstOrDefault()),
     ];
 
     private Design[] Paid => [.. Designs.Where(one => one.Has(Utility, Honest) || one.Has(Utility, Malicious))];
 
     private Design[] Rated => [.. Designs.Where(design => design.Has(Reputation, Malicious)
-        || (design.Has(Reputation, Honest) && design.Point.Settings.HasOwnRules))];
+        || (design.Has(Reputation, Honest) && design.Point.Settings.HasOwnJudgement))];
 
     /// <summary>Builds the sections on reputations and pay, without the sentences that the opening has.</summary>
     public ReportContent BuildSections(StudyAnswer opening) => ReportContent.TryBuild("reputations and payments", () =>
@@ -60,12 +64,21 @@ internal sealed class DeviceReport(
             ReportContent.FromDetails("exclusion", sentences.Except(opening.Explanation)) with { Figures = figures };
 
         // If the verdict is about another deployment, these figures are only further ones.
-        return !opening.Points.IsEmpty ? Build([.. reputation, .. earnings], sentences: []) : ReportContent.Join(
-            Build(reputation, DescribeExclusion(Designs)).AsSection($"Are attackers recognised{Scope}?"),
-            Build(earnings, DescribePay()).AsSection($"What does a device earn{Scope}?"));
+        return !opening.Points.IsEmpty
+            ? Build([.. reputation, .. earnings, .. Allocation], sentences: [])
+            : ReportContent.Join(
+                Build(reputation, DescribeExclusion(Designs)).AsSection($"Are attackers recognised{Scope}?"),
+                Build(earnings, DescribePay()).AsSection($"What does a device earn{Scope}?"),
+                Build(Allocation, sentences: []).AsSection("How fast does each device work?"));
     });
 
-    private string[] DescribePay() => [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid)];
+    private string[] DescribePay() => [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid), .. NameRemedy()];
+
+    private string[] NameRemedy() => Paid.Any(design => design.Point.Attacks.RidesFree
+        && design.Point.Settings is { PaysByIncentive: true, PaysForFreshWork: false, World.Privacy.Group: 0 }
+        && design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.SumUtilities().HasAttackerProfit)
+            ? [$"A remedy is {CheatingAnswer.Remedy}; compare --incentive stackelberg,contract measures it."]
+            : [];
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
     private static Dictionary<string, double[]> Read(ReplicationResult run) => run.Measurements
@@ -105,6 +118,7 @@ internal sealed class DeviceReport(
         let outcome = totals.HasAttackPaid switch
         {
             true => "Attacking paid",
+            false when totals.HasAttackerProfit => $"Attacking paid {totals.Shortfall}",
             false => "Attacking did not pay",
             null => "The runs cannot confirm whether attacking paid",
         }
@@ -163,6 +177,19 @@ internal sealed class DeviceReport(
         };
     }
 
+    private Figure? DrawAllocation()
+    {
+        var isAllocated = Paid.Length > 0 || _points.Any(point => point.Settings.HasOwnAllocation);
+        var runs =
+            from design in Designs.Take(MaxDesigns).Index()
+            where isAllocated && design.Item.First is not null
+            let point = design.Item.Point
+            let curve = CurveChart.Curve(Name(point), design.Index, CurveLine.Dotted, Array.Empty<(double, double)>())
+            select new AllocatedRun(
+                Identify(curve, point, suffix: "") with { HasLine = false }, design.Item.Currency, design.Item.First!);
+        return AllocationFigure.Draw(runs, NoteOmitted(Designs));
+    }
+
     private IEnumerable<Curve> ListCurves(Design[] designs, string quantity, string? currency = null) =>
         from design in designs.Take(MaxDesigns).Index()
         from devices in new[] { Honest, Malicious }
@@ -175,10 +202,16 @@ internal sealed class DeviceReport(
         var means = runs[0].Select((_, i) => (i + 1.0, Estimate.OfMean([.. runs.Select(run => run[i])])));
         var curve = CurveChart.Curve(
             $"{Name(point)}, {devices}", index, devices == Honest ? CurveLine.Solid : CurveLine.Dashed, means);
+        return Identify(curve, point, $"-{devices}");
+    }
+
+    /// <summary>Gives a curve its name in files and, unless incentives are compared, its design's colour.</summary>
+    private Curve Identify(Curve curve, ObservedPoint point, string suffix)
+    {
         var (id, isAlone) = (point.Run.Key.Scheme, Name(point) == point.Label);
         return curve with
         {
-            Scheme = isAlone ? $"{id}-{devices}" : $"{id}-{point.Settings.Incentive}-{devices}",
+            Scheme = isAlone ? id + suffix : $"{id}-{point.Settings.Incentive}{suffix}",
             Style = isAlone ? curve.Style with { Color = legend.Style(id).Color } : curve.Style,
         };
     }
@@ -188,9 +221,9 @@ internal sealed class DeviceReport(
         ? $"{point.Label} ({point.Settings.Incentive})"
         : point.Label;
 
-    private sealed record Design(ObservedPoint Point, Dictionary<string, double[]>[] Runs)
+    private sealed record Design(ObservedPoint Point, Dictionary<string, double[]>[] Runs, ReplicationResult? First)
     {
-        public string Currency => Point.Settings.OwnRules.HasFlag(RuleKinds.Reward)
+        public string Currency => Point.Settings.HasOwnReward
             ? $"reward of {Point.Label}"
             : SchemeStyle.Get(Point.Settings.Incentive).Label;
 

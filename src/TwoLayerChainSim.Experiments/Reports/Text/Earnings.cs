@@ -20,6 +20,14 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
         }
     }
 
+    public bool HasAttackerProfit => Attacker.Average() > Margin * HonestCost;
+
+    /// <summary>The words after "paid" for an attack that was not better than honest work.</summary>
+    public string Shortfall =>
+        (Honest.Average() - Attacker.Average() > Margin * HonestCost ? "less" : "no better") + " than honest work";
+
+    public bool DoesWorkBreakEven => Math.Abs(Honest.Average()) <= Margin * HonestCost;
+
     /// <summary>True if honest devices make a loss in every run.</summary>
     public bool IsWorkUnderpaid => Honest.Length > 0 && Honest.All(utility => utility < -Margin * HonestCost);
 }

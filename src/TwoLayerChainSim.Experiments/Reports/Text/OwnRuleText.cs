@@ -10,6 +10,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class OwnRuleText
 {
     private const string Id = "own-rules";
+    private const string FreeScoring = "Scoring models in your rules takes no simulated time.";
+    private const string OneProfile = "The energy of a slower clock rests on one phone's power profile (Pixel 3a).";
 
     public static IEnumerable<StudyFinding> ListFindings(
         ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results)
@@ -18,12 +20,16 @@ internal static class OwnRuleText
             is { HasOnlyRules: false, KeepsState: false } and ({ Aggregates: true } or { Rules: not RuleKinds.None }));
         var processes = "Your training and your rules run in separate processes and share no variables"
             + (points.Any(point => point.Settings.HasOwnRules) ? "; read losses from devices.last_loss." : ".");
+        var scoresInAggregate = points.Any(point =>
+            GetProgram(point) is { Aggregates: true } && point.Counts.Any(run => run.HasRuleScored));
         var printed = $"What your rules printed is in {RuleLogFile.FileName}, beside the report.";
         return
         [
             .. StudyFinding.From("all-used", Importance.Caveat, DescribeUnnamedDrops(points).Distinct()),
             .. StudyFinding.From(Id, Importance.Setup, Describe(points)),
             .. StudyFinding.From(Id, Importance.Setup, trainsAndRules ? processes : ""),
+            .. StudyFinding.From(Id, Importance.Setup, scoresInAggregate ? FreeScoring : ""),
+            .. StudyFinding.From("one-profile", Importance.Caveat, points.Any(RestsOnOnePhone) ? OneProfile : ""),
             .. StudyFinding.From(Id, Importance.Setup, results.Any(run => run.Printed is not null) ? printed : ""),
         ];
     }
@@ -34,6 +40,9 @@ internal static class OwnRuleText
             ? point.Settings.Schemes.TwoLayer.SelectionThreshold
             : null;
 
+    private static bool RestsOnOnePhone(ObservedPoint point) => point.Settings
+        is { HasOwnAllocation: true, World.Devices: { Power: PowerModel.Measured, EnergyCoefficient: 0 } };
+
     private static ProgramFacts? GetProgram(ObservedPoint point) => point.Settings.World.Learning.ProgramFacts;
 
     /// <summary>Warns if payments or a selection rest on the assumption that an own rule uses every update.</summary>
@@ -42,7 +51,7 @@ internal static class OwnRuleText
         where point.Run.Trains && GetProgram(point) is { Aggregates: true }
         where !point.Counts.Any(run => run.NamesDropped)
         let isPaid = IncentiveCatalog.Pays(point.Settings.Incentive)
-        where isPaid || point.Settings.HasOwnRules
+        where isPaid || point.Settings.HasOwnJudgement
         select "Your aggregation does not say which updates it drops, so all that it gets count as used"
             + (isPaid ? " and are paid." : ".") + (GetProgram(point)!.KeepsState ? "" : " Set task.dropped in it.");
 
@@ -73,7 +82,7 @@ internal static class OwnRuleText
         var rules = Enum.GetValues<RuleKinds>().Where(kind => (own & kind) != 0)
             .Select(one => KeyChoice.Word($"{one}"));
         var acting = defences.Where(defence => defence.Acts).Select(defence => defence.Name).DefaultIfEmpty("none");
-        return $"your {Phrases.Join(rules)}, computed in no simulated time. "
-            + $"Built-in defences that still act: {Phrases.Join(acting)}.";
+        return $"your {Phrases.Join(rules)}, computed in no simulated time."
+            + (settings.HasOwnJudgement ? $" Built-in defences that still act: {Phrases.Join(acting)}." : "");
     }
 }

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -13,9 +15,12 @@ internal static class OwnRuleVerdict
     {
         var pairs = (
             from own in points.OrderBy(point => point.Attacks.MaliciousFraction).GroupBy(point => point.Label)
-            let point = own.Last()
+            let point = own.LastOrDefault(AllocatesAlone) ?? own.Last()
             where point.Settings.HasOwnRules
-            from builtIn in points.Where(other => IsBaseline(other, point)).Take(1)
+            let baselines = points.Where(other => IsBaseline(other, point))
+            from builtIn in point.Settings.HasOwnAllocation
+                ? baselines.DistinctBy(other => other.Settings.Incentive)
+                : baselines.Take(1)
             let scope = own.Count() > 1 ? $"With {string.Join(", ", point.Run.Key.Swept)}: " : ""
             let text = Compare(point, builtIn, table)
             where text is not null
@@ -24,8 +29,18 @@ internal static class OwnRuleVerdict
         return (string.Join(' ', pairs.Select(pair => pair.Text)), coversAll);
     }
 
-    private static bool IsBaseline(ObservedPoint other, ObservedPoint own) => !other.Settings.HasOwnRules
-        && other.Settings.Scheme == own.Settings.Scheme && other.Run.Key.Swept.SequenceEqual(own.Run.Key.Swept);
+    private static bool AllocatesAlone(ObservedPoint point) =>
+        point.Settings is { HasOwnAllocation: true, Incentive: "none" };
+
+    /// <remarks>Incentives allocate too, so an allocation that runs without one competes with each that pays.</remarks>
+    private static bool IsBaseline(ObservedPoint other, ObservedPoint own)
+    {
+        var isRival = AllocatesAlone(own) && other.Settings.PaysByIncentive;
+        IEnumerable<SweptValue> Locate(ObservedPoint point) =>
+            point.Run.Key.Swept.Where(value => !isRival || value.Key != IncentiveDecision.Key);
+        return !other.Settings.HasOwnRules && other.Settings.Scheme == own.Settings.Scheme
+            && Locate(other).SequenceEqual(Locate(own));
+    }
 
     /// <summary>Says in what one point is better or worse than another; null if nothing tells them apart.</summary>
     private static string? Compare(ObservedPoint own, ObservedPoint builtIn, MetricTable table)
@@ -41,6 +56,8 @@ internal static class OwnRuleVerdict
         [
             ("accuracy", Metrics.Accuracy, true),
             (FormattableString.Invariant($"mean time to {target}"), Target.Time, isReached),
+            ("energy", Metrics.Energy, true),
+            ("time per episode", Metrics.Delay, own.Settings.HasOwnAllocation),
             ("attackers kept out over all episodes", MetricCatalog.Find("malicious_kept_out"), own.HasAttackingDevices),
             ("honest devices used", MetricCatalog.Find("honest_used"), own.HasAttackingDevices),
         ];
@@ -55,7 +72,10 @@ internal static class OwnRuleVerdict
             select (Standing: ranking.Compare(id, otherId), Text: $"{criterion.Name} ({means})")).ToArray();
         string? List(Standing standing) => results.Where(one => one.Standing == standing).Select(one => one.Text)
             .ToArray() is [_, ..] texts ? Phrases.Join(texts) : null;
-        var (name, other) = (own.Label, builtIn.Label);
+        var name = own.Label;
+        var other = builtIn.Run.Key.Swept.SequenceEqual(own.Run.Key.Swept)
+            ? builtIn.Label
+            : $"{builtIn.Label} with {Legend.OfSchemes.Label(builtIn.Settings.Incentive)}";
         return (List(Standing.Better), List(Standing.Worse), List(Standing.Unconfirmed), List(Standing.Same)) switch
         {
             ({ } gains, { } losses, _, _) => $"{name} is better than {other} in {gains}, but worse in {losses}.",

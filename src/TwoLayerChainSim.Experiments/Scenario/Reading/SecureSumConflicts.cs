@@ -76,7 +76,9 @@ internal static class SecureSumConflicts
             settings.Incentive == ContractIncentive.Entry.Name || settings.Incentive == CombinedIncentive.Entry.Name,
             "incentive", "nobody can rate a single update", "an incentive without reputations");
         yield return Refuse(
-            settings.HasOwnRules, "device-rules", "own rules cannot rate, select or reward single devices",
+            settings.PaysForFreshWork, "pay-for", "nobody can compare the updates of devices", "used-updates");
+        yield return Refuse(
+            settings.HasOwnJudgement, "device-rules", "own rules cannot rate, select or reward single devices",
             "no rules for reputation, selection or reward");
     }
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
@@ -49,11 +50,42 @@ internal static class CheatingStudies
         yield return Repeat(
             StudyKind.UncheckedPoisoners, "-unchecked",
             [.. poisoning, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
+        var triesRemedy = !grid.Base.Former.CompareHasFirstCheatingStudies
+            && first.Scenario.Settings is { Incentives.PayFor: PaidWork.UsedUpdates }
+            && subjects.All(run => run.Scenario.Settings.World.Privacy.Group == 0);
         foreach (var rider in new[] { FreeRiders.Noise.Name, FreeRiders.Delta.Name })
         {
-            yield return Repeat(
-                StudyKind.FreeRiders, $"-{rider}",
-                (LabelAttack, LearningAttack.None.Name), (UpdateAttack, rider), ("attacks.update-strength", "1"));
+            (string, string)[] riding =
+                [(LabelAttack, LearningAttack.None.Name), (UpdateAttack, rider), ("attacks.update-strength", "1")];
+            yield return Repeat(StudyKind.FreeRiders, $"-{rider}", riding);
+            if (triesRemedy)
+            {
+                yield return Repeat(
+                    StudyKind.TestedFreeRiders, $"-{rider}-fresh-work", [.. riding, ("pay-for", "fresh-work")]);
+            }
         }
+    }
+
+    /// <summary>Drops the runs that the table does not show. An own reward has one row if it can run alone.</summary>
+    /// <param name="introduce">Returns the settings of a run with the rules of its program.</param>
+    public static Comparison DropUnshown(Comparison comparison, Func<PlannedRun, ScenarioSettings> introduce)
+    {
+        if (comparison.Scenario.Former.CompareHasFirstCheatingStudies
+            || comparison.Studies.All(study => study.Kind != StudyKind.Poisoners))
+        {
+            return comparison;
+        }
+
+        var none = NoIncentive.Entry.Name;
+        var canRunAlone = comparison.Scenario.Settings.Compare.Incentives.Contains(none);
+        bool IsShown(StudyKind kind, ScenarioSettings settings) => kind switch
+        {
+            StudyKind.Listed => true,
+            StudyKind.TestedFreeRiders => settings.PaysByIncentive,
+            _ when !settings.HasOwnReward => kind == StudyKind.Incentives || settings.PaysByIncentive,
+            _ => canRunAlone ? settings.Incentive == none : IncentiveCatalog.Pays(settings.Incentive),
+        };
+        var studies = comparison.Studies.Select(study => study.Without(run => !IsShown(study.Kind, introduce(run))));
+        return new(comparison.Scenario, [.. studies]);
     }
 }

@@ -26,6 +26,9 @@ internal enum StudyKind
     /// <summary>The paid runs of <see cref="Incentives"/> with one kind of free rider.</summary>
     FreeRiders,
 
+    /// <summary>The same if the incentives pay only for fresh work.</summary>
+    TestedFreeRiders,
+
     /// <summary>Delay by devices per MEC node.</summary>
     Delay,
 
@@ -75,5 +78,11 @@ internal sealed class NamedStudy(StudyKind kind, Metric metric, Study grid, Func
     /// <summary>The runs that are left out because of their cost.</summary>
     public IEnumerable<PlannedRun> TooCostly => ByCost[true];
 
-    private ILookup<bool, PlannedRun> ByCost => field ??= grid.PlanRuns().ToLookup(isTooCostly ?? (_ => false));
+    private Func<PlannedRun, bool> IsNeedless { get; init; } = _ => false;
+
+    private ILookup<bool, PlannedRun> ByCost =>
+        field ??= grid.PlanRuns().Where(run => !IsNeedless(run)).ToLookup(isTooCostly ?? (_ => false));
+
+    public NamedStudy Without(Func<PlannedRun, bool> isNeedless) =>
+        new(kind, metric, grid, isTooCostly) { Name = Name, IsNeedless = isNeedless };
 }

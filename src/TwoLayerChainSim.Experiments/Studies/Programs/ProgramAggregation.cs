@@ -13,24 +13,32 @@ internal sealed class ProgramAggregation(ReservedProcess reserved, ProgramReques
 
     /// <summary>Returns the next global model of a learning task.</summary>
     /// <param name="task">Index of the learning task within the run.</param>
-    public OwnAggregate Aggregate(int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
+    public OwnAggregate Aggregate(int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, ModelScorer scorer)
     {
         _initialModel ??= model.Parameters;
         try
         {
-            return reserved.Request(process => AggregateAndValidate(process, task, model, updates));
+            return reserved.Request(process => AggregateAndValidate(process, task, model, updates, scorer));
         }
-        catch (RuleException failure)
+        catch (Exception failure) when (failure is RuleException or ArgumentException)
         {
             throw RuleCalls.Fail("aggregate", model.Version + 1, failure.Message);
         }
     }
 
     private OwnAggregate AggregateAndValidate(
-        ProgramProcess process, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
+        ProgramProcess process, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, ModelScorer scorer)
     {
+        void Answer(byte[] question)
+        {
+            if (!ScoringQuestions.TryAnswer(process, question, scorer))
+            {
+                throw new RuleException("it can only ask for scores; read updates and losses in the other rules");
+            }
+        }
+
         var episode = model.Version + 1;
-        var result = requests.Aggregate(process, (reserved.Run, task, episode), model.Parameters!, updates);
+        var result = requests.Aggregate(process, (reserved.Run, task, episode), model.Parameters!, updates, Answer);
         var next = result.Parameters;
         var isValid = TensorPrimitives.IsFiniteAll<float>(next)
             || HasDiverged(model.Parameters)

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>A program's rules for the devices of one task (docs/reference/program-protocol.md).</summary>
 internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
-    : IReputationRule, ISelectionRule, IRewardRule
+    : IReputationRule, ISelectionRule, IRewardRule, IAllocationRule
 {
     private const string Activity = "applying it";
 
@@ -18,11 +18,19 @@ internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
         Reputation = kinds.HasFlag(RuleKinds.Reputation) ? this : others.Reputation,
         Selection = kinds.HasFlag(RuleKinds.Selection) ? this : others.Selection,
         Reward = kinds.HasFlag(RuleKinds.Reward) ? this : others.Reward,
+        Allocation = kinds.HasFlag(RuleKinds.Allocation) ? this : others.Allocation,
     };
 
     public IReadOnlyList<double> Rate(RuleInput input) => Call("reputation", input);
 
     public IReadOnlyList<double> Reward(RuleInput input) => Call("reward", input);
+
+    public IReadOnlyList<DeviceFrequencies> Allocate(RuleInput input) =>
+    [
+        .. Call("allocate", input).Chunk(4).Select(row => row.Length == 4
+            ? new DeviceFrequencies(trainingHz: row[0] == 0 ? null : row[1], consensusHz: row[2] == 0 ? null : row[3])
+            : throw new ProgramException("its answer must have four numbers for each device")),
+    ];
 
     public DeviceChoice Choose(RuleInput input)
     {
@@ -51,6 +59,11 @@ internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
         ["times_passed"] = device.TimesPassed,
         ["times_rejected"] = device.TimesRejected,
         ["total_pay"] = device.TotalPay,
+        ["training_cycles"] = device.TrainingCycles,
+        ["consensus_cycles"] = device.ConsensusCycles,
+        ["frequency"] = device.FrequencyHz,
+        ["upload_time"] = device.UploadSeconds,
+        ["compute_energy"] = device.ComputeJoules,
     };
 
     /// <summary>Serves a rule's questions until it sends its result.</summary>
@@ -67,16 +80,14 @@ internal sealed class ProgramDeviceRules(ReservedProcess reserved, int task)
                     var updates = input.Devices.Select(device => device.Update.IsEmpty ? none : device.Update);
                     process.Send('V', Activity, bytes: [], [input.Model, .. updates]);
                     break;
-                case [(byte)'S', .. var model]:
-                    var score = input.Score(MemoryMarshal.Cast<byte, float>(model));
-                    process.Send('V', Activity, MemoryMarshal.AsBytes<double>([score.Accuracy, score.MeanLoss]));
+                case var question when ScoringQuestions.TryAnswer(process, question, input.Scorer):
                     break;
                 case [(byte)'L']:
                     double[] losses = [.. input.Devices.Select(device => device.LastLoss ?? double.NaN)];
                     process.Send('V', Activity, MemoryMarshal.AsBytes<double>(losses));
                     break;
                 default:
-                    throw process.CreateFailure(Activity, "its answer to R must begin with N, U, S or L");
+                    throw process.CreateFailure(Activity, "its answer to R must begin with N, U, S, D or L");
             }
         }
     }

@@ -43,9 +43,9 @@ internal sealed record ProgramHello(
     private const int HasStatisticsFlag = 1024;
     private const int ReportsStartupFlag = 2048;
 
-    /// <summary>The position of the three bits of <see cref="RuleKinds"/> among the flags.</summary>
+    /// <summary>The position of the four bits of <see cref="RuleKinds"/> among the flags.</summary>
     private const int RulesShift = 12;
-    private const int RuleFlags = 7 << RulesShift;
+    private const int RuleFlags = 15 << RulesShift;
 
     /// <summary>Whether the process has no model and answers only the request <c>C</c>.</summary>
     public bool IsTemplate { get; private init; }

@@ -154,14 +154,21 @@ internal sealed class ProgramProcess : IDisposable
 
     /// <summary>Waits for an answer of any length and returns its body.</summary>
     /// <exception cref="ProgramException">The program exited, timed out or sent another kind of frame.</exception>
-    public byte[] ReceiveAnswer(char kind, string activity)
+    /// <param name="answerQuestion">Answers each frame <c>R</c> that comes first; null if none may.</param>
+    public byte[] ReceiveAnswer(char kind, string activity, Action<byte[]>? answerQuestion = null)
     {
         byte[] body = [];
-        Receive(kind, activity, length =>
+        void ReadBody(uint length)
         {
             body = new byte[length];
             _pipes.ReadExactly(body);
-        });
+        }
+
+        while (Receive(kind, activity, ReadBody, otherKind: answerQuestion is null ? null : 'R') != kind)
+        {
+            answerQuestion!(body);
+        }
+
         return body;
     }
 
@@ -306,14 +313,15 @@ internal sealed class ProgramProcess : IDisposable
 
     /// <summary>Reads the header of an answer and passes the body's length to a function that reads the body.</summary>
     /// <exception cref="RuleException">A rule has sent the cause of its failure in place of an answer.</exception>
-    private void Receive(char kind, string activity, Action<uint> readBody)
+    /// <returns>The kind of the frame.</returns>
+    private char Receive(char kind, string activity, Action<uint> readBody, char? otherKind = null)
     {
+        Span<byte> header = stackalloc byte[HeaderBytes];
         _timeoutTimer.Change(CurrentTimeout, Timeout.InfiniteTimeSpan);
         try
         {
-            Span<byte> header = stackalloc byte[HeaderBytes];
             var length = FrameHeader.Read(_pipes, header, isFromRule: kind is 'R' or 'A', Log);
-            if (header[0] != kind || length > Array.MaxLength)
+            if ((header[0] != kind && header[0] != otherKind) || length > Array.MaxLength)
             {
                 // The header is not the expected one, most likely because the program printed text. The Python package
                 // twolayerchain redirects such text to standard error once it is imported.
@@ -341,6 +349,8 @@ internal sealed class ProgramProcess : IDisposable
             // The program has finished starting. Record its child processes, so that they can be killed if it crashes.
             _family.TrackDescendants();
         }
+
+        return (char)header[0];
     }
 
     /// <summary>Waits until the program exits or is ended, then kills what remains and aborts the pipes.</summary>

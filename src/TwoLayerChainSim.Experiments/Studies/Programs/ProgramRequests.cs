@@ -54,10 +54,12 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Returns the accuracy and loss that the program reports, without validating them.</summary>
     /// <remarks>For the test set, the result also has the program's extra metrics.</remarks>
     /// <param name="indices">Indices of training samples; empty for the whole test set.</param>
-    public EvaluationResult Score(ProgramProcess process, float[] parameters, ReadOnlySpan<int> indices)
+    /// <param name="labels">The labels of those samples; empty for the true ones.</param>
+    public EvaluationResult Score(
+        ProgramProcess process, float[] parameters, ReadOnlySpan<int> indices, ReadOnlySpan<byte> labels = default)
     {
         SendDataAndModel(process, parameters, Scoring);
-        process.Send('S', Scoring, Encode([indices.Length, .. indices]));
+        process.Send('S', Scoring, [.. Encode([indices.Length, .. indices]), .. labels]);
         const int FixedBytes = 2 * sizeof(double);
         var answer = process.ReceiveAnswer('S', Scoring);
         if (answer.Length < FixedBytes)
@@ -74,12 +76,14 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
 
     /// <summary>Returns the global model that the program's own aggregation rule computes.</summary>
     /// <param name="round">The numbers of the run, of the learning task within the run, and of the episode.</param>
+    /// <param name="answerQuestion">Answers a question of the rule; null if it may ask none.</param>
     /// <exception cref="RuleException">The rule has failed.</exception>
     public OwnAggregate Aggregate(
         ProgramProcess process,
         (int Run, int Task, int Episode) round,
         float[] model,
-        IReadOnlyList<ModelUpdate> updates)
+        IReadOnlyList<ModelUpdate> updates,
+        Action<byte[]>? answerQuestion = null)
     {
         var activity = $"aggregation of episode {round.Episode}";
         SendDataAndModel(process, model, activity);
@@ -88,7 +92,7 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
         var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
         process.Send('A', activity, header, [.. updates.Select(update => update.Delta)]);
-        var answer = process.ReceiveAnswer('A', activity);
+        var answer = process.ReceiveAnswer('A', activity, answerQuestion);
         var size = model.Length * sizeof(float);
         if (answer.Length != size && answer.Length != size + updates.Count)
         {

@@ -75,6 +75,11 @@ internal sealed class ProgramTrainer(
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         Score([.. parameters], [.. indices]);
 
+    /// <inheritdoc/>
+    /// <remarks>True labels are not sent, because a program that never asks for others may not expect any.</remarks>
+    public EvaluationResult Evaluate(float[] parameters, TrainingShard shard) =>
+        Score([.. parameters], [.. shard.Indices], shard.HasTrueLabels ? null : [.. shard.Labels]);
+
     /// <summary>Ends the run's use of the program.</summary>
     public void End()
     {
@@ -167,11 +172,11 @@ internal sealed class ProgramTrainer(
     /// <summary>
     /// Scores a model on the training samples with the given indices, or on the test set if there are none.
     /// </summary>
-    private EvaluationResult Score(float[] parameters, int[] indices)
+    private EvaluationResult Score(float[] parameters, int[] indices, byte[]? labels = null)
     {
         try
         {
-            return RunOnProcess(parameters, process => ScoreAndValidate(process, parameters, indices));
+            return RunOnProcess(parameters, process => ScoreAndValidate(process, parameters, indices, labels));
         }
         catch (ProgramException) when (HasDiverged(parameters))
         {
@@ -179,9 +184,9 @@ internal sealed class ProgramTrainer(
         }
     }
 
-    private EvaluationResult ScoreAndValidate(ProgramProcess process, float[] parameters, int[] indices)
+    private EvaluationResult ScoreAndValidate(ProgramProcess process, float[] parameters, int[] indices, byte[]? labels)
     {
-        var result = _requests.Score(process, parameters, indices);
+        var result = _requests.Score(process, parameters, indices, labels);
         var hasDiverged = HasDiverged(parameters);
         if (result.Accuracy is >= 0 and <= 1)
         {

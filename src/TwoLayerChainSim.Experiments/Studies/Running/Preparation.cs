@@ -144,14 +144,17 @@ internal sealed record Preparation(
     {
         var settings = point.Settings;
         var scheme = SchemeCatalog.Find(settings.Scheme);
-        if (settings.HasOwnRules && !scheme.TakesDeviceRules(settings.Schemes))
+
+        // A user's scheme lists no keys. It gets an allocation, like an incentive, when it computes the updates.
+        var hasRules = scheme.Keys.IsDefault ? settings.HasOwnJudgement : settings.HasOwnRules;
+        if (hasRules && !scheme.TakesDeviceRules(settings.Schemes))
         {
             var source = point.HasDefault("device-rules") ? "learning.program" : "device-rules";
             var able = SchemeCatalog.Entries.Where(one => one.TakesDeviceRules(new())).Select(one => one.Name);
             var name = able.Contains(settings.Scheme) ? $"asynchronous {settings.Scheme}" : settings.Scheme;
             throw new InputException([new(
                 Severity.Error, point[source].Origin, source,
-                $"{name} takes no rules for reputation, selection or reward",
+                $"{name} takes no rules for reputation, selection, allocation or reward",
                 $"{string.Join(", ", able)}; choose among them with --designs, or give the rules to one --variant")]);
         }
 

@@ -143,7 +143,7 @@ internal sealed class RunFactory(
         var sharedLearning = options.Load is { Parameters.IsEmpty: true, TaskEpisodes: 0 } ? CreateBuiltIn(0) : null;
 
         var sessions = new List<ProgramSession>();
-        ILearningTask CreateLearning(int task)
+        ILearningTask CreateLearning(int task, DeviceBook book)
         {
             // A program that keeps state gets a session, a process of its own, for each task.
             if (material?.Trainer is not null && programs!.CreateSession(scenario, world, material.Data) is { } session)
@@ -161,7 +161,7 @@ internal sealed class RunFactory(
             // A program's own aggregation must be told which task it serves.
             var taskMaterial = material! with
             {
-                OwnAggregation = (model, updates) => aggregation.Aggregate(task, model, updates),
+                OwnAggregation = (model, updates) => aggregation.Aggregate(task, model, updates, book.Scorer!),
             };
             return CreateRealLearning(taskMaterial, world, task, threads);
         }
@@ -170,11 +170,13 @@ internal sealed class RunFactory(
         {
             var number = earlier?.Number + 1 ?? index;
             var length = options.Load.TaskEpisodes > 0 ? Math.Min(options.Load.TaskEpisodes, episodes) : episodes;
-            return new FederatedTask(index, cells, CreateLearning(number))
+            var book = earlier is not null && entry.KeepsReputations ? earlier.Book : CreateBook(reserved, number);
+            return new FederatedTask(index, cells, CreateLearning(number, book))
             {
                 Predecessors = number - index,
                 Incentive = CreateIncentive(world, index),
-                Book = earlier is not null && entry.KeepsReputations ? earlier.Book : CreateBook(reserved, number),
+                Book = book,
+                PaysForFreshWork = scenario.Settings.PaysForFreshWork,
                 Privacy = new(options.Privacy, length),
                 Compression = new(options.Compression),
             };

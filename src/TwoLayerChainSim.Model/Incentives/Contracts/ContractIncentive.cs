@@ -86,8 +86,8 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
             .Select(proposer => new Payment(proposer, Tokens.FromTokens(options.BlockReward)));
         var relayRewards = work.D2dBits.Select(sent =>
             CreatePayment(sent.Device, Tokens.FromTokens(options.RelayReward * sent.Bits / BitsPerMegabyte)));
-        // A device whose update was rejected loses all its rewards, including those for blocks and relaying.
-        var rejected = work.Refused.ToHashSet();
+        // A device whose update was rejected or is not fresh also loses its rewards for blocks and relaying.
+        var rejected = work.Refused.Concat(work.NotFresh).ToHashSet();
         return
         [
             .. trainingRewards.Concat(blockRewards).Concat(relayRewards)

@@ -63,8 +63,11 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<Payment> Due(EpisodeWork work) => [.. work.Used.Order().Where(_promised.ContainsKey).Select(
-        device => new Payment(new Account(AccountOwner.Device, device), GetOffer(device)))];
+    public IReadOnlyList<Payment> Due(EpisodeWork work) =>
+    [
+        .. work.Used.Except(work.NotFresh).Order().Where(_promised.ContainsKey)
+            .Select(device => new Payment(new Account(AccountOwner.Device, device), GetOffer(device))),
+    ];
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => _payroll.Pay(Due(work));

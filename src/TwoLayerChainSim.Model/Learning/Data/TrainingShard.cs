@@ -41,6 +41,8 @@ public sealed class TrainingShard
     /// <summary>The labels to learn, one per sample; not necessarily the true ones.</summary>
     public ReadOnlySpan<byte> Labels => _labels.AsSpan();
 
+    internal bool HasTrueLabels => Enumerable.Range(0, Count).All(i => _labels[i] == Data.Labels[_indices[i]]);
+
     /// <summary>Returns a hash of the sample indices, their labels and their order.</summary>
     public ulong Hash()
     {

@@ -38,7 +38,12 @@ public sealed class Evaluation(IModel model)
     /// <summary>Returns the accuracy and loss on selected images, such as the validation set of a MEC node.</summary>
     /// <param name="indices">Indices of the images; at least one.</param>
     public EvaluationResult Evaluate(
-        ReadOnlySpan<float> parameters, LabelledImages data, ReadOnlySpan<int> indices)
+        ReadOnlySpan<float> parameters, LabelledImages data, ReadOnlySpan<int> indices) =>
+        Evaluate(parameters, data, indices, labels: []);
+
+    /// <param name="labels">The label of each selected image; empty for the true ones.</param>
+    internal EvaluationResult Evaluate(
+        ReadOnlySpan<float> parameters, LabelledImages data, ReadOnlySpan<int> indices, ReadOnlySpan<byte> labels)
     {
         var sum = default(BatchScore);
         for (var start = 0; start < indices.Length; start += BatchSize)
@@ -47,7 +52,7 @@ public sealed class Evaluation(IModel model)
             for (var i = 0; i < batch.Length; i++)
             {
                 data.Read(batch[i], _inputs.AsSpan(i * model.FeatureCount, model.FeatureCount));
-                _labels[i] = data.Labels[batch[i]];
+                _labels[i] = labels.IsEmpty ? data.Labels[batch[i]] : labels[start + i];
             }
 
             var inputs = _inputs.AsSpan(0, batch.Length * model.FeatureCount);

@@ -24,6 +24,10 @@ public interface ITrainer
     /// <summary>Returns the accuracy and loss on some training images.</summary>
     /// <param name="indices">Indices of the images; at least one.</param>
     EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices);
+
+    /// <summary>Returns the accuracy and loss against a shard's labels. The default takes the true labels.</summary>
+    EvaluationResult Evaluate(float[] parameters, TrainingShard shard) =>
+        Evaluate(parameters, shard.Data, shard.Indices);
 }
 
 /// <summary>Trains and scores a built-in model inside the simulator's process.</summary>
@@ -49,4 +53,7 @@ public sealed class BuiltInTrainer(IModel model, TrainingOptions options, int th
     /// <inheritdoc/>
     public EvaluationResult Evaluate(float[] parameters, LabelledImages train, ReadOnlySpan<int> indices) =>
         _evaluation.Evaluate(parameters, train, indices);
+
+    EvaluationResult ITrainer.Evaluate(float[] parameters, TrainingShard shard) =>
+        _evaluation.Evaluate(parameters, shard.Data, shard.Indices, shard.Labels);
 }

@@ -30,6 +30,7 @@ internal enum RuleKinds
     Reputation = 1,
     Selection = 2,
     Reward = 4,
+    Allocation = 8,
 }
 
 /// <summary>The properties of a user's learning program, as it reports them before a study.</summary>

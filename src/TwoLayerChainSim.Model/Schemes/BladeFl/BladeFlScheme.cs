@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.World;
@@ -23,6 +24,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         Cost = plan => EpisodeCost.Transfers(plan) + (EventsPerMessage * CountMessages(plan)),
         CountUpdates = (world, schemes) => UpdateCounts.CollectByTask(world, schemes.BladeFl.Clients),
         Metrics = BladeFlReport.Rows,
+        TakesDeviceRules = _ => true,
         Trust = (_, _) => Trust.MiningMajority with { ChecksByMajority = true },
     };
 
@@ -102,7 +104,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         if (await Mine(episode, peers, miners, blockBits) is { } winner)
         {
             await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
-            episode.Rewards.AddRange(_contract.Settle(selected, episode.Work.Refused, aggregate.Used, winner));
+            episode.Rewards.AddRange(Pay(episode, selected, aggregate.Used, winner));
 
             episode.Own = new BladeFlReport(
                 DepositLeft: _contract.Deposit.InTokens, IsMinerMalicious: _world.IsMalicious[winner]);
@@ -113,7 +115,8 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             _contract.Refund(selected);
         }
 
-        if (await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null)
+        var isRecorded = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
+        if (isRecorded)
         {
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
@@ -124,6 +127,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         // The clients already hold the model. Other devices get it from their base station, which relayed the block.
         // Devices that come back online rejoin first, so that they receive it too.
         episode.Handovers.Rejoin();
+        episode.RateAndSelectByOwnRules(Model, _ => isRecorded);
         await episode.DistributeRecorded(
             previousModel,
             episode.ModelBits,
@@ -141,11 +145,21 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     private ImmutableArray<int> SelectClients(Episode episode)
     {
         _contract.RenewIdentities(episode.Number);
+        episode.SelectByOwnRule(episode.Number, Model);
 
         // Messages between peers pass through MEC nodes, so at least one of them must work.
         var hasWorkingMecNode = episode.Forwarding.Any(node => !node.Malfunctions);
         return _contract.SelectClients(episode.Sample.Filter(_world.DevicesOf(_task))
             .Where(device => hasWorkingMecNode && _world.CellOf(device) != CellularNetwork.Nowhere));
+    }
+
+    private ImmutableArray<Payment> Pay(
+        Episode episode, ImmutableArray<int> clients, IReadOnlyList<int> used, int miner)
+    {
+        var work = episode.Work with { Used = used };
+        return _task.Book.Own.Reward is not null
+            ? _contract.Settle(clients, work.Refused, episode.ComputeOwnRewards(work))
+            : _contract.Settle(clients, work.Refused, [.. used.Except(episode.Participation.NotFresh)], miner);
     }
 
     /// <summary>Returns the block time that minimises the expected duration of mining.</summary>
@@ -191,7 +205,11 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var arrived = new HashSet<int>();
         var window = new CollectionWindow(
             episode, [.. updates.Select(update => update.Device)], abortTransfers: _ => gossip.Stop());
-        await window.TrainAndDeliver(updates, Spread, onArrived: update => arrived.Add(update.Device));
+        await window.TrainAndDeliver(updates, Spread, onArrived: update =>
+        {
+            arrived.Add(update.Device);
+            episode.Log.NoteArrival(update.Device, episode.World.Simulator.Now);
+        });
         pool.RemoveAll(update => !arrived.Contains(update.Device));
         gossip.Reveal(pool);
         return pool;
@@ -220,8 +238,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var mining = new Mining(_world, DescribeMiners(episode, peers, miners, sizeBits));
         var outcome = await mining.Run(_ => GetStartTimes(), MaxMiningAttempts);
 
-        var deviceSeconds = (_world.Simulator.Now - start).TotalSeconds * miners.Length;
-        episode.Energy.Process(deviceSeconds, mecSeconds: 0);
+        episode.CountMining(miners, (_world.Simulator.Now - start).TotalSeconds);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
 
         // The winning block reaches each other miner by one upload and one download.

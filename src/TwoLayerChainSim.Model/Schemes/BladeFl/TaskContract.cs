@@ -37,16 +37,15 @@ internal sealed class TaskContract
         _whitewashing = new Whitewashing(world.Options.Attacks, world.IsMalicious);
         _stake = Tokens.FromTokens(options.Stake);
 
-        var publisher = new Account(AccountOwner.Requestor, task.Index);
         var deposit = Tokens.FromTokens(options.Deposit);
-        _books.Mint(publisher, deposit);
+        _books.Mint(Publisher, deposit);
         foreach (var device in world.DevicesOf(task))
         {
             _books.Mint(GetAccount(device), _stake);
         }
 
         _firstUnrecorded = _books.Journal.Count;
-        Transfer(publisher, Contract, deposit);
+        Transfer(Publisher, Contract, deposit);
     }
 
     /// <summary>A read-only view of the token accounts.</summary>
@@ -54,6 +53,8 @@ internal sealed class TaskContract
 
     /// <summary>The contract's balance. After an episode is settled, this is the remaining deposit.</summary>
     public Tokens Deposit => _books.Balance(Contract);
+
+    private Account Publisher => new(AccountOwner.Requestor, _task.Index);
 
     private Account Contract => new(AccountOwner.Contract, _task.Index);
 
@@ -121,6 +122,14 @@ internal sealed class TaskContract
         ];
     }
 
+    /// <summary>Ends an episode with the payments and fines of a user's rule in place of the contract's own.</summary>
+    public ImmutableArray<Payment> Settle(IEnumerable<int> clients, IEnumerable<int> rejected, Payment[] dues)
+    {
+        Refund(clients.Except(rejected));
+        return [.. dues.Select(due =>
+            due.Amount < Tokens.Zero ? Fine(due) : Pay(due.Payee.Number, due.Amount.InTokens))];
+    }
+
     /// <summary>
     /// Audits the accounts, and returns the transfers since the last block as entries for the next block.
     /// </summary>
@@ -155,6 +164,14 @@ internal sealed class TaskContract
         var amount = Deposit < due ? Deposit : due;
         Transfer(Contract, GetAccount(client), amount);
         return new Payment(GetAccount(client), amount);
+    }
+
+    /// <summary>Takes a fine, or the client's balance if forfeited stakes have left less.</summary>
+    private Payment Fine(Payment fine)
+    {
+        var amount = new Tokens(Math.Min(-fine.Amount.Micro, _books.Balance(fine.Payee).Micro));
+        Transfer(fine.Payee, Publisher, amount);
+        return fine with { Amount = Tokens.Zero - amount };
     }
 
     private void Transfer(Account from, Account to, Tokens amount)

@@ -29,6 +29,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             "consensus.early-broadcast", "consensus.relay", "consensus.relay-processing", "attacks.malicious-votes",
         ],
         TrainsAll = true,
+        TakesDeviceRules = _ => true,
         EarlyBroadcast = plan => (plan.World.CellsPerTask - 1, IsOneMessage: false),
 
         // A device that has not seen the updates cannot verify the model.
@@ -75,6 +76,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     public async Task Run(Episode episode)
     {
         var previousModel = Model;
+        episode.SelectByOwnRule(episode.Number, Model);
         var devicesAggregate = Download == BlockFlDownload.Updates;
         episode.ComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
@@ -90,7 +92,8 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             BlockFlSharing.RevealToDevices(episode, updates);
         }
 
-        if (await Decide(episode, updates) is { } recorded)
+        var recorded = await Decide(episode, updates);
+        if (recorded is not null)
         {
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
             // al. 2020, step 7). The result is the same, so only the cost of the devices' work is simulated.
@@ -103,12 +106,18 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
 
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
+            episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
-        if (!devicesAggregate)
+        if (!devicesAggregate || _task.Book.Own.Selection is not null)
         {
             episode.Handovers.Rejoin();
+        }
+
+        episode.RateAndSelectByOwnRules(Model, isRecorded: _ => recorded is not null);
+        if (!devicesAggregate)
+        {
             await episode.DistributeRecorded(previousModel, episode.ModelBits);
         }
     }

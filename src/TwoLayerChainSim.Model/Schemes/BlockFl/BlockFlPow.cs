@@ -26,6 +26,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             .. SharedKeys.Aggregation, .. SharedKeys.Blocks, .. SharedKeys.Broadcast, "blockfl", "blockfl.download",
         ],
         TrainsAll = true,
+        TakesDeviceRules = _ => true,
         EarlyBroadcast = plan => (plan.World.CellsPerTask - 1, IsOneMessage: false),
         Trust = (_, _) => Trust.MiningMajority,
         Cost = plan => EstimateAttempts(plan) * EpisodeCost.Relaying(plan),
@@ -60,6 +61,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     public async Task Run(Episode episode)
     {
         var previousModel = Model;
+        episode.SelectByOwnRule(episode.Number, Model);
         var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
@@ -76,17 +78,20 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             : null;
 
         var blockBits = GetMinedBits(_world.Options, collected.Length, _task.Learning.ParameterCount);
-        if (await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected)) is not null)
+        var appended = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected));
+        if (appended is not null)
         {
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
+            episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
 
         // Attach the devices for the next episode, so that those that come back online also download the block.
         episode.Handovers.Rejoin();
+        episode.RateAndSelectByOwnRules(Model, isRecorded: _ => appended is not null);
         await Download(episode, previousModel, collected);
     }
 

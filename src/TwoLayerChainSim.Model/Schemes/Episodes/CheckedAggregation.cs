@@ -23,6 +23,7 @@ public static class CheckedAggregation
         updates = episode.Minimum.DiscardIfTooFew(updates);
         var accepted = episode.Validate(model, updates, judge: null, holders: episode.MecNodesUp);
         episode.Processing.Aggregate(episode.MecNodesUp, updates);
+        episode.TestFreshnessAt(episode.MecNodesUp, accepted);
         return ComputeModel(episode, model, accepted);
     }
 
@@ -44,6 +45,7 @@ public static class CheckedAggregation
             : episode.ValidateMore(model, updates, judge, holders: aggregators);
         await episode.Processing.WaitFor(shard is null ? episode.MecNodesUp : aggregators);
         episode.Processing.Aggregate(aggregators, updates);
+        episode.TestFreshnessAt(aggregators, accepted);
         await episode.Processing.WaitFor(aggregators);
         return ComputeModel(episode, model, accepted);
     }
@@ -62,6 +64,7 @@ public static class CheckedAggregation
         updates = episode.Minimum.DiscardIfTooFew(updates);
         var accepted = episode.Validate(model, updates, judge: samplesOf, holders: null);
         await episode.Processing.AggregateOnDevices(devices, updates, episode.World.Options.Aggregation.Check);
+        await episode.TestFreshnessOn(devices, accepted);
         return ComputeModel(episode, model, accepted);
     }
 
@@ -86,6 +89,7 @@ public static class CheckedAggregation
         }
 
         episode.Processing.Aggregate([cell], updates, episode.World.Options.Aggregation.CellRuleName);
+        episode.TestFreshnessAt([cell], accepted);
         await episode.Processing.WaitFor([cell]);
         return accepted.Count == 0 ? [] : [episode.Task.Learning.Mean(cell, [.. accepted])];
     }

@@ -45,9 +45,9 @@ internal sealed class DeviceAttacks(
     /// <param name="reputation">Returns a device's reputation; if null, every malicious device strikes.</param>
     public void ChooseAttackers(IEnumerable<int> devices, Func<int, double>? reputation)
     {
-        foreach (var device in episode >= _options.FirstEpisode ? devices : [])
+        foreach (var device in devices)
         {
-            if (world.IsMalicious[device] && (reputation is null || reputation(device) >= _options.StrikeReputation))
+            if (world.IsMalicious[device] && _options.StrikesIn(episode, reputation?.Invoke(device)))
             {
                 _striking.Add(device);
                 activity.AddAttacker(device);

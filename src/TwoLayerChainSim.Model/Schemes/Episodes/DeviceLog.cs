@@ -14,6 +14,9 @@ internal sealed class DeviceLog(bool timesArrivals)
 
     public Dictionary<int, double> PeerScores { get; } = [];
 
+    /// <summary>The end of each device's training; null if no rule reads it.</summary>
+    public Dictionary<int, SimTime>? TrainedAt { get; } = timesArrivals ? [] : null;
+
     public Dictionary<int, SimTime> ArrivedAt { get; } = [];
 
     /// <summary>The devices that vote on a chain or score updates.</summary>
@@ -21,6 +24,11 @@ internal sealed class DeviceLog(bool timesArrivals)
 
     /// <summary>The devices that reputation or selection keeps out of the model.</summary>
     public HashSet<int> Excluded { get; } = [];
+
+    public double? FindUploadSeconds(int device) =>
+        ArrivedAt.TryGetValue(device, out var end) && TrainedAt!.TryGetValue(device, out var start)
+            ? (end - start).TotalSeconds
+            : null;
 
     public void NoteArrival(int device, SimTime now)
     {

@@ -30,11 +30,12 @@ public sealed class Episode
         _effort = new EffortMeter(world, _devices);
         Handovers = new Handovers(world, task, number);
         Clock = new EpisodeClock(world.Simulator);
-        Participation = new Participation(world, task, number);
+        Participation = new Participation(world, task, number) { Allocate = this.AllocateByOwnRule };
+        task.Book.Scorer = new ModelScorer(world, task, number);
         Minimum = new CollectionMinimum(world.Options.Collection.Minimum);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
-        Energy = new EnergyMeter(world.Options);
+        Energy = new EnergyMeter(world.Options) { JoulesByDevice = task.Book.HasOwnRules ? [] : null };
         Processing = new UpdateProcessing(world, task.Learning, Participation, Energy, SizeOf);
         Log = new DeviceLog(timesArrivals: task.Book.HasOwnRules);
         Work = new EpisodeWork(number, [], []);
@@ -104,6 +105,9 @@ public sealed class Episode
 
     /// <summary>The global model from which the previous episode started; null in the first.</summary>
     internal GlobalModel? EarlierModel { get; init; }
+
+    /// <summary>The previous episode, while an allocation rule may observe it; otherwise null.</summary>
+    internal Episode? Previous { get; set; }
 
     /// <summary>The devices whose updates have reached their MEC node, in order of arrival.</summary>
     internal List<int> Arrivals { get; } = [];
@@ -359,6 +363,7 @@ public sealed class Episode
     {
         Handovers.EndTraining(device, Participation.GivesUp(device));
         Clock.Finish(Stage.Train, at);
+        Log.TrainedAt?[device] = at;
     }
 
     /// <summary>Groups the updates by the cell to which their device is attached now.</summary>
@@ -377,6 +382,17 @@ public sealed class Episode
     {
         Energy.Compute(device, cycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         return SimDuration.FromSeconds(cycles / frequencyHz);
+    }
+
+    /// <summary>Counts the energy of devices that mine, each at the frequency in its terms if they have one.</summary>
+    internal void CountMining(IEnumerable<int> miners, double seconds)
+    {
+        var byAgreement = miners.ToLookup(miner => Participation.FindTerms(miner)?.ConsensusHz is not null);
+        Energy.Process(deviceSeconds: seconds * byAgreement[false].Count(), mecSeconds: 0);
+        foreach (var miner in byAgreement[true])
+        {
+            Energy.Mine(seconds, Participation.ConsensusHz(miner), World.FrequencyHz(miner));
+        }
     }
 
     /// <summary>Waits while a block or model is stored.</summary>

@@ -29,6 +29,9 @@ public sealed class Participation
     /// <summary>The terms of every candidate again, in the order of the candidates.</summary>
     private IReadOnlyList<DeviceTerms> _agreed = [];
 
+    /// <summary>The work of each candidate before any allocation; empty without a user's rules.</summary>
+    private readonly Dictionary<int, DeviceWorkload> _workloads = [];
+
     /// <summary>The devices that miss a deadline for training.</summary>
     private readonly HashSet<int> _late = [];
 
@@ -55,6 +58,12 @@ public sealed class Participation
     /// </summary>
     internal HashSet<int> MissedCollection { get; } = [];
 
+    /// <summary>The devices whose updates have failed the test of <see cref="FreshWork"/> so far.</summary>
+    internal HashSet<int> NotFresh { get; } = [];
+
+    /// <summary>Returns the frequencies that a user's rule gives some devices; none without such a rule.</summary>
+    internal Func<IEnumerable<int>, IEnumerable<(int, DeviceFrequencies)>> Allocate { get; init; } = _ => [];
+
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;
 
@@ -68,6 +77,11 @@ public sealed class Participation
 
     /// <summary>Returns the terms of a candidate; null for any other device.</summary>
     internal DeviceTerms? FindTerms(int device) => _terms.GetValueOrDefault(device);
+
+    /// <summary>Returns a device's work for a user's rule; for one that is no candidate, its whole training.</summary>
+    internal DeviceWorkload GetWorkload(int device) => _workloads.TryGetValue(device, out var workload)
+        ? workload
+        : new(GetFullTrainingCycles(device), ConsensusCycles: 0, _world.FrequencyHz(device));
 
     /// <summary>Gets each candidate's terms from the task's incentive and determines which will be late.</summary>
     /// <param name="consensusCycles">
@@ -85,28 +99,45 @@ public sealed class Participation
             return reputation is null ? job : job with { Reputation = reputation(device) };
         }).ToArray();
         Jobs = jobs;
-        _agreed = _task.Incentive.Offer(_episode, jobs);
-        _terms.EnsureCapacity(jobs.Length);
-        for (var i = 0; i < jobs.Length; i++)
+        RecordOffers(_task.Incentive.Offer(_episode, jobs));
+        foreach (var (device, allotted) in Allocate(devices.Where(device => !Abstains(device))))
         {
-            var terms = _agreed[i];
-            Require.That(terms.Device == jobs[i].Device, $"terms of device {terms.Device} for device {jobs[i].Device}");
-            Require.That(
-                IsUnsetOrPositive(terms.TrainingHz) && IsUnsetOrPositive(terms.ConsensusHz),
-                $"device {terms.Device} has no CPU frequency");
-            _terms[terms.Device] = terms;
+            _terms[device] = _terms[device].WithFrequencies(allotted.TrainingHz, allotted.ConsensusHz);
+        }
+
+        _agreed = [.. devices.Select(device => _terms[device])];
+        foreach (var (job, terms) in jobs.Zip(_agreed))
+        {
             if (terms.TakesPart)
             {
                 DrawDropOut(terms.Device);
             }
 
-            if (terms.TakesPart && MissesDeadline(terms, jobs[i].ConsensusCycles))
+            if (terms.TakesPart && MissesDeadline(terms, job.ConsensusCycles))
             {
                 _late.Add(terms.Device);
             }
         }
 
         return [.. _agreed.Where(terms => terms.TakesPart)];
+    }
+
+    private void RecordOffers(IReadOnlyList<DeviceTerms> offers)
+    {
+        _terms.EnsureCapacity(Jobs.Count);
+        foreach (var (i, job) in Jobs.Index())
+        {
+            var terms = _terms[job.Device] = offers[i];
+            Require.That(terms.Device == job.Device, $"terms of device {terms.Device} for device {job.Device}");
+            Require.That(
+                IsUnsetOrPositive(terms.TrainingHz) && IsUnsetOrPositive(terms.ConsensusHz),
+                $"device {terms.Device} has no CPU frequency");
+            if (_task.Book.HasOwnRules)
+            {
+                _workloads[job.Device] =
+                    new(GetTrainingCycles(job.Device), job.ConsensusCycles, terms.TrainingHz ?? job.FrequencyMaxHz);
+            }
+        }
 
         static bool IsUnsetOrPositive(double? hz) => hz is null || hz > 0;
     }
@@ -207,14 +238,17 @@ public sealed class Participation
     public ImmutableArray<Transaction> Payments(EpisodeWork work) => Payments(work, ownRewards: []);
 
     /// <summary>Returns the incentive's payments for some work; none if a user's rule pays instead.</summary>
-    internal IReadOnlyList<Payment> ListDue(EpisodeWork work) => HasOwnReward ? [] : _task.Incentive.Due(work);
+    internal IReadOnlyList<Payment> ListDue(EpisodeWork work) =>
+        HasOwnReward ? [] : _task.Incentive.Due(work with { NotFresh = NotFresh });
 
     internal ImmutableArray<Transaction> Payments(EpisodeWork work, IEnumerable<Payment> ownRewards)
     {
-        var payer = new Account(AccountOwner.Requestor, _task.Index);
+        var publisher = new Account(AccountOwner.Requestor, _task.Index);
         var transfers = ListDue(work).Concat(ownRewards)
             .Where(due => due.Amount != Tokens.Zero)
-            .Select(due => new LedgerEntry(payer, due.Payee, due.Amount));
+            .Select(due => due.Amount > Tokens.Zero
+                ? new LedgerEntry(publisher, due.Payee, due.Amount)
+                : new LedgerEntry(due.Payee, publisher, Tokens.Zero - due.Amount));
         return [.. transfers.Select(transfer => _world.CreatePaymentEntry(transfer, _episode))];
     }
 
@@ -228,6 +262,7 @@ public sealed class Participation
         var completeWork = work with
         {
             Late = [.. _late.Order()],
+            NotFresh = NotFresh,
             TrainingSeconds =
                 [.. work.Updates.Select(update => CyclesTrained(update.Device) / TrainingHz(update.Device))],
         };

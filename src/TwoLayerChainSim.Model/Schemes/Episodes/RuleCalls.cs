@@ -10,22 +10,35 @@ internal sealed class RuleException(string message) : Exception(message);
 /// <summary>The calls of a task's rules: their input, and the validation of their results.</summary>
 internal static class RuleCalls
 {
-    /// <summary>Calls a rule that gives each device a number from 0 to a maximum.</summary>
+    /// <summary>The lowest frequency of an allocation. It exposes values in GHz.</summary>
+    private const double MinHz = 1e3;
+
+    /// <summary>The share by which a frequency may exceed the speed, as after rounding to 32-bit floats.</summary>
+    private const double SpeedTolerance = 1e-6;
+
+    /// <summary>Calls a rule that gives each device a number within a range.</summary>
     /// <param name="name">The rule's name in Python and in messages.</param>
     public static IEnumerable<(int Device, double Value)> CallForNumbers(
-        string name, RuleInput input, Func<RuleInput, IReadOnlyList<double>> rule, double maximum)
-    {
-        var values = Call(name, input, rule);
-        if (values.Count != input.Devices.Count)
-        {
-            throw Fail(name, input.Episode, $"it returned {values.Count} numbers for {input.Devices.Count} devices; "
-                + "return one for each, in their order");
-        }
-
-        return input.Devices.Zip(values, (device, value) => value >= 0 && value <= maximum
+        string name, RuleInput input, Func<RuleInput, IReadOnlyList<double>> rule, double minimum, double maximum) =>
+        input.Devices.Zip(CallForEach(name, input, rule), (device, value) => value >= minimum && value <= maximum
             ? (device.Number, value)
             : throw Fail(name, input.Episode, FormattableString.Invariant(
-                $"it returned {value} for device {device.Id}; allowed: a number from 0 to {maximum}")));
+                $"it returned {value} for device {device.Id}; allowed: a number from {minimum} to {maximum}")));
+
+    public static IEnumerable<(int Device, DeviceFrequencies)> CallForFrequencies(RuleInput input, IAllocationRule rule)
+    {
+        double? Validate(DeviceObservation device, string work, double? hz) => hz switch
+        {
+            null => null,
+            >= MinHz when hz <= device.SpeedHz * (1 + SpeedTolerance) => Math.Min(hz.Value, device.SpeedHz),
+            _ => throw Fail("allocate", input.Episode, string.Create(
+                CultureInfo.InvariantCulture,
+                $"it returned {hz:g7} Hz for the {work} of device {device.Id}; "
+                + $"allowed: a frequency in Hz from {MinHz} to its speed, {device.SpeedHz:g7}")),
+        };
+        return input.Devices.Zip(CallForEach("allocate", input, rule.Allocate), (device, wanted) =>
+            (device.Number, new DeviceFrequencies(
+                Validate(device, "training", wanted.TrainingHz), Validate(device, "consensus", wanted.ConsensusHz))));
     }
 
     public static SelectedDevices CallForChoice(RuleInput input, ISelectionRule rule)
@@ -54,14 +67,20 @@ internal static class RuleCalls
     /// <param name="number">The episode that the rule decides about.</param>
     /// <param name="work">The work that the rule sees; null for none.</param>
     /// <param name="model">The model that the rule sees; null for the one from which the work started.</param>
+    /// <param name="terms">The terms that the rule sees; null for those of the observed episode.</param>
     public static RuleInput Observe(
         this Episode episode, string name, int number, IEnumerable<int> devices, EpisodeWork? work,
-        Dictionary<int, bool> verdicts, GlobalModel? model = null)
+        Dictionary<int, bool> verdicts, GlobalModel? model = null, Participation? terms = null)
     {
         var (world, task, log) = (episode.World, episode.Task, episode.Log);
         RecordLosses(episode);
         var used = work?.Used.ToHashSet();
-        var updates = work?.Updates.Where(one => log.ArrivedAt.ContainsKey(one.Device)).ToDictionary(one => one.Device);
+        terms ??= episode.Participation;
+
+        // Secure aggregation hides single updates.
+        var updates = work?.Updates.Where(one => episode.Groups is null && log.ArrivedAt.ContainsKey(one.Device))
+            .ToDictionary(one => one.Device);
+        var joules = task.Book.HasOwnRules ? episode.Energy.JoulesByDevice : null;
         DeviceObservation Describe(int device)
         {
             var record = task.Book[device];
@@ -81,24 +100,26 @@ internal static class RuleCalls
                 PeerScore = log.PeerScores.TryGetValue(sender, out var score) ? score : null,
                 DelaySeconds =
                     log.ArrivedAt.TryGetValue(sender, out var at) ? (at - episode.StartedAt).TotalSeconds : null,
-                Offer = episode.Participation.FindTerms(sender)?.Quote?.Offer.InTokens ?? 0,
+                Offer = terms.FindTerms(terms == episode.Participation ? sender : device)?.Quote?.Offer.InTokens ?? 0,
+                Workload = task.Book.HasOwnRules ? terms.GetWorkload(device) : default,
+                UploadSeconds = log.FindUploadSeconds(sender),
+                ComputeJoules = joules is not null && joules.TryGetValue(sender, out var spent) ? spent : null,
                 TimesPassed = record.TimesPassed,
                 TimesRejected = record.TimesRejected,
-                TotalPay = record.TotalPay,
+                TotalPay = record.TotalPay.InTokens,
                 Loss = record.LastLoss?.Value,
                 Update = updates?.GetValueOrDefault(sender)?.Delta,
             };
         }
 
         DeviceObservation[] observed = [.. devices.Select(Describe).OrderBy(device => device.Id)];
-        return new RuleInput(
-            candidate => ((RealLearning)task.Learning).ScoreAt(task.Cells[0], candidate),
-            () => world.Streams.Stream($"rule-{name}", observed[0].Number, number))
+        return new RuleInput(task.Book.Scorer!, () => world.Streams.Stream($"rule-{name}", observed[0].Number, number))
         {
             Episode = number,
             Devices = observed,
             Model = (model ?? log.Model ?? task.Learning.InitialModel).Parameters,
-            DurationSeconds = log.Model is null ? null : (world.Simulator.Now - episode.StartedAt).TotalSeconds,
+            DurationSeconds =
+                log.Model is null || work is null ? null : (world.Simulator.Now - episode.StartedAt).TotalSeconds,
         };
     }
 
@@ -112,9 +133,21 @@ internal static class RuleCalls
             if (isNew && episode.Task.Learning is RealLearning learning)
             {
                 var received = episode.Held.GetValueOrDefault(device) ?? episode.Log.Model!;
-                record.LastLoss = (episode.Number, new(() => learning.ComputeLoss(device, received)));
+
+                // The untampered samples hide an attack.
+                var honest = new Trainee(device) { Behaves = true };
+                record.LastLoss = (episode.Number, new(() => learning.ScoreOn(honest, received.Parameters!).MeanLoss));
             }
         }
+    }
+
+    private static IReadOnlyList<T> CallForEach<T>(string name, RuleInput input, Func<RuleInput, IReadOnlyList<T>> rule)
+    {
+        var values = Call(name, input, rule);
+        return values.Count == input.Devices.Count
+            ? values
+            : throw Fail(name, input.Episode, $"it returned {values.Count} numbers for {input.Devices.Count} devices; "
+                + "return one for each, in their order");
     }
 
     private static T Call<T>(string name, RuleInput input, Func<RuleInput, T> rule)

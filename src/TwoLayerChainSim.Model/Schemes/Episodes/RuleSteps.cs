@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The steps of an episode in which rules select, reward and rate devices.</summary>
+/// <summary>The steps of an episode in which rules select, allocate to, reward and rate devices.</summary>
 internal static class RuleSteps
 {
     /// <summary>The largest payment of a rule. Sums of many such payments still fit into an amount.</summary>
@@ -42,6 +42,23 @@ internal static class RuleSteps
         sample.LimitTo(book.Selected.Trainers);
         episode.Log.Excluded.UnionWith(number == episode.Number ? book.Selected.PassedOver : []);
         return book.Selected;
+    }
+
+    /// <summary>Returns the frequencies that the user's rule gives some devices; none without such a rule.</summary>
+    public static IEnumerable<(int, DeviceFrequencies)> AllocateByOwnRule(
+        this Episode episode, IEnumerable<int> devices)
+    {
+        if (episode.Task.Book.Own.Allocation is not { } rule || !devices.Any())
+        {
+            return [];
+        }
+
+        // The first episode has recorded nothing yet, so it can stand in for its missing predecessor.
+        var observed = episode.Previous ?? episode;
+        var input = observed.Observe(
+            "allocate", episode.Number, devices, episode.Previous?.Work, observed.Log.Verdicts, episode.Log.Model,
+            episode.Participation);
+        return RuleCalls.CallForFrequencies(input, rule);
     }
 
     /// <summary>Lets excluded attackers replace their identities, if they whitewash.</summary>
@@ -91,8 +108,10 @@ internal static class RuleSteps
         var input = episode.Observe("reward", episode.Number, devices, work, ListVerdicts(episode, work));
         return input.Devices.Count == 0 ? [] :
         [
-            .. RuleCalls.CallForNumbers("reward", input, rule.Reward, MaxTokens).OrderBy(due => due.Device)
-                .Select(due => new Payment(new Account(AccountOwner.Device, due.Device), Tokens.FromTokens(due.Value))),
+            .. from due in RuleCalls.CallForNumbers("reward", input, rule.Reward, -MaxTokens, MaxTokens)
+               orderby due.Device
+               let tokens = Math.Max(due.Value, -episode.Task.Book[due.Device].TotalPay.InTokens)
+               select new Payment(new Account(AccountOwner.Device, due.Device), Tokens.FromTokens(tokens)),
         ];
     }
 
@@ -112,13 +131,14 @@ internal static class RuleSteps
         var payments = book.HasOwnRules ? episode.Participation.ListDue(episode.Work).Concat(episode.Rewards) : [];
         foreach (var (payee, amount) in payments.Where(payment => payment.Payee.Owner == AccountOwner.Device))
         {
-            book[payee.Number].TotalPay += amount.InTokens;
+            book[payee.Number].TotalPay += amount;
         }
 
         if (book.ReputationRule is { } rule && episode.World.DevicesOf(episode.Task) is [_, ..] devices)
         {
             var input = episode.Observe("reputation", episode.Number, devices, episode.Work, verdicts);
-            foreach (var (device, reputation) in RuleCalls.CallForNumbers("reputation", input, rule.Rate, maximum: 1))
+            var reputations = RuleCalls.CallForNumbers("reputation", input, rule.Rate, minimum: 0, maximum: 1);
+            foreach (var (device, reputation) in reputations)
             {
                 book[device].Reputation = reputation;
             }

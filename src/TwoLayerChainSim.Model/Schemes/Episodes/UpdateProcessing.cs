@@ -173,7 +173,7 @@ internal sealed class UpdateProcessing(
             : sizeBits * MeasuredHardware.HashOperationsPerBit;
 
     /// <summary>Queues a job that <see cref="WaitFor"/> will wait for.</summary>
-    private void QueueAwaited(int node, double cycles) => _doneAt[node] = Queue(node, cycles, world.Options.MecCpuHz);
+    public void QueueAwaited(int node, double cycles) => _doneAt[node] = Queue(node, cycles, world.Options.MecCpuHz);
 
     /// <summary>Counts the arithmetic operations to hash updates and to combine them by an aggregation rule.</summary>
     /// <param name="combinedUpdates">The number of updates that the rule combines; null if these are all.</param>

@@ -55,6 +55,9 @@ internal sealed class ActivityCounter
     /// <summary>True if a user's aggregation rule has said which updates it dropped.</summary>
     public bool NamesDropped { get; set; }
 
+    /// <summary>True if a user's rule has had a model scored.</summary>
+    public bool HasRuleScored { get; set; }
+
     public void AddAttacker(int device) => Add(_attackers, device);
 
     public void AddLabelTamperer(int device) => Add(_labelTamperers, device);

@@ -91,6 +91,7 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
 
         episode.Processing.Validate(server, world.Options.Aggregation.Check, kept.Count);
         episode.Processing.Aggregate([server], kept);
+        episode.TestFreshnessAt([server], kept.ExceptBy(episode.Work.Refused, update => update.Device));
         await episode.Processing.WaitFor([server]);
         await system.Store.PutFromNode(episode, server, episode.ModelBits);
 

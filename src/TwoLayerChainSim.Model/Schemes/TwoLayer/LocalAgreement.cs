@@ -145,7 +145,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var start = world.Simulator.Now;
         var outcome = await new Mining(world, miners).Run(_ => GetStartTimes(), MaxMiningAttempts);
         var miningSeconds = (world.Simulator.Now - start).TotalSeconds;
-        episode.Energy.Process(deviceSeconds: miningSeconds * round.FullDevices.Length, mecSeconds: miningSeconds);
+        episode.CountMining(round.FullDevices, miningSeconds);
+        episode.Energy.Process(deviceSeconds: 0, mecSeconds: miningSeconds);
         episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + outcome.Forks };
         return outcome.Winner is not null;
     }

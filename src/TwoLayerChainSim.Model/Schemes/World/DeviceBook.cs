@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning;
 
@@ -16,7 +17,7 @@ internal sealed class DeviceRecord(int id, double reputation)
 
     public int TimesRejected { get; set; }
 
-    public double TotalPay { get; set; }
+    public Tokens TotalPay { get; set; }
 
     /// <summary>The loss that came with its last update. It is computed only if a rule reads it.</summary>
     public (int Episode, Lazy<double> Value)? LastLoss { get; set; }
@@ -45,6 +46,9 @@ internal sealed class DeviceBook(DeviceRules own)
 
     /// <summary>The last result of the user's selection, which must not be asked twice for an episode.</summary>
     public SelectedDevices? Selected { get; set; }
+
+    /// <summary>The scorer of the running episode; null before the first.</summary>
+    public ModelScorer? Scorer { get; set; }
 
     public DeviceRecord this[int device] => _records.TryGetValue(device, out var record)
         ? record

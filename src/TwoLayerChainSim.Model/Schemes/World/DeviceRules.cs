@@ -19,8 +19,26 @@ public interface ISelectionRule
 /// <summary>A rule that gives the payments of a block, in place of those of the incentive.</summary>
 public interface IRewardRule
 {
-    /// <summary>Returns the tokens, at least 0, for each of the input's devices, in their order.</summary>
+    /// <summary>Returns the tokens for each of the input's devices, in their order.</summary>
+    /// <remarks>A negative amount is a fine, which takes at most <see cref="DeviceObservation.TotalPay"/>.</remarks>
     IReadOnlyList<double> Reward(RuleInput input);
+}
+
+/// <summary>A rule that sets the frequencies of the devices that take part, after the incentive's offer.</summary>
+public interface IAllocationRule
+{
+    /// <summary>Returns the frequencies of each of the input's devices, in their order.</summary>
+    IReadOnlyList<DeviceFrequencies> Allocate(RuleInput input);
+}
+
+/// <summary>The frequencies of one device, from 1 kHz to its speed. Null keeps that of its terms.</summary>
+public readonly struct DeviceFrequencies(double? trainingHz, double? consensusHz = null)
+{
+    /// <summary>The frequency of training in Hz.</summary>
+    public double? TrainingHz => trainingHz;
+
+    /// <summary>The frequency of checking updates, voting and mining in Hz.</summary>
+    public double? ConsensusHz => consensusHz;
 }
 
 /// <summary>The result of an <see cref="ISelectionRule"/>.</summary>
@@ -47,9 +65,13 @@ public sealed class DeviceRules
     /// <summary>The rule for payments.</summary>
     public IRewardRule? Reward { get; init; }
 
+    /// <summary>The rule for the frequencies of processors.</summary>
+    public IAllocationRule? Allocation { get; init; }
+
     internal RuleKinds Kinds => (Reputation is null ? 0 : RuleKinds.Reputation)
         | (Selection is null ? 0 : RuleKinds.Selection)
-        | (Reward is null ? 0 : RuleKinds.Reward);
+        | (Reward is null ? 0 : RuleKinds.Reward)
+        | (Allocation is null ? 0 : RuleKinds.Allocation);
 }
 
 /// <summary>A named set of rules, which the key <c>device-rules</c> selects.</summary>

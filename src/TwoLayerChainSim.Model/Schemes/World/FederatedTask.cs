@@ -13,13 +13,16 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     /// <summary>The incentive mechanism that pays the devices. Default none.</summary>
     public IIncentive Incentive { get; init; } = NoIncentive.Instance;
 
+    /// <summary>True if the incentive pays only for updates that pass <see cref="FreshWork"/>.</summary>
+    internal bool PaysForFreshWork { get; init; }
+
     /// <summary>The number of tasks that the same devices have finished before this one.</summary>
     internal int Predecessors { get; init; }
 
     /// <summary>The task's number in results. Only a single task can have successors.</summary>
     internal int Number => Index + Predecessors;
 
-    /// <summary>The records of the task's devices, with the rules for reputation, selection and reward.</summary>
+    /// <summary>The records of the task's devices, with the rules that use them.</summary>
     internal DeviceBook Book { get; init; } = new(new DeviceRules());
 
     /// <summary>The differential-privacy noise that devices add to their updates. Default none.</summary>

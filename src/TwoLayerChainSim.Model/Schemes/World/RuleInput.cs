@@ -21,6 +21,23 @@ public sealed class DeviceObservation
     /// <summary>The frequency of its processor in Hz.</summary>
     public double SpeedHz { get; internal init; }
 
+    /// <summary>The processor cycles of its training.</summary>
+    public double TrainingCycles => Workload.TrainingCycles;
+
+    /// <summary>The processor cycles that its part in the consensus is expected to take.</summary>
+    public double ConsensusCycles => Workload.ConsensusCycles;
+
+    /// <summary>The frequency in Hz at which it trains without an allocation rule.</summary>
+    public double FrequencyHz => Workload.TrainingHz;
+
+    internal DeviceWorkload Workload { get; init; }
+
+    /// <summary>The seconds from the end of its training until its update arrived; null if none did.</summary>
+    public double? UploadSeconds { get; internal init; }
+
+    /// <summary>The joules that it spent on training and on checking updates; null if it did neither.</summary>
+    public double? ComputeJoules { get; internal init; }
+
     /// <summary>Its recorded reputation, from 0 to 1.</summary>
     public double Reputation { get; internal init; }
 
@@ -63,16 +80,20 @@ public sealed class DeviceObservation
     internal int Number { get; init; }
 }
 
-/// <summary>The input of a rule for reputation, selection or reward.</summary>
+/// <summary>A device's work in an episode, and its training frequency, as the incentive has set them.</summary>
+internal readonly record struct DeviceWorkload(double TrainingCycles, double ConsensusCycles, double TrainingHz);
+
+/// <summary>The input of a rule for reputation, selection, allocation or reward.</summary>
 public sealed class RuleInput
 {
-    private readonly Func<float[], EvaluationResult> _score;
     private readonly Func<RandomStream> _createRandom;
 
-    internal RuleInput(Func<float[], EvaluationResult> score, Func<RandomStream> createRandom) =>
-        (_score, _createRandom) = (score, createRandom);
+    internal RuleInput(ModelScorer scorer, Func<RandomStream> createRandom) =>
+        (Scorer, _createRandom) = (scorer, createRandom);
 
-    /// <summary>The episode to rate, to select for or to pay for, from 1.</summary>
+    internal ModelScorer Scorer { get; }
+
+    /// <summary>The episode that the rule decides about, from 1.</summary>
     public int Episode { get; internal init; }
 
     /// <summary>The devices about which the rule decides, by ascending id.</summary>
@@ -92,8 +113,10 @@ public sealed class RuleInput
 
     /// <summary>Scores any model on the validation samples of the task's first MEC node.</summary>
     /// <exception cref="ArgumentException">The model has the wrong size, or the run does not train.</exception>
-    public EvaluationResult Score(ReadOnlySpan<float> model) =>
-        Model.IsEmpty ? throw new ArgumentException("this run does not train, so no model can be scored")
-        : model.Length == Model.Length ? _score(model.ToArray())
-        : throw new ArgumentException($"score got {model.Length} parameters; the model has {Model.Length}");
+    public EvaluationResult Score(ReadOnlySpan<float> model) => Scorer.Score(model.ToArray());
+
+    /// <summary>Scores any model on the samples of each of some devices. An attacker uses its false labels.</summary>
+    /// <exception cref="ArgumentException">As for the other overload, or the task has no such id.</exception>
+    public IReadOnlyList<EvaluationResult> Score(ReadOnlySpan<float> model, IEnumerable<int> ids) =>
+        Scorer.Score(model.ToArray(), ids);
 }

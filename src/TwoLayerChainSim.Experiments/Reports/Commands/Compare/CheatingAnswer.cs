@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -12,6 +12,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>Each incentive has its own currency, so amounts are multiples of the cost of honest work.</remarks>
 internal sealed class CheatingAnswer
 {
+    public const string Remedy = "--set pay-for=fresh-work";
+
     private const string FigureId = "cheating";
 
     /// <summary>The share of an honest device's pay below which a poisoner counts as shut out.</summary>
@@ -34,6 +36,7 @@ internal sealed class CheatingAnswer
                    Poisoned = Measure(StudyKind.Poisoners, design, point).FirstOrDefault(),
                    Unchecked = Measure(StudyKind.UncheckedPoisoners, design, point).FirstOrDefault(),
                    Ridden = [.. Measure(StudyKind.FreeRiders, design, point)],
+                   Tested = [.. Measure(StudyKind.TestedFreeRiders, design, point)],
                }
                where option.Poisoned is not null || (design == designs[0] && !option.HasOwnReward)
                orderby option.HasOwnReward descending
@@ -78,16 +81,46 @@ internal sealed class CheatingAnswer
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
         string[] explanation =
         [
+            DescribeRemedy(),
             .. Paid.Where(option => option.Unchecked is not null).GroupBy(FindProtector).Select(DescribeProtection),
             underpaid is "" ? "" : $"With {underpaid}, the reward does not cover the cost of honest work.",
+            ExplainLowestPrice(),
         ];
         return new([Draw()], new StudyAnswer(verdict, BuildTable())
         {
             FigureId = FigureId,
-            Explanation = [string.Join(' ', explanation).Trim()],
+            Explanation = [string.Join(' ', explanation.Where(sentence => sentence.Length > 0))],
             IsTableWhole = true,
         });
     }
+
+    /// <summary>Says what pay for fresh work does to the best free rider, and at worst to honest devices.</summary>
+    private string DescribeRemedy()
+    {
+        const string Limit = "Riders that copy or collude can pass its test.";
+        Option[] options = [.. Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] })];
+        if (options.Length == 0)
+        {
+            var isOn = Paid.Any(option => option.Poisoned!.Settings.PaysForFreshWork);
+            return isOn ? $"The incentive pays only for fresh work. {Limit}" : "";
+        }
+
+        var profits = options.Select(option =>
+            $"{Format(option.Tested.Max(rider => rider.Kept.Attacker.Average()))} with {Name(option)}");
+        var loss = options.SelectMany(option => option.Ridden.Zip(option.Tested))
+            .Max(pair => 1 - (pair.Second.HonestPay.Average() / pair.First.HonestPay.Average()));
+        var honest = loss >= 0.005 ? $"lose up to {100 * loss:0} % of" : "keep";
+        return $"Paying only for fresh work ({Remedy}) leaves a free rider a profit of {Phrases.Join(profits)}; "
+            + $"honest devices {honest} their pay. {Limit}";
+    }
+
+    private string ExplainLowestPrice() => Paid.Any(option => option.Poisoned is
+    {
+        Kept.DoesWorkBreakEven: true,
+        Settings: { Incentive: "stackelberg", HasOwnReward: false, Incentives.Stackelberg.Leader: LeaderRule.Exact },
+    })
+        ? "Under Stackelberg, an honest device keeps nothing: the leader pays the lowest price that is accepted."
+        : "";
 
     /// <summary>Returns a phrase such as "pays with Contract, and does not pay with Stackelberg".</summary>
     private string Judge(Func<Option, Takings?> getTakings)
@@ -97,6 +130,7 @@ internal sealed class CheatingAnswer
             {
                 { Kept.HasAttackPaid: true } => "pays",
                 { Kept.HasAttackPaid: null } => "may pay (too few replications)",
+                { Kept: { HasAttackerProfit: true } kept } => $"pays {kept.Shortfall}",
                 { PayShare: >= ShutOutShare } => "pays no better than honest work",
                 _ => "does not pay",
             });
@@ -209,10 +243,13 @@ internal sealed class CheatingAnswer
 
         public Takings[] Ridden { get; init; } = [];
 
+        /// <summary>The takings of the free riders if only fresh work is paid.</summary>
+        public Takings[] Tested { get; init; } = [];
+
         public Takings? BestRider => Ridden.MaxBy(rider => rider.Kept.Attacker.Average());
 
         public bool HasIncentive => Point.Settings.Incentive != NoIncentive.Entry.Name;
 
-        public bool HasOwnReward => Point.GetSettings(Design).OwnRules.HasFlag(RuleKinds.Reward);
+        public bool HasOwnReward => Point.GetSettings(Design).HasOwnReward;
     }
 }

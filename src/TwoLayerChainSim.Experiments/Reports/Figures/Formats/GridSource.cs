@@ -29,7 +29,8 @@ internal static class GridSource
         from point in series.Curve.Points
         select (Series: series, Subplot: figure.Subplots[series.Panel], Point: point)) with
     {
-        KeyColumns = 3,
+        // Markers without a line may share their x, so the key extends to the mean.
+        KeyColumns = figure.Curves.All(curve => curve.HasLine) ? 3 : 6,
     };
 
     public static string WriteTex(Figure figure)
@@ -105,7 +106,8 @@ internal static class GridSource
     }
 
     private static string WriteStyle(Curve curve) =>
-        $"color={Pgfplots.WriteColor(curve.Style.Color)},{Pgfplots.WriteDash(curve.Style)}"
+        $"color={Pgfplots.WriteColor(curve.Style.Color)},"
+        + (curve.HasLine ? Pgfplots.WriteDash(curve.Style) : "only marks")
         + Pgfplots.WriteMark(curve.Style);
 
     /// <summary>One curve of one subplot.</summary>

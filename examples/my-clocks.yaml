@@ -1,0 +1,14 @@
+# twolayerchain compare my-clocks.yaml
+description: My rule for the phones' clock speeds against the Stackelberg game and full speed
+environment: metro-5g
+scheme: flchain
+episodes: 4
+replications: 5
+device-table: always   # for figures/allocation.png
+network: {mec-nodes: 4, devices-per-mec: 20}
+attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+compare:
+  variants:
+    Stackelberg game: {incentive: stackelberg}
+    Full speed: {}
+    Mine: {learning.program: [python, my_clocks.py]}
