@@ -8,6 +8,7 @@ device-table: always   # for figures/allocation.png
 network: {mec-nodes: 4, devices-per-mec: 20}
 attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
 compare:
+  target-accuracy: [0.8]
   variants:
     Stackelberg game: {incentive: stackelberg}
     Full speed: {}

@@ -14,7 +14,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
-    public void The_check_stops_poisoners_and_no_incentive_stops_free_riders(int seed)
+    public void The_check_stops_poisoners_and_only_pay_for_fresh_work_stops_free_riders(int seed)
     {
         var (text, folder) =
             Execute($"compare --designs two-layer --incentive none,stackelberg,contract --attackers 20% --seed {seed}");
@@ -22,6 +22,8 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.StartsWith("In Two-layer, poisoning (flipped labels) does not pay with Stackelberg and Contract.", text);
         Assert.Matches(@"Free riding \([a-z ]+\) pays with Stackelberg and Contract\.", text);
         Assert.Contains("The update check stops poisoners, not the incentive", text);
+        Assert.Matches(@"fresh-work\) leaves a free rider a profit of −0\.0\d with Stackelberg and −0\.\d+ with", text);
+        Assert.Contains("the leader pays the lowest price that is accepted", text);
 
         // The game's price covers the cost and no more, and a free rider has hardly any cost.
         var bars = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "cheating.csv"));
@@ -72,6 +74,11 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(earnings.HasAttackPaid);
         Assert.True(earnings.IsWorkUnderpaid);
     }
+
+    [Fact]
+    public void An_attack_with_a_smaller_profit_has_paid_less() => Assert.Contains(
+        "Attacking paid less than honest work",
+        Execute($"run {Small} --incentive stackelberg --set stackelberg.margin=1 --set attacks.first-episode=4").Text);
 
     [Fact]
     public void The_option_for_voters_overrides_a_tuned_design() => Assert.Contains(

@@ -33,10 +33,10 @@ internal sealed class CSharpReference
             ],
         ]),
         ("An aggregation rule", [["AggregationEntry"], ["IAggregationRule"], ["ModelUpdate"]]),
-        ("Reputation, selection and reward",
+        ("Rules for devices",
         [
             ["DeviceRulesEntry"], ["DeviceRules"], ["IReputationRule"], ["ISelectionRule"], ["IRewardRule"],
-            ["DeviceChoice"], ["RuleInput"], ["DeviceObservation"],
+            ["IAllocationRule"], ["DeviceChoice"], ["DeviceFrequencies"], ["RuleInput"], ["DeviceObservation"],
         ]),
         ("An attack",
         [

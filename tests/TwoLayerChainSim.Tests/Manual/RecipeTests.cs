@@ -27,11 +27,13 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "^An episode of Two-layer takes .* It would take")]
     [InlineData("How many shards are safe", "Sites to break one")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
+    [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
     [PythonTheory]
     [InlineData("Do the Stackelberg game", "Mine")]
+    [InlineData("Does my rule for the phones", "^Mine .* Stackelberg game in .*energy")]
     [InlineData("Is my reputation formula", "Mine .*Built-in")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
@@ -41,7 +43,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(9, Recipes.Length);
+        Assert.Equal(11, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"

@@ -72,13 +72,27 @@ internal sealed class DeviceReport(
                 Build(Allocation, sentences: []).AsSection("How fast does each device work?"));
     });
 
-    private string[] DescribePay() => [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid), .. NameRemedy()];
+    private string[] DescribePay() =>
+        [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid), .. Paid.SelectMany(DescribeRemedy).Distinct()];
 
-    private string[] NameRemedy() => Paid.Any(design => design.Point.Attacks.RidesFree
-        && design.Point.Settings is { PaysByIncentive: true, PaysForFreshWork: false, World.Privacy.Group: 0 }
-        && design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.SumUtilities().HasAttackerProfit)
+    /// <summary>Names pay for fresh work where free riders make a profit, and its limits where it is on.</summary>
+    private static string[] DescribeRemedy(Design design)
+    {
+        var point = design.Point;
+        var totals = design.Has(Utility, Honest) ? design.SumUtilities() : null;
+        if (point.Settings.PaysForFreshWork)
+        {
+            return !point.Run.Trains ? ["Without training, every update counts as fresh work."]
+                : totals is { IsWorkUnderpaid: true }
+                    ? ["Honest updates can fail the test of fresh work, above all with noise or a small model."]
+                : [];
+        }
+
+        var canHelp = point.Attacks.RidesFree && point.Settings is { PaysByIncentive: true, World.Privacy.Group: 0 };
+        return canHelp && totals is { HasAttackerProfit: true }
             ? [$"A remedy is {CheatingAnswer.Remedy}; compare --incentive stackelberg,contract measures it."]
             : [];
+    }
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
     private static Dictionary<string, double[]> Read(ReplicationResult run) => run.Measurements

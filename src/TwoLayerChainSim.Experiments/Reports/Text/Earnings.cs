@@ -20,7 +20,7 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
         }
     }
 
-    public bool HasAttackerProfit => Attacker.Average() > Margin * HonestCost;
+    public bool HasAttackerProfit => Attacker.Length > 0 && Attacker.Average() > Margin * HonestCost;
 
     /// <summary>The words after "paid" for an attack that was not better than honest work.</summary>
     public string Shortfall =>

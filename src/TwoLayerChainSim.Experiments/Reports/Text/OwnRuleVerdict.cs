@@ -51,11 +51,12 @@ internal static class OwnRuleVerdict
 
         // A run that misses the target has only its duration.
         var isReached = Read(Target.Censored).All(row => row.Measurement.Value == 0);
+        var ranksTarget = isReached && own.Settings.HasOwnJudgement;
         var target = Read(Target.Value).FirstOrDefault()?.Measurement.Value;
         (string Name, Metric Metric, bool Counts)[] criteria =
         [
             ("accuracy", Metrics.Accuracy, true),
-            (FormattableString.Invariant($"mean time to {target}"), Target.Time, isReached),
+            (FormattableString.Invariant($"mean time to {target}"), Target.Time, ranksTarget),
             ("energy", Metrics.Energy, true),
             ("time per episode", Metrics.Delay, own.Settings.HasOwnAllocation),
             ("attackers kept out over all episodes", MetricCatalog.Find("malicious_kept_out"), own.HasAttackingDevices),

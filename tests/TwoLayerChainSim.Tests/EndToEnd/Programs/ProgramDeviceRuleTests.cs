@@ -214,6 +214,56 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonFact]
+    public void An_allocation_may_be_a_pair_and_leave_devices_out()
+    {
+        using var folder = new ProgramFolder("serve(allocate=lambda d: (d.speed.astype('f4'), {3: 2e8}))");
+
+        folder.Study("run", "out", "--scheme", "blade-fl", "--set", "learning.mode=timing-only");
+
+        Assert.All(ResultFolderCheck.Rows(folder.PathOf("out/devices.csv")), row =>
+            Assert.Equal(row["device"] == "3" ? "200000000" : row["speed_hz"], row["consensus_frequency_hz"]));
+        Assert.Single(ResultFolderCheck.Rows(folder.PathOf("out/figures/allocation.csv")), row => row["mean"] == "0.2");
+    }
+
+    [PythonTheory]
+    [InlineData("")]
+    [InlineData("net, train, score, ")]
+    public void An_aggregation_scores_models_and_attackers_dislike_the_best(string model)
+    {
+        using var folder = new ProgramFolder($"""
+            def aggregate(model, updates, samples):
+                best = np.argsort([task.score(model + update)[1] for update in updates])[:8]
+                next = model + updates[best].mean(0)
+                rise = task.score(next, on=task.devices)[1] - task.score(model, on=task.devices)[1]
+                task.dropped = task.devices[np.argsort(rise)[-4:]]
+                return next
+            serve({model}aggregate=aggregate)
+            """);
+
+        var result = folder.Study(
+            "run", "out", "--scheme", "flchain", "--attackers", "34%", "--episodes", "1", "--set",
+            "attacks.malfunctioning-mec-nodes=0", "--set", "learning.samples-per-device=100", "--set",
+            "learning.validation-samples=100", "--set", "learning.train-samples=2000");
+
+        Assert.Contains("in your rules takes no simulated time", (result.Out + result.Error).ReplaceLineEndings(" "));
+        Assert.All(ResultFolderCheck.Rows(folder.PathOf("out/devices.csv")), row =>
+            Assert.Equal(row["malicious"] == "1" ? "unused" : "used", row["update"]));
+    }
+
+    [PythonFact]
+    public void An_own_reward_runs_only_where_the_table_shows_it()
+    {
+        using var folder = new ProgramFolder("serve(reward=lambda d: d.used)");
+
+        var result = folder.Study(
+            "compare", "out", "--designs", "flchain", "--attackers", "25%", "--incentive", "none,contract");
+
+        Assert.Contains("Your reward", result.Out);
+        var rows = ResultFolderCheck.Rows(folder.PathOf("out/summary.csv"));
+        Assert.Equal(["none"], rows.Select(row => row["incentive"]).Distinct());
+    }
+
+    [PythonFact]
     public void What_rules_print_is_bounded_repeatable_and_kept_after_a_failure()
     {
         using var folder = new ProgramFolder("""
@@ -265,7 +315,9 @@ public sealed class ProgramDeviceRuleTests
     [Trait("Category", "Soak")]
     [InlineData("reputation=lambda d: [0.5]", "reputation in episode 1: it returned 1 numbers for 12 devices")]
     [InlineData("reputation=lambda d: d.peer_score", "reputation in episode 1: it returned NaN for device 0")]
-    [InlineData("reward=lambda d: -d.samples", "reward in episode 1: it returned -20")]
+    [InlineData("reward=lambda d: -1e6 * d.samples", "reward in episode 1: it returned -20000000")]
+    [InlineData("allocate=lambda d: d.upload_time", "allocate in episode 1: it returned NaN Hz .* device 0")]
+    [InlineData("aggregate=lambda m, u, n: task.score(m, on=[99])", "aggregate in episode 1: score got the id 99")]
     [InlineData("reward=lambda d: None", "reward in episode 1: it returned None; return a list")]
     [InlineData("reward=lambda d: d.ids.sum()", "reward in episode 1: it returned the single value 66;")]
     [InlineData("select=lambda d: np.where(d.ids > 2)", "select in episode 1: it returned a tuple .* np.where")]
@@ -278,7 +330,7 @@ public sealed class ProgramDeviceRuleTests
     [InlineData("select=lambda d: d.ids % 2", "select in episode 1: it chose device 0 twice")]
     [InlineData("select=lambda d: ([0], [1])", "select in episode 1: device 1 votes but does not train")]
     [InlineData("select=lambda d: [1 // (2 - d.episode)]", "select in episode 2: ZeroDivisionError")]
-    [InlineData("select=lambda d: d.ids", "blade-fl takes no rules", "--scheme", "blade-fl")]
+    [InlineData("select=lambda d: d.ids", "crowdsensing takes no rules", "--scheme", "crowdsensing")]
     [InlineData("reward=lambda d: d.updates", "test devices.has_updates", "--set", "learning.mode=timing-only")]
     public void A_mistake_names_the_rule_and_the_episode(string rule, string expected, params string[] options)
     {

@@ -97,7 +97,7 @@ internal sealed class CheatingAnswer
     /// <summary>Says what pay for fresh work does to the best free rider, and at worst to honest devices.</summary>
     private string DescribeRemedy()
     {
-        const string Limit = "Riders that copy or collude can pass its test.";
+        const string Limit = "Riders that copy, collude or resend older changes can pass its test.";
         Option[] options = [.. Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] })];
         if (options.Length == 0)
         {

@@ -39,8 +39,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
                 : results.Shares.Length > 0 ? ListShareColumns()
                 : results.Settings.HasDesigns ? ListPlainColumns() : ListChainColumns(),
 
-            // The table of a city has no room for it on a terminal.
-            (SeenBy, id => verdict.IsCity ? null : FormatExposure(_point, id)),
+            // A terminal has room for only one of these, and for neither in the table of a city.
+            !verdict.IsCity && _point.Designs.Any(run => run.Scenario.Settings.HasOwnAllocation)
+                ? ("Energy", id => Format(_point.FindMean(id, Metrics.Energy), "J"))
+                : (SeenBy, id => verdict.IsCity ? null : FormatExposure(_point, id)),
         ];
         var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
             .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));

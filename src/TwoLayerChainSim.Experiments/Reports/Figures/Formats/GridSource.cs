@@ -76,7 +76,7 @@ internal static class GridSource
             subplot.Y.IsLogarithmic ? "ymode=log" : "ymode=normal",
             .. Pgfplots.GetSymmetricLogarithmicOptions(subplot),
             .. Pgfplots.GetVerticalMarkOptions(subplot),
-            $"mark repeat={Pgfplots.GetMarkerStep(subplot)}",
+            $"mark repeat={(subplot.Curves.All(curve => curve.HasLine) ? Pgfplots.GetMarkerStep(subplot) : 1)}",
         ];
     }
 

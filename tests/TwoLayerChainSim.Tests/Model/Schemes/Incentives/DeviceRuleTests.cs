@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.BladeFl;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
@@ -12,6 +13,7 @@ public class DeviceRuleTests
     public static TheoryData<string> Designs =>
     [
         "two-layer", "two-layer-capped", "flchain", "flchain-edge", "vanilla-plain", "smart-contract",
+        "blade-fl", "blockfl-pow", "blockfl-bft",
         "two-layer load.tasks=1 gmuc.chains=area gmuc.shards=3", "flchain load.tasks=1 gmuc.chains=area gmuc.shards=3",
     ];
 
@@ -161,6 +163,47 @@ public class DeviceRuleTests
         Assert.Equal(recorded, paid.ToHashSet());
     }
 
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void A_fine_takes_at_most_what_was_paid(string design)
+    {
+        var rule = new Rule { Pays = input => input.Episode == 1 ? 10 : -7 };
+
+        var (run, episodes) = Run($"{design} episodes=4", new DeviceRules { Reward = rule });
+
+        Assert.Equal([10, -7, -3, 0], episodes.Select(episode => new DeviceOutcomes(episode).GetPayment(0)));
+        Assert.All(run.VerifyLedgers(), verdict => Assert.Equal(VerdictKind.SafeAndLive, verdict.Kind));
+    }
+
+    [Fact]
+    public void A_fine_goes_to_the_publisher()
+    {
+        var rules = new DeviceRules { Reward = new Rule { Pays = input => input.Episode == 1 ? 10 : -7 } };
+        var publisher = new Account(AccountOwner.Requestor, 0);
+
+        var chain = Run("flchain", rules).Run;
+        var books = ((BladeFlScheme)Run("blade-fl", rules).Run.Tasks[0].Scheme).Books;
+
+        var fine = new LedgerEntry(new Account(AccountOwner.Device, 0), publisher, Tokens.FromTokens(7));
+        var lastBlock = chain.Tasks[0].Scheme.Chains[0].Chain.Blocks[^1];
+        Assert.Contains(chain.World.CreatePaymentEntry(fine, number: 2), lastBlock.Transactions);
+        Assert.Contains(fine, books.Journal);
+        Assert.Null(new TokenAudit().Problem(books));
+    }
+
+    [Fact]
+    public void An_attacker_scores_with_its_false_labels_once_it_attacks()
+    {
+        var rule = new Rule { Chooses = input => new([.. input.Devices.Select(device => device.Id)]) };
+        const string Attack = "attacks.malicious-fraction=0.25 attacks.first-episode=2";
+
+        var (run, _) = Run($"flchain {SchemeRuns.Training} {Attack}", rule.All);
+
+        var (model, ids) = (rule.Selections[1].Model.ToArray(), Enumerable.Range(0, 12));
+        var (asleep, awake) = (rule.Selections[0].Score(model, ids), rule.Selections[2].Score(model, ids));
+        Assert.Equal(run.World.IsMalicious, ids.Select(id => awake[id].MeanLoss > asleep[id].MeanLoss));
+    }
+
     [Fact]
     public void The_lowest_contract_type_breaks_even_and_a_Stackelberg_client_keeps_its_margin()
     {
@@ -173,12 +216,14 @@ public class DeviceRuleTests
         Assert.Equal(1.25, game.GetPayment(0) / (game.GetPayment(0) - game.GetUtility(0)!.Value), 1e-3);
     }
 
-    private static (SchemeRun Run, List<Episode> Episodes) Run(string design, DeviceRules rules)
+    internal static (SchemeRun Run, List<Episode> Episodes) Run(
+        string design, DeviceRules rules, IIncentive? incentive = null)
     {
         string[] settings = [.. $"scheme={design}".Split(' ').Select(word => word.Replace('_', ' '))];
         var scenario = SchemeRuns.Scenario(settings).Settings;
         var plain = SchemeRuns.Create(scenario.Scheme, settings);
         var task = plain.Tasks[0].Task with { Book = new DeviceBook(rules) };
+        task = task with { Incentive = incentive ?? task.Incentive };
         var scheme = SchemeCatalog.Find(scenario.Scheme).Create(new(plain.World, [task], scenario.Schemes)).Single();
         var (run, episodes) = (new SchemeRun(plain.World, [(task, scheme)], plain.Episodes), new List<Episode>());
         run.EpisodeSettled += episodes.Add;
@@ -190,13 +235,16 @@ public class DeviceRuleTests
     {
         public Func<RuleInput, DeviceChoice> Chooses { get; init; } = null!;
 
+        public Func<RuleInput, double>? Pays { get; init; }
+
         public List<RuleInput> Selections { get; } = [];
 
         public DeviceRules All => new() { Reputation = this, Selection = this, Reward = this };
 
         public IReadOnlyList<double> Rate(RuleInput input) => [.. input.Devices.Select(one => one.TimesPassed / 100.0)];
 
-        public IReadOnlyList<double> Reward(RuleInput input) => [.. input.Devices.Select(device => device.Id + 1.0)];
+        public IReadOnlyList<double> Reward(RuleInput input) =>
+            [.. input.Devices.Select(device => Pays?.Invoke(input) ?? device.Id + 1.0)];
 
         public DeviceChoice Choose(RuleInput input)
         {
