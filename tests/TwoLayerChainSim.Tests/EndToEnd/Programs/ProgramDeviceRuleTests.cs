@@ -295,7 +295,7 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonTheory]
-    [InlineData("select=lambda d: d.ids[:1]", "^Mine is better than Usual in attackers .* but worse in .*honest")]
+    [InlineData("select=lambda d: d.ids[:1]", "^Mine is better than Usual in energy .* attackers .* worse .*honest")]
     [InlineData("reward=lambda d: d.used", "^Mine is no better than Usual: they are equal in accuracy")]
     public void A_comparison_says_whether_the_rules_are_better(string rule, string expected)
     {

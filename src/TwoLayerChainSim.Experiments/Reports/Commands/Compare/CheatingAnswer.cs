@@ -79,17 +79,22 @@ internal sealed class CheatingAnswer
         }
 
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
+
+        // Beside a user's reward, the short answer has no room for the protection of the other incentives.
+        var protections = Paid.Where(option => option.Unchecked is not null).GroupBy(FindProtector)
+            .ToLookup(same => same.First().HasOwnReward == Paid[0].HasOwnReward, DescribeProtection);
         string[] explanation =
         [
             DescribeRemedy(),
-            .. Paid.Where(option => option.Unchecked is not null).GroupBy(FindProtector).Select(DescribeProtection),
-            underpaid is "" ? "" : $"With {underpaid}, the reward does not cover the cost of honest work.",
             ExplainLowestPrice(),
+            .. protections[true],
+            underpaid is "" ? "" : $"With {underpaid}, the reward does not cover the cost of honest work.",
         ];
         return new([Draw()], new StudyAnswer(verdict, BuildTable())
         {
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation.Where(sentence => sentence.Length > 0))],
+            Findings = [.. StudyFinding.From("protection", Importance.Detail, protections[false])],
             IsTableWhole = true,
         });
     }
@@ -97,7 +102,7 @@ internal sealed class CheatingAnswer
     /// <summary>Says what pay for fresh work does to the best free rider, and at worst to honest devices.</summary>
     private string DescribeRemedy()
     {
-        const string Limit = "Riders that copy, collude or resend older changes can pass its test.";
+        const string Limit = "Riders that adapt can pass.";
         Option[] options = [.. Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] })];
         if (options.Length == 0)
         {

@@ -26,7 +26,8 @@ public class DeviceRuleTests
         var episodes = Run(design, rule.All).Episodes;
 
         Assert.Equal([0, 5, 10], episodes[1].Work.Used.Order());
-        Assert.Equal([1, 6, 11], episodes[1].Participation.Paid.Select(paid => paid.Amount.InTokens).Order());
+        var due = design == "blockfl-bft" ? Enumerable.Range(1, 12) : [1, 6, 11]; // There, every device votes.
+        Assert.Equal(due, episodes[1].Participation.Paid.Select(paid => (int)paid.Amount.InTokens).Order());
         Assert.Equal([1, 2, 3], rule.Selections.Select(input => input.Episode));
         var (active, idle) = (rule.Selections[2].Devices[5], rule.Selections[2].Devices[9]);
         Assert.Equal((true, 2, 12, 0.02), (active.HasPassed, active.TimesPassed, active.TotalPay, active.Reputation));

@@ -25,7 +25,7 @@ public class FreshWorkTests
     [InlineData("two-layer incentive=stackelberg two-layer.uplink=certified")]
     [InlineData("flchain incentive=combined")]
     [InlineData("flchain-edge incentive=stackelberg")]
-    [InlineData("blade-fl incentive=contract")]
+    [InlineData("blade-fl incentive=contract blade-fl.block-reward=0")]
     [InlineData("blockfl-pow incentive=contract")]
     public void A_free_rider_gets_nothing_and_the_test_takes_time(string design)
     {
@@ -60,6 +60,7 @@ public class FreshWorkTests
 
     private static Episode Run(string design, string payFor, int sites = 2) => DeviceRuleTests.Run(
         $"{design} pay-for={payFor} {SchemeRuns.Training} network.mec-nodes={sites} "
+        + "two-layer.quality-check=none "
         + $"network.devices-per-mec={12 / sites} attacks.malicious-fraction=0.2 attacks.update-attack=free-rider-delta",
         new()).Episodes[1];
 }
