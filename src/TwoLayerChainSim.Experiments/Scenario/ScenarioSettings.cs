@@ -23,6 +23,16 @@ internal enum DeviceTable
     Never,
 }
 
+/// <summary>The updates for which an incentive pays.</summary>
+internal enum PaidWork
+{
+    [Choice("Every update that is in the global model", "[P]")]
+    UsedUpdates,
+
+    [Choice("Only those that hold more than the model's last change and noise", "[P] against Lin 2019")]
+    FreshWork,
+}
+
 /// <summary>Every setting of a scenario, as a tree of records.</summary>
 /// <remarks>
 /// The order of the properties is the order of the keys in lists, documents and config.yaml. A top-level property is a
@@ -68,6 +78,10 @@ internal sealed record ScenarioSettings
 
     [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
+
+    [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
+        When = "incentive=stackelberg|contract|combined", Before = "used-updates", SinceRevision = 6)]
+    public PaidWork PayFor { get; init; }
 
     [DeviceRulesSetting(
         "Rules for devices, such as selection and reward, that a C# program has added; Python uses learning.program",
@@ -148,7 +162,7 @@ internal sealed record ScenarioSettings
     /// <summary>True if the incentive pays, and no user's reward replaces its payments.</summary>
     internal bool PaysByIncentive => IncentiveCatalog.Pays(Incentive) && !HasOwnReward;
 
-    internal bool PaysForFreshWork => PaysByIncentive && Incentives.PayFor == PaidWork.FreshWork;
+    internal bool PaysForFreshWork => PaysByIncentive && PayFor == PaidWork.FreshWork;
 
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
     internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;

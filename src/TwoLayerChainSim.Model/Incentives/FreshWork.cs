@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.Learning;
-
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The test that tells trained updates from the last change of the global model plus noise.</summary>

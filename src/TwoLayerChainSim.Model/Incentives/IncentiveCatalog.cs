@@ -3,26 +3,9 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>The updates for which an incentive pays.</summary>
-public enum PaidWork
-{
-    /// <summary>Every update that is in the global model.</summary>
-    [Choice("Every update that is in the global model", "[P]")]
-    UsedUpdates,
-
-    /// <summary>The used updates that do not look like those of a free rider.</summary>
-    [Choice("Only those that hold more than the model's last change and noise", "[P] against Lin 2019")]
-    FreshWork,
-}
-
 /// <summary>Parameters of the incentives.</summary>
 public sealed record IncentiveOptions
 {
-    /// <summary>The updates for which the Stackelberg game and the contract pay.</summary>
-    [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
-        When = "incentive=stackelberg|contract|combined", Before = "used-updates", SinceRevision = 6)]
-    public PaidWork PayFor { get; init; }
-
     /// <summary>Settings of the Stackelberg incentive, which prices the devices' CPU time.</summary>
     [Section("stackelberg", When = "incentive=stackelberg|combined")]
     public StackelbergIncentiveOptions Stackelberg { get; init; } = new();

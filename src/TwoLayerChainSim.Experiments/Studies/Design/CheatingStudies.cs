@@ -51,7 +51,7 @@ internal static class CheatingStudies
             StudyKind.UncheckedPoisoners, "-unchecked",
             [.. poisoning, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
         var triesRemedy = !grid.Base.Former.CompareHasFirstCheatingStudies
-            && first.Scenario.Settings is { Incentives.PayFor: PaidWork.UsedUpdates }
+            && first.Scenario.Settings.PayFor == PaidWork.UsedUpdates
             && subjects.All(run => run.Scenario.Settings.World.Privacy.Group == 0);
         foreach (var rider in new[] { FreeRiders.Noise.Name, FreeRiders.Delta.Name })
         {

@@ -13,7 +13,7 @@ internal sealed class ProgramAggregation(ReservedProcess reserved, ProgramReques
 
     /// <summary>Returns the next global model of a learning task.</summary>
     /// <param name="task">Index of the learning task within the run.</param>
-    public OwnAggregate Aggregate(int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, ModelScorer scorer)
+    public OwnAggregate Aggregate(int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, IModelScorer scorer)
     {
         _initialModel ??= model.Parameters;
         try
@@ -27,7 +27,7 @@ internal sealed class ProgramAggregation(ReservedProcess reserved, ProgramReques
     }
 
     private OwnAggregate AggregateAndValidate(
-        ProgramProcess process, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, ModelScorer scorer)
+        ProgramProcess process, int task, GlobalModel model, IReadOnlyList<ModelUpdate> updates, IModelScorer scorer)
     {
         void Answer(byte[] question)
         {

@@ -9,7 +9,7 @@ internal static class ScoringQuestions
 {
     /// <summary>Sends the scores that a frame asks for; returns false if it is no such question.</summary>
     /// <exception cref="ArgumentException">The model or an id is invalid.</exception>
-    public static bool TryAnswer(ProgramProcess process, byte[] question, ModelScorer scorer)
+    public static bool TryAnswer(ProgramProcess process, byte[] question, IModelScorer scorer)
     {
         EvaluationResult[]? scores = question switch
         {
@@ -26,7 +26,7 @@ internal static class ScoringQuestions
         return scores is not null;
     }
 
-    private static EvaluationResult[]? ScoreOnDevices(ReadOnlySpan<int> body, ModelScorer scorer) =>
+    private static EvaluationResult[]? ScoreOnDevices(ReadOnlySpan<int> body, IModelScorer scorer) =>
         body is [>= 0 and var count, .. var rest] && count <= rest.Length
             ? scorer.Score(MemoryMarshal.Cast<int, float>(rest[count..]).ToArray(), rest[..count].ToArray())
             : null;

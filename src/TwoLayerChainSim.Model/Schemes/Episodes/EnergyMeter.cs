@@ -32,14 +32,12 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <param name="fullSpeedHz">The device's own speed, at which it draws its full measured power.</param>
     public void Compute(int device, double cycles, double frequencyHz, double fullSpeedHz)
     {
-        var joules = ComputeJoules(cycles, frequencyHz, fullSpeedHz);
+        var joules = UsesMeasuredPower
+            ? GetComputingWatts(frequencyHz / fullSpeedHz) * cycles / frequencyHz
+            : _coefficient * cycles * frequencyHz * frequencyHz;
         DeviceJoules += joules;
         JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
     }
-
-    /// <summary>Adds the energy of mining at an agreed frequency.</summary>
-    public void Mine(double seconds, double frequencyHz, double fullSpeedHz) =>
-        DeviceJoules += ComputeJoules(seconds * frequencyHz, frequencyHz, fullSpeedHz);
 
     /// <summary>Adds the energy of a computation on a MEC node.</summary>
     public void ComputeAtMec(double cycles, double frequencyHz) => MecJoules += UsesMeasuredPower
@@ -56,9 +54,10 @@ internal sealed class EnergyMeter(WorldOptions options)
         MecJoules += (UsesMeasuredPower ? MeasuredHardware.ServerWatts : watts) * mecSeconds;
     }
 
-    private double ComputeJoules(double cycles, double frequencyHz, double fullSpeedHz) => UsesMeasuredPower
-        ? GetComputingWatts(frequencyHz / fullSpeedHz) * cycles / frequencyHz
-        : _coefficient * cycles * frequencyHz * frequencyHz;
+    /// <summary>Returns a device's power at a frequency, relative to what <see cref="Process"/> assumes.</summary>
+    public double GetRelativePower(double frequencyHz, double fullSpeedHz) => UsesMeasuredPower
+        ? GetComputingWatts(frequencyHz / fullSpeedHz) / GetComputingWatts(speedShare: 1)
+        : Math.Pow(frequencyHz / options.Devices.ReferenceFrequencyHz, 3);
 
     /// <remarks>There is no profile of the GPU by frequency, so its energy per cycle is taken as constant.</remarks>
     private double GetComputingWatts(double speedShare) => options.Devices.Power == PowerModel.Accelerator

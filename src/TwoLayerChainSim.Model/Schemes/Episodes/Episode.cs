@@ -30,8 +30,7 @@ public sealed class Episode
         _effort = new EffortMeter(world, _devices);
         Handovers = new Handovers(world, task, number);
         Clock = new EpisodeClock(world.Simulator);
-        Participation = new Participation(world, task, number) { Allocate = this.AllocateByOwnRule };
-        task.Book.Scorer = new ModelScorer(world, task, number);
+        Participation = new Participation(world, task, number);
         Minimum = new CollectionMinimum(world.Options.Collection.Minimum);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
@@ -105,9 +104,6 @@ public sealed class Episode
 
     /// <summary>The global model from which the previous episode started; null in the first.</summary>
     internal GlobalModel? EarlierModel { get; init; }
-
-    /// <summary>The previous episode, while an allocation rule may observe it; otherwise null.</summary>
-    internal Episode? Previous { get; set; }
 
     /// <summary>The devices whose updates have reached their MEC node, in order of arrival.</summary>
     internal List<int> Arrivals { get; } = [];
@@ -387,12 +383,10 @@ public sealed class Episode
     /// <summary>Counts the energy of devices that mine, each at the frequency in its terms if they have one.</summary>
     internal void CountMining(IEnumerable<int> miners, double seconds)
     {
-        var byAgreement = miners.ToLookup(miner => Participation.FindTerms(miner)?.ConsensusHz is not null);
-        Energy.Process(deviceSeconds: seconds * byAgreement[false].Count(), mecSeconds: 0);
-        foreach (var miner in byAgreement[true])
-        {
-            Energy.Mine(seconds, Participation.ConsensusHz(miner), World.FrequencyHz(miner));
-        }
+        var load = miners.Sum(miner => Participation.FindTerms(miner)?.ConsensusHz is { } hz
+            ? Energy.GetRelativePower(hz, World.FrequencyHz(miner))
+            : 1);
+        Energy.Process(deviceSeconds: seconds * load, mecSeconds: 0);
     }
 
     /// <summary>Waits while a block or model is stored.</summary>

@@ -62,7 +62,7 @@ public sealed class Participation
     internal HashSet<int> NotFresh { get; } = [];
 
     /// <summary>Returns the frequencies that a user's rule gives some devices; none without such a rule.</summary>
-    internal Func<IEnumerable<int>, IEnumerable<(int, DeviceFrequencies)>> Allocate { get; init; } = _ => [];
+    internal Func<IEnumerable<int>, IEnumerable<(int, DeviceFrequencies)>> Allocate { get; set; } = _ => [];
 
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;

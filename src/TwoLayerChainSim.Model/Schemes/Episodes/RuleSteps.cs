@@ -46,7 +46,7 @@ internal static class RuleSteps
 
     /// <summary>Returns the frequencies that the user's rule gives some devices; none without such a rule.</summary>
     public static IEnumerable<(int, DeviceFrequencies)> AllocateByOwnRule(
-        this Episode episode, IEnumerable<int> devices)
+        this Episode episode, Episode? previous, IEnumerable<int> devices)
     {
         if (episode.Task.Book.Own.Allocation is not { } rule || !devices.Any())
         {
@@ -54,9 +54,9 @@ internal static class RuleSteps
         }
 
         // The first episode has recorded nothing yet, so it can stand in for its missing predecessor.
-        var observed = episode.Previous ?? episode;
+        var observed = previous ?? episode;
         var input = observed.Observe(
-            "allocate", episode.Number, devices, episode.Previous?.Work, observed.Log.Verdicts, episode.Log.Model,
+            "allocate", episode.Number, devices, previous?.Work, observed.Log.Verdicts, episode.Log.Model,
             episode.Participation);
         return RuleCalls.CallForFrequencies(input, rule);
     }

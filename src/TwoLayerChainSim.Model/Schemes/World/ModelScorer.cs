@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The scoring of models for a user's rules in one episode. It takes no simulated time.</summary>
-internal sealed class ModelScorer(SimulatedWorld world, FederatedTask task, int episode)
+internal sealed class ModelScorer(SimulatedWorld world, FederatedTask task, int episode) : IModelScorer
 {
     /// <summary>Scores a model on the validation samples of the task's first MEC node.</summary>
     public EvaluationResult Score(float[] model) => GetLearning(model).ScoreAt(task.Cells[0], model);

@@ -83,15 +83,23 @@ public sealed class DeviceObservation
 /// <summary>A device's work in an episode, and its training frequency, as the incentive has set them.</summary>
 internal readonly record struct DeviceWorkload(double TrainingCycles, double ConsensusCycles, double TrainingHz);
 
+/// <summary>The scoring behind <see cref="RuleInput"/>, which a program's aggregation uses too.</summary>
+internal interface IModelScorer
+{
+    EvaluationResult Score(float[] model);
+
+    EvaluationResult[] Score(float[] model, IEnumerable<int> ids);
+}
+
 /// <summary>The input of a rule for reputation, selection, allocation or reward.</summary>
 public sealed class RuleInput
 {
     private readonly Func<RandomStream> _createRandom;
 
-    internal RuleInput(ModelScorer scorer, Func<RandomStream> createRandom) =>
+    internal RuleInput(IModelScorer scorer, Func<RandomStream> createRandom) =>
         (Scorer, _createRandom) = (scorer, createRandom);
 
-    internal ModelScorer Scorer { get; }
+    internal IModelScorer Scorer { get; }
 
     /// <summary>The episode that the rule decides about, from 1.</summary>
     public int Episode { get; internal init; }

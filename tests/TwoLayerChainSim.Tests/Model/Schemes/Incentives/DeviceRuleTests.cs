@@ -26,12 +26,14 @@ public class DeviceRuleTests
         var episodes = Run(design, rule.All).Episodes;
 
         Assert.Equal([0, 5, 10], episodes[1].Work.Used.Order());
-        var due = design == "blockfl-bft" ? Enumerable.Range(1, 12) : [1, 6, 11]; // There, every device votes.
+        var doAllVote = design == "blockfl-bft"; // The rule pays voters too.
+        var due = doAllVote ? Enumerable.Range(1, 12) : [1, 6, 11];
         Assert.Equal(due, episodes[1].Participation.Paid.Select(paid => (int)paid.Amount.InTokens).Order());
         Assert.Equal([1, 2, 3], rule.Selections.Select(input => input.Episode));
         var (active, idle) = (rule.Selections[2].Devices[5], rule.Selections[2].Devices[9]);
         Assert.Equal((true, 2, 12, 0.02), (active.HasPassed, active.TimesPassed, active.TotalPay, active.Reputation));
-        Assert.Equal((null, null, 1, 10), (idle.HasPassed, idle.DelaySeconds, idle.TimesPassed, idle.TotalPay));
+        Assert.Equal((null, null, 1), (idle.HasPassed, idle.DelaySeconds, idle.TimesPassed));
+        Assert.Equal(doAllVote ? 20 : 10, idle.TotalPay);
         Assert.True(active.DelaySeconds > 0);
     }
 
