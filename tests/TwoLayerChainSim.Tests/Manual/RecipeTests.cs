@@ -33,7 +33,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [PythonTheory]
     [InlineData("Do the Stackelberg game", "Mine")]
-    [InlineData("Does my rule for the phones", "^Mine .* Stackelberg game in .*energy")]
+    [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
     [InlineData("Is my reputation formula", "Mine .*Built-in")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
