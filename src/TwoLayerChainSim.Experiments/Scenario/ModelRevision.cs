@@ -88,6 +88,9 @@ internal static class ModelRevision
         new(5, "the identities that rules see after whitewashing", "attacks.whitewashing=true"),
         new(6, "the downlink and the timed episodes of concurrent tasks", "load.tasks!=0 and load.tasks!=1"),
 
+        new(6, "the energy of mining at an agreed frequency",
+            "incentive=stackelberg|combined and scheme=blade-fl or two-layer.lmuc-consensus=pow"),
+
         // Of the plain studies, only stress brings attacks with further identities.
         new(6, "the limits of stress, and the delays of its rows",
             "compare.designs!=none and attacks.sybil-identities!=1"),

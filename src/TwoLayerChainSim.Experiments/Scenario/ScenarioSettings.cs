@@ -23,6 +23,16 @@ internal enum DeviceTable
     Never,
 }
 
+/// <summary>The updates for which an incentive pays.</summary>
+internal enum PaidWork
+{
+    [Choice("Every update that is in the global model", "[P]")]
+    UsedUpdates,
+
+    [Choice("Only those that hold more than the model's last change and noise", "[P] against Lin 2019")]
+    FreshWork,
+}
+
 /// <summary>Every setting of a scenario, as a tree of records.</summary>
 /// <remarks>
 /// The order of the properties is the order of the keys in lists, documents and config.yaml. A top-level property is a
@@ -69,9 +79,13 @@ internal sealed record ScenarioSettings
     [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
 
+    [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
+        When = "incentive=stackelberg|contract|combined", Before = "used-updates", SinceRevision = 6)]
+    public PaidWork PayFor { get; init; }
+
     [DeviceRulesSetting(
-        "Rules for reputation, selection and reward that a C# program has added; Python uses learning.program", "[P]",
-        Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
+        "Rules for devices, such as selection and reward, that a C# program has added; Python uses learning.program",
+        "[P]", Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
     public string DeviceRules { get; init; } = DeviceRulesEntry.BuiltIn;
 
     [Setting("Which studies write devices.csv, if it has at most a million rows", "[P]", Before = "auto",
@@ -130,7 +144,7 @@ internal sealed record ScenarioSettings
     internal bool UsesValidationSets =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
         || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference
-        || HasOwnRules;
+        || HasOwnJudgement;
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>
@@ -139,6 +153,18 @@ internal sealed record ScenarioSettings
     internal bool IsBaseline => SchemeCatalog.Entries.Any(entry => entry.IsBaseline && entry.Name == Scheme);
 
     internal bool HasOwnRules => OwnRules != RuleKinds.None;
+
+    /// <summary>True if a user's rule rates, selects or rewards devices, for which it may examine updates.</summary>
+    internal bool HasOwnJudgement => (OwnRules & ~RuleKinds.Allocation) != RuleKinds.None;
+
+    internal bool HasOwnAllocation => OwnRules.HasFlag(RuleKinds.Allocation);
+
+    internal bool HasOwnReward => OwnRules.HasFlag(RuleKinds.Reward);
+
+    /// <summary>True if the incentive pays, and no user's reward replaces its payments.</summary>
+    internal bool PaysByIncentive => IncentiveCatalog.Pays(Incentive) && !HasOwnReward;
+
+    internal bool PaysForFreshWork => PaysByIncentive && PayFor == PaidWork.FreshWork;
 
     /// <summary>True if the user's code takes part in the runs, whose rules and data may not be known yet.</summary>
     internal bool HasOwnCode => !World.Learning.Program.IsNone || DeviceRules != DeviceRulesEntry.BuiltIn;

@@ -28,11 +28,13 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards are safe", "Sites to break one")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
+    [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
     [PythonTheory]
     [InlineData("Do the Stackelberg game", "Mine")]
+    [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
     [InlineData("Is my reputation formula", "Mine .*Built-in")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
@@ -42,7 +44,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(10, Recipes.Length);
+        Assert.Equal(13, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
@@ -62,7 +64,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, Assert.Single(results).ExitCode);
         var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(3, others.Count);
+        Assert.Equal(4, others.Count);
         Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
     }
 

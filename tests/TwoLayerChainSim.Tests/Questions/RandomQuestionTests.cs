@@ -194,8 +194,11 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         if (Regex.Match(plan.Result.Out, @"Try it: twolayerchain run '?(.*\.yaml)") is { Success: true } suggested)
         {
             var delay = double.Parse(plan.ReadRows("shards.csv").Single()["delay_s"]);
-            AssertSame(Run(counterpart), plan, "delay", delay);
-            AssertSame(Ask("run", suggested.Groups[1].Value), plan, "delay", delay);
+
+            // Plan leaves out the warm-up of concurrent tasks, as this metric does.
+            var metric = counterpart.Find("--tasks") is null ? "delay" : "load_delay";
+            AssertSame(Run(counterpart), plan, metric, delay);
+            AssertSame(Ask("run", suggested.Groups[1].Value), plan, metric, delay);
         }
         else
         {

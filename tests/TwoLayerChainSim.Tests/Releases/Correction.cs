@@ -21,6 +21,8 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.6\.0 stress-model-size: Means of (bytes|decided|delay|energy|setup|time_to)\w*: (limit-)?flchain="),
         new("are those of other runs",
             @"0\.6\.0 stress-model-size: Means of \w+: limit-flchain="),
+        new("It now runs them until they settle", @"\S+ plan-outage: Means of chain_wait: two-layer="),
+        new("its stages leave out the warm-up", @"\S+ plan-file: Means of delay_cross_chain: two-layer="),
         new("have the words of 0.5.0 again", @"0\.6\.0 \S+ Words of figures/\S+ \w+: (Central|Ideal) server "),
         new("the names of 0.6.0 come last",
             @"0\.6\.0 \S+ Columns of figures/\S+ (every_design|\w+_failed_site)_\w+ has moved"),

@@ -34,6 +34,9 @@ internal sealed record RunActivity(
     /// <inheritdoc cref="ActivityCounter.NamesDropped"/>
     public bool NamesDropped { get; init; }
 
+    /// <inheritdoc cref="ActivityCounter.HasRuleScored"/>
+    public bool HasRuleScored { get; init; }
+
     /// <summary>The training samples of all physical devices; 0 if an earlier release made the run.</summary>
     public long Samples { get; init; }
 
@@ -70,6 +73,7 @@ internal sealed record RunActivity(
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
+            HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),
         };

@@ -66,12 +66,18 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
             return null;
         }
 
-        var found = Screen(study.ScenarioOf(chosen), chosen, runs);
+        var found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: true);
         if (study.UsesBriefRuns && found.Upgrade is { } upgrade)
         {
             found = 1 - runs.MeasureRatio(chosen, upgrade, chosen) is > MinSaving and var saving
                 ? found with { Saving = saving }
                 : new Bottleneck(chosen);
+        }
+
+        // Brief runs end before a nearly saturated resource has built up its queue.
+        if (study.UsesBriefRuns && found.IsMinor)
+        {
+            found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: false);
         }
 
         var single = worked.FirstOrDefault(one => one.Choices is [("gmuc.shards", "1"), ..]);
@@ -84,7 +90,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
     }
 
     /// <summary>Tries each resource whose stages are longer than the best saving so far.</summary>
-    private static Bottleneck Screen(ResolvedScenario scenario, PlanCandidate chosen, VariationRuns runs)
+    private static Bottleneck Screen(ResolvedScenario scenario, PlanCandidate chosen, VariationRuns runs, bool isRough)
     {
         var found = new Bottleneck(chosen) { Saving = MinSaving };
         foreach (var resource in Resources.OrderByDescending(one => one.BoundSaving(chosen)).Append(Signals))
@@ -92,7 +98,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
             if (found.Saving < Math.Min(DecisiveSaving, resource.BoundSaving(chosen))
                 && (resource != Signals || found.IsMinor)
                 && resource.CreateUpgrade(scenario) is { } upgrade
-                && 1 - runs.MeasureRatio(chosen, upgrade, chosen, isRough: true) is { } saving && saving > found.Saving)
+                && 1 - runs.MeasureRatio(chosen, upgrade, chosen, isRough) is { } saving && saving > found.Saving)
             {
                 found = found with { Name = resource.Name, Upgrade = upgrade, Saving = saving };
             }

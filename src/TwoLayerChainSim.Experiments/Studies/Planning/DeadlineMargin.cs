@@ -27,7 +27,7 @@ internal static class DeadlineMargin
         OperatorQuestion.IsAsked(study.Scenario)
         && study.Targets.All(target => target is { IsQuantile: true, Least: <= CoveredShare })
         && CheapRuns * candidate.Work > study.SpareSeconds
-        && study.ScenarioOf(candidate) is { Settings.World.Collection.DropOut: 0 } scenario
+        && study.ScenarioOf(candidate) is { Settings: { Plan.Outages: 0, World.Collection.DropOut: 0 } } scenario
         && !PlanAssumptions.HasUntypicalStart(scenario);
 
     /// <summary>Returns whether the first runs confirm the targets. It stops at a run that rules this out.</summary>

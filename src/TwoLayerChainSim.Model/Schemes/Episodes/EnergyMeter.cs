@@ -54,6 +54,11 @@ internal sealed class EnergyMeter(WorldOptions options)
         MecJoules += (UsesMeasuredPower ? MeasuredHardware.ServerWatts : watts) * mecSeconds;
     }
 
+    /// <summary>Returns a device's power at a frequency, relative to what <see cref="Process"/> assumes.</summary>
+    public double GetRelativePower(double frequencyHz, double fullSpeedHz) => UsesMeasuredPower
+        ? GetComputingWatts(frequencyHz / fullSpeedHz) / GetComputingWatts(speedShare: 1)
+        : Math.Pow(frequencyHz / options.Devices.ReferenceFrequencyHz, 3);
+
     /// <remarks>There is no profile of the GPU by frequency, so its energy per cycle is taken as constant.</remarks>
     private double GetComputingWatts(double speedShare) => options.Devices.Power == PowerModel.Accelerator
         ? MeasuredHardware.AcceleratorComputingWatts * Math.Min(1, speedShare)

@@ -34,7 +34,7 @@ public sealed class Episode
         Minimum = new CollectionMinimum(world.Options.Collection.Minimum);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();
         Attacks = new DeviceAttacks(world, number, previous, activity);
-        Energy = new EnergyMeter(world.Options);
+        Energy = new EnergyMeter(world.Options) { JoulesByDevice = task.Book.HasOwnRules ? [] : null };
         Processing = new UpdateProcessing(world, task.Learning, Participation, Energy, SizeOf);
         Log = new DeviceLog(timesArrivals: task.Book.HasOwnRules);
         Work = new EpisodeWork(number, [], []);
@@ -359,6 +359,7 @@ public sealed class Episode
     {
         Handovers.EndTraining(device, Participation.GivesUp(device));
         Clock.Finish(Stage.Train, at);
+        Log.TrainedAt?[device] = at;
     }
 
     /// <summary>Groups the updates by the cell to which their device is attached now.</summary>
@@ -377,6 +378,15 @@ public sealed class Episode
     {
         Energy.Compute(device, cycles, frequencyHz, fullSpeedHz: World.FrequencyHz(device));
         return SimDuration.FromSeconds(cycles / frequencyHz);
+    }
+
+    /// <summary>Counts the energy of devices that mine, each at the frequency in its terms if they have one.</summary>
+    internal void CountMining(IEnumerable<int> miners, double seconds)
+    {
+        var load = miners.Sum(miner => Participation.FindTerms(miner)?.ConsensusHz is { } hz
+            ? Energy.GetRelativePower(hz, World.FrequencyHz(miner))
+            : 1);
+        Energy.Process(deviceSeconds: seconds * load, mecSeconds: 0);
     }
 
     /// <summary>Waits while a block or model is stored.</summary>

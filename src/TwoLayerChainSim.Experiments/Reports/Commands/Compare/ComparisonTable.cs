@@ -26,6 +26,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private bool HasTable => _point.Settings.World.Learning.Table is not null && HasAccuracy;
 
+    private bool IsWide => verdict.IsCity || HasTable;
+
     public ResultTable Build()
     {
         var settings = _point.Settings;
@@ -47,8 +49,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
                 : HasTable ? ListTableColumns()
                 : results.Settings.HasDesigns ? ListPlainColumns() : ListChainColumns(),
 
-            // A city and a user's table leave no room for it on a terminal.
-            (SeenBy, id => verdict.IsCity || HasTable ? null : FormatExposure(_point, id)),
+            // A terminal has room for only one of these, and for neither beside a city or a user's table.
+            _point.Designs.Any(run => run.Scenario.Settings.HasOwnAllocation)
+                ? ("Energy", id => IsWide ? null : Format(_point.FindMean(id, Metrics.Energy), "J"))
+                : (SeenBy, id => IsWide ? null : FormatExposure(_point, id)),
         ];
         var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
             .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
