@@ -36,6 +36,13 @@ internal sealed record LearningScore(Metric<EpisodeReport> Metric, string Headin
             : Plain;
     }
 
+    /// <summary>Estimates the standard error that a finite test set gives a value; 0 for generated data.</summary>
+    public double EstimateTestError(double value, DataProfile data)
+    {
+        var groups = this == Balanced ? data.TestCountsByClass : [data.TestCount];
+        return data.TestCount == 0 ? 0 : Math.Sqrt(groups.Sum(count => value * (1 - value) / count)) / groups.Length;
+    }
+
     /// <summary>Returns whether guessing, or always answering the commonest class, gives a value.</summary>
     /// <remarks>A plain accuracy between the two may come from a model that finds a rare class.</remarks>
     public bool IsGuessing(double value, DataProfile data)

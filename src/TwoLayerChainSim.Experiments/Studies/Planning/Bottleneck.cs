@@ -74,7 +74,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
                 : new Bottleneck(chosen);
         }
 
-        // Brief runs end before a nearly saturated resource has built up its queue.
+        // Brief runs are too rough to rank small savings.
         if (study.UsesBriefRuns && found.IsMinor)
         {
             found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: false);

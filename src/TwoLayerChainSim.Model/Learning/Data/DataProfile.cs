@@ -26,7 +26,10 @@ internal sealed record DataProfile
 
     public int TrainCount { get; private init; }
 
-    public int TestCount { get; private init; }
+    public int TestCount { get; init; }
+
+    /// <summary>The test samples of each class that has any; empty for generated data.</summary>
+    public ImmutableArray<int> TestCountsByClass { get; init; } = [];
 
     /// <summary>The training samples of each owner, in the order of their numbers; empty without owners.</summary>
     public ImmutableArray<int> SamplesByOwner { get; private init; } = [];
@@ -48,6 +51,7 @@ internal sealed record DataProfile
                 && most >= UnequalRatio * fewest && most - fewest > ChanceDeviations * Math.Sqrt(most + fewest),
             TrainCount = data.Train.Count,
             TestCount = data.Test.Count,
+            TestCountsByClass = [.. tested.Where(count => count > 0)],
             SamplesByOwner = [.. data.Owners.CountBy(owner => owner).OrderBy(one => one.Key).Select(one => one.Value)],
         };
     }

@@ -82,7 +82,9 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         }
 
         var sites = SiteNames;
-        string[] losers = [.. sites.Where((_, site) => Compare(GetOwnScore(site), sites.Length) == Standing.Worse)];
+        bool IsWorse(Metric own) =>
+            Compare(own, sites.Length) == Standing.Worse && !IsWithinTestError(own, sites.Length);
+        string[] losers = [.. sites.Where((_, site) => IsWorse(GetOwnScore(site)))];
         var exceptions = point.FindMean(best, mean) >= point.FindMean(alone, mean) && losers is not []
             ? $"; alone is better for {TableText.Quote(losers, limit: 3)}"
             : string.Empty;
@@ -92,12 +94,20 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
     private string Judge(Metric metric) => Compare(metric) switch
     {
+        not Standing.Same when IsWithinTestError(metric) => "too few test rows to tell",
         Standing.Better => "federating wins",
         Standing.Worse => "learning alone wins",
         Standing.Same => "federating gains nothing",
         _ when point.FindMean(best, metric) > point.FindMean(alone, metric) => "federating leads, unconfirmed",
         _ => "learning alone leads, unconfirmed",
     };
+
+    /// <summary>Returns whether the choice of test rows, which all replications share, can explain a lead.</summary>
+    /// <param name="parts">The number of parts of the test set, of which the metric uses one.</param>
+    private bool IsWithinTestError(Metric metric, int parts = 1) =>
+        (point.FindMean(best, metric), point.FindMean(alone, metric)) is ({ } together, { } apart)
+        && Math.Abs(together - apart) < Math.Sqrt(parts)
+            * _score.EstimateTestError((together + apart) / 2, point.Settings.World.Learning.Profile);
 
     /// <summary>Compares the values of federating with those of learning alone; null if one has none.</summary>
     private Standing? Compare(Metric metric, int comparisons = 1)

@@ -58,7 +58,10 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
         get
         {
             var deadline = _deadline.Task is null ? NameDeadline(study) : "every task's deadline";
-            var amount = $"{(IsLowerBound ? "at least" : "up to")} {capacity.Result.Step.Words}";
+
+            // An estimate leaves room, so the confirmed number is often higher.
+            var isExact = !IsLowerBound && _best.Verdict == PlanVerdict.Answer;
+            var amount = $"{(isExact ? "up to" : "at least")} {capacity.Result.Step.Words}";
             var setup = new PlanSetup(study, state);
             var claim = $"{amount} meet {deadline} with {Names(_best)}{Outage}{setup.AssumedModel}";
             return _best.Verdict == PlanVerdict.Answer
