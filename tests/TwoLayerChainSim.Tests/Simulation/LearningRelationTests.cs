@@ -109,7 +109,8 @@ public class LearningRelationTests
             var trained = SchemeRuns.Run(scheme, [.. open, SchemeRuns.Training]).Reports;
             Assert.All(trained, report => Assert.NotNull(report.Accuracy));
             RandomScenario.AssertSame(
-                [.. timed], [.. trained.Select(report => report with { Accuracy = null, Loss = null, Recall = null })],
+                [.. timed],
+                [.. trained.Select(one => one with { Accuracy = null, Loss = null, Recall = null, MacroF1 = null })],
                 scheme, open);
         }
     }

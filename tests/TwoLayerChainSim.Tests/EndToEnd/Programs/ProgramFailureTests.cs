@@ -5,8 +5,11 @@ using TwoLayerChainSim.Tests.EndToEnd;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Whatever a learning program does wrong: a message that says it, nothing lost, no process left.</summary>
+/// <remarks>They run alone, because reading an answer in time needs the thread pool that other tests fill.</remarks>
 [Trait("Category", "EndToEnd")]
 [Trait("Category", "Linux")]
+[CollectionDefinition(nameof(ProgramFailureTests), DisableParallelization = true)]
+[Collection(nameof(ProgramFailureTests))]
 public class ProgramFailureTests
 {
     [PythonTheory]
