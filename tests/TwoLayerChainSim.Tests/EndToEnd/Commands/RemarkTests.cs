@@ -9,7 +9,7 @@ public sealed class RemarkTests : IDisposable
     [Theory]
     [InlineData("learning.dirichlet-alpha=0.1", "learning.partition=iid", "learning.partition=dirichlet")]
     [InlineData("privacy.epsilon=1", "privacy.noise=none", "privacy.noise=gaussian")]
-    [InlineData("learning.partition=quantity-skew", "learning.mode=timing-only", "learning.mode=real")]
+    [InlineData("learning.partition=dirichlet", "learning.mode=timing-only", "learning.mode=real")]
     public void A_key_without_effect_is_named_with_what_it_needs(string setting, string idle, string active)
     {
         var warning = $"{setting.Split('=')[0]}: has no effect here, only where {idle.Split('=')[0]}";
