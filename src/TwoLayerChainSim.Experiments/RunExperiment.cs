@@ -67,8 +67,9 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
             var own = new DeploymentAnswer(results.Observe(results.Runs, Legend), results.Results, table, Legend);
-            var opening =
-                ReportContent.TryBuild("the verdict", () => own.Build(RunAnswer.Build(table, Scenario, means, Label)));
+            var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
+            var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
+                own.Build(RunAnswer.Build(table, Scenario, means, Label)), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
             return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
                 .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table)));

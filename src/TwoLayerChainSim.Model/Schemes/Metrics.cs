@@ -234,9 +234,9 @@ public static class Metrics
             $"recall_{label}", "1",
             $"The global model classifies this share of the test images of class {label} correctly.",
             report => GetRecall(report, label)) { IsShare = true }),
-        new("epsilon", "1", "Largest privacy loss of a device so far, which is only nominal per sample.",
+        new("epsilon", "1", "Largest privacy loss of a device so far; nominal per sample, except with dp-sgd.",
             report => report.Privacy?.Largest),
-        new("epsilon_mean", "1", "Mean privacy loss of a device so far, which is only nominal per sample.",
+        new("epsilon_mean", "1", "Mean privacy loss of a device so far; nominal per sample, except with dp-sgd.",
             report => report.Privacy?.Mean),
         DefineMean("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
 

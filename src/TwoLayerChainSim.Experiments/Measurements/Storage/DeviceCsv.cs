@@ -49,6 +49,8 @@ internal sealed class DeviceCsv : IDisposable
             row => row.OfTrainer?.FindTerms(row.Device)!.TrainingShare),
         new("speed_hz", "number", "highest frequency of its processor",
             row => row.Episode.World.FrequencyHz(row.Device)),
+        new("epsilon", "number", "privacy loss so far; nominal per sample, except with dp-sgd",
+            row => row.Outcomes.FindEpsilon(row.Device)),
     ];
 
     private readonly MemoryStream _buffer = new();

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.Learning.Privacy;
-
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The statement that an epsilon per sample sets the noise, but does not bound the loss of privacy.</summary>
@@ -11,8 +9,7 @@ internal static class NominalEpsilon
 
     /// <summary>Returns the caveat with its remedy; empty if no point has such an epsilon.</summary>
     public static string Describe(IEnumerable<ObservedPoint> points) =>
-        points.Any(HasNominalEpsilon) ? $"{Caveat} Only privacy.protects=device gives a guarantee." : "";
-
-    private static bool HasNominalEpsilon(ObservedPoint point) =>
-        point.Settings.World.Privacy is { Noise: not PrivacyNoise.None, Protects: PrivacyUnit.Sample };
+        points.Any(point => point.Settings.World.Privacy.IsNominal)
+            ? $"{Caveat} For a guarantee, set privacy.noise=dp-sgd or privacy.protects=device."
+            : "";
 }

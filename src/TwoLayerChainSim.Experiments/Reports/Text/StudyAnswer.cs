@@ -31,6 +31,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
+        DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
@@ -160,6 +161,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
                 SetupId, Importance.Setup, Findings.Any(one => one.Id == SetupId) ? "" : SetupText.Describe(points)),
             .. Findings,
             .. StudyFinding.From(NominalEpsilon.FindingId, Importance.Caveat, NominalEpsilon.Describe(points)),
+            .. DpSgdText.List(points),
             .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),

@@ -62,7 +62,7 @@ internal static class FixedSettings
         ("states a privacy requirement",
         [
             "privacy.noise", "privacy.epsilon", "privacy.delta", "privacy.protects", "privacy.formula", "privacy.decay",
-            "privacy.group", "privacy.threshold",
+            "privacy.group", "privacy.threshold", "privacy.budgets", "privacy.probe",
         ]),
         ("defines a specific attack; the command stress varies attacks",
         [

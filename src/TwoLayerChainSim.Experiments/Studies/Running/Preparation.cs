@@ -49,6 +49,7 @@ internal sealed record Preparation(
         Preparation? earlier = null)
     {
         WorkLimits.Check(scenario, runs);
+        Refuse(scenario, PrivacyConflicts.FindInStudy(scenario));
 
         // Load each distinct data set once. Data from a user's program that has not started yet are not known.
         var data = runs
@@ -160,15 +161,19 @@ internal sealed record Preparation(
 
         var plan = new EpisodePlan(
             settings.World, settings.Schemes, parameterCount, settings.World.Learning.SamplesPerDevice);
-        if ((SecureSumConflicts.Find(settings) ?? scheme.FindConflict(plan)) is ({ } keys, var problem, var allowed))
+        Refuse(point, PrivacyConflicts.Find(settings) ?? scheme.FindConflict(plan));
+        return (SecureSumConflicts.FindWarning(settings) ?? scheme.FindWarning(plan)) is var (key, text)
+            ? new(Severity.Warning, point[key].Origin, key, text)
+            : null;
+    }
+
+    private static void Refuse(ResolvedScenario point, SettingConflict? conflict)
+    {
+        if (conflict is ({ } keys, var problem, var allowed))
         {
             var found = $"found {point[keys[0]].Value.Yaml} ({problem})";
             throw new InputException([new(Severity.Error, point.FindOrigin(keys), keys[0], found, allowed)]);
         }
-
-        return (SecureSumConflicts.FindWarning(settings) ?? scheme.FindWarning(plan)) is var (key, text)
-            ? new(Severity.Warning, point[key].Origin, key, text)
-            : null;
     }
 
     private static void AttributeErrors(ResolvedScenario scenario, Action step, params IEnumerable<string> keys)

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
@@ -185,6 +186,7 @@ internal sealed class RunFactory(
                 Book = book,
                 PaysForFreshWork = scenario.Settings.PaysForFreshWork,
                 Privacy = new(options.Privacy, length),
+                DpSgd = earlier?.DpSgd ?? CreateDpSgdBudget(options, episodes),
                 Compression = new(options.Compression),
             };
         }
@@ -206,6 +208,9 @@ internal sealed class RunFactory(
                 var context = new SchemeContext(world, [task], scenario.Settings.Schemes) { Predecessor = scheme };
                 return (task, entry.Create(context).Single());
             },
+            Probes = options.Privacy.Probe && material is not null
+                ? [.. tasks.Select(task => new LabelProbe(material, world.DevicesOf(task)))]
+                : null,
             AtEnd = () =>
             {
                 reserved?.Release();
@@ -237,6 +242,9 @@ internal sealed class RunFactory(
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
     }
+
+    private static DpSgdBudget? CreateDpSgdBudget(WorldOptions options, int episodes) =>
+        options.Privacy.Noise == PrivacyNoise.DpSgd ? new(options.Privacy, options.Learning.Training, episodes) : null;
 
     private SimulatedWorld CreateWorld(
         int replication, WorldOptions options, int threads = 1, Topology? topology = null) =>

@@ -51,12 +51,13 @@ internal sealed class DenseWorkspace : IModelWorkspace, IPredicts
     /// inputs, which is needed when convolutions feed this network.
     /// </summary>
     /// <param name="inputDelta">Receives the delta of the inputs; empty to skip it.</param>
+    /// <param name="clip">The norm to which each sample's gradient is clipped before averaging; null for none.</param>
     public double Gradient(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient,
-        Span<float> inputDelta)
+        Span<float> inputDelta, double? clip = null)
     {
         var layer = _network.Layers[0];
-        var delta = PropagateToFirstLayer(parameters, inputs, labels, gradient, out var meanLoss);
+        var delta = PropagateToFirstLayer(parameters, inputs, labels, gradient, out var meanLoss, clip);
         MatrixProduct.MultiplyTransposed(
             inputs, delta, gradient[layer.Weights], rows: layer.Inputs, depth: labels.Length, columns: layer.Outputs);
         if (!inputDelta.IsEmpty)
@@ -121,7 +122,7 @@ internal sealed class DenseWorkspace : IModelWorkspace, IPredicts
     /// <summary>Computes the gradient of all but the first layer's weights, and returns that layer's delta.</summary>
     private Span<float> PropagateToFirstLayer(
         ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, ReadOnlySpan<byte> labels, Span<float> gradient,
-        out double meanLoss)
+        out double meanLoss, double? clip = null)
     {
         var layers = _network.Layers;
         Require.That(
@@ -130,6 +131,11 @@ internal sealed class DenseWorkspace : IModelWorkspace, IPredicts
         var delta = _outputs[^1].AsSpan(0, labels.Length * _network.ClassCount);
         meanLoss = ApplySoftmaxAndSumLoss(delta, labels) / labels.Length;
         ProbabilitiesToDelta(delta, labels);
+        if (clip is { } limit)
+        {
+            ClipSamples(parameters, inputs, delta, labels.Length, limit);
+        }
+
         for (var i = layers.Length - 1; i > 0; i--)
         {
             // The gradient of the weights is transpose(inputs) · delta.
@@ -143,6 +149,37 @@ internal sealed class DenseWorkspace : IModelWorkspace, IPredicts
 
         SumRows(delta, gradient[layers[0].Biases]);
         return delta;
+    }
+
+    /// <summary>Scales each sample's output delta, in which its gradient is linear, to clip that gradient.</summary>
+    /// <remarks>
+    /// A sample's gradient in a layer is the outer product of its input and its delta, so its norm is the product of
+    /// theirs. The bias has the input 1.
+    /// </remarks>
+    private void ClipSamples(
+        ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, Span<float> outputDelta, int count, double clip)
+    {
+        var squaredNorms = new double[count];
+        var delta = outputDelta;
+        for (var i = _network.Layers.Length - 1; i >= 0; i--)
+        {
+            var layer = _network.Layers[i];
+            for (var sample = 0; sample < count; sample++)
+            {
+                var input = (i == 0 ? inputs : _outputs[i - 1]).Slice(sample * layer.Inputs, layer.Inputs);
+                var error = delta.Slice(sample * layer.Outputs, layer.Outputs);
+                squaredNorms[sample] += (PortableMath.Dot(input, input) + 1) * PortableMath.Dot(error, error);
+            }
+
+            delta = i > 0 ? BackPropagate(parameters, i, delta, count) : [];
+        }
+
+        for (var sample = 0; sample < count; sample++)
+        {
+            var norm = count * Math.Sqrt(squaredNorms[sample]); // The deltas are those of the mean loss.
+            var row = outputDelta.Slice(sample * _network.ClassCount, _network.ClassCount);
+            TensorPrimitives.Multiply(row, (float)Math.Min(1, clip / norm), row);
+        }
     }
 
     private void Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int count)

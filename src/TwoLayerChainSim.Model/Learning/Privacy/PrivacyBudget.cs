@@ -20,6 +20,7 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
 
     private readonly double _totalCost = ComputeTotalCost(options, episodes);
     private readonly Dictionary<int, double> _spentByDevice = [];
+    private readonly Dictionary<double, double> _epsilonByCost = [];
 
     /// <summary>The cost of all ended episodes: the spending of a device that sent an update in each.</summary>
     private double _spent;
@@ -28,8 +29,8 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     private double _previousLoss = double.PositiveInfinity;
     private int _endedEpisodes;
 
-    /// <summary>True when devices add noise.</summary>
-    public bool IsActive => options.Noise != PrivacyNoise.None;
+    /// <summary>True when devices add noise to finished updates. DP-SGD has a budget of its own.</summary>
+    public bool IsActive => options.PerturbsUpdates;
 
     /// <summary>
     /// The noise of the current episode, with the remaining budget split equally over the remaining planned episodes.
@@ -72,12 +73,13 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     /// <param name="devices">Devices of the task, at least 1.</param>
     public (double Largest, double Mean) Spent(int devices)
     {
-        // Converting a cost to an epsilon is a numerical search, so do it once per distinct cost.
-        double[] costs = [.. _spentByDevice.Values.Distinct().Order()];
-        var epsilonByCost = costs.ToDictionary(cost => cost, Epsilon);
-        var largest = costs.Length == 0 ? 0 : epsilonByCost[costs[^1]];
-        return (largest, _spentByDevice.Values.Order().Sum(cost => epsilonByCost[cost]) / devices);
+        double[] epsilons = [.. _spentByDevice.Values.Order().Select(Epsilon)];
+        return (epsilons.LastOrDefault(), epsilons.Sum() / devices);
     }
+
+    /// <summary>Returns the epsilon that a device has spent so far; null without noise.</summary>
+    internal double? FindEpsilon(int device) =>
+        !IsActive ? null : _spentByDevice.TryGetValue(device, out var cost) ? Epsilon(cost) : 0;
 
     /// <summary>Clips an update and adds noise. Returns zeros once the budget is spent.</summary>
     /// <param name="samples">Samples on which the device trained.</param>
@@ -119,9 +121,21 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     public static double RealEpsilon(PrivacyOptions options, int episodes) =>
         new PrivacyBudget(options, episodes).Epsilon(ComputeTotalCost(options, episodes));
 
-    private double Epsilon(double cost) => options.Noise == PrivacyNoise.Laplace
-        ? cost
-        : GaussianMechanism.Epsilon(1 / Math.Sqrt(cost), options.Delta);
+    private double Epsilon(double cost)
+    {
+        if (options.Noise is PrivacyNoise.Laplace or PrivacyNoise.DpSgd)
+        {
+            return cost;
+        }
+
+        // The conversion is a numerical search, so do it once per distinct cost.
+        if (!_epsilonByCost.TryGetValue(cost, out var epsilon))
+        {
+            epsilon = _epsilonByCost[cost] = GaussianMechanism.Epsilon(1 / Math.Sqrt(cost), options.Delta);
+        }
+
+        return epsilon;
+    }
 
     private static double ComputeTotalCost(PrivacyOptions options, int episodes)
     {

@@ -12,6 +12,11 @@ public enum PrivacyNoise
 
     [Choice("Laplace noise, after clipping the sum of absolute values", "Dwork 2006")]
     Laplace,
+
+    [Choice(
+        "Gaussian noise at each training step, after clipping each sample's gradient; a true epsilon per sample",
+        "Abadi 2016, arXiv 1607.00133")]
+    DpSgd,
 }
 
 /// <summary>The unit of data that differential privacy protects.</summary>
@@ -52,22 +57,28 @@ public sealed record PrivacyOptions
 
     // The default is a typical norm of the default model's updates.
     [Setting(
-        "Norm to which updates are clipped before noise; with secure aggregation, also the limit of each parameter",
+        "Norm to which updates, or with dp-sgd each sample's gradient, are clipped before noise; with secure "
+            + "aggregation, also the limit of each parameter",
         "[P] a usual length of updates of the default model", 1e-6, 1e6,
         When = "privacy.noise!=none or privacy.group!=0 and learning.mode=real")]
     public double Clip { get; init; } = 2;
 
-    [Setting("A device's privacy budget for the whole run; sets the noise; nominal if privacy.protects is sample",
-        "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6, When = "privacy.noise!=none")]
+    [Setting("A device's privacy budget for the whole run; sets the noise; nominal per sample, except with dp-sgd",
+        "Ma 2022, Fig. 2: 20 to 100", 1e-3, 1e6,
+        When = "privacy.noise!=none and privacy.budgets=none or privacy.noise!=dp-sgd")]
     public double Epsilon { get; init; } = 60;
+
+    [Setting("Different budgets, which devices 0, 1, ... take in turn; [] gives all privacy.epsilon",
+        "Ma 2022, Sec. III-C", 1e-3, 1e6, When = "privacy.noise=dp-sgd", Before = "[]", SinceRevision = 6)]
+    public ImmutableArray<double> Budgets { get; init; } = [];
 
     // The code of Ma 2022 uses 0.01. The smaller default is this project's choice.
     [Setting(
         "Probability that the guarantee fails, for Gaussian noise", "Ma 2022 (released code): 0.01; [P]", 1e-10, 0.5,
-        When = "privacy.noise=gaussian")]
+        When = "privacy.noise=gaussian|dp-sgd")]
     public double Delta { get; init; } = 1e-5;
 
-    [Setting("What is kept private", "[P]", When = "privacy.noise!=none and learning.mode=real")]
+    [Setting("What is kept private", "[P]", When = "privacy.noise=gaussian|laplace and learning.mode=real")]
     public PrivacyUnit Protects { get; init; } = PrivacyUnit.Sample;
 
     [Setting("How Gaussian noise is derived from epsilon", "[P]", When = "privacy.noise=gaussian")]
@@ -78,7 +89,7 @@ public sealed record PrivacyOptions
     [Setting(
         "Whether devices plan a fifth fewer episodes, and so less noise, whenever the loss stops falling; "
             + "after the last one their updates are empty",
-        "Ma 2022, Sec. III-C; released code", When = "privacy.noise!=none and learning.mode=real")]
+        "Ma 2022, Sec. III-C; released code", When = "privacy.noise=gaussian|laplace and learning.mode=real")]
     public bool Decay { get; init; }
 
     [Setting("Devices per group of secure aggregation, which reveals only a group's mean; 0 for none, else at least 3",
@@ -88,6 +99,18 @@ public sealed record PrivacyOptions
     [Setting("Share of a group that must remain to unmask its sum, rounded up", "Bonawitz 2017: above one half", 0.501,
         1, When = "privacy.group!=0", Before = "0.6666666666666666", SinceRevision = 5)]
     public double Threshold { get; init; } = 2.0 / 3;
+
+    [Setting("Whether a receiver guesses each device's commonest class from its updates; gives the metric label_leak",
+        "[P]", When = "learning.mode=real", Before = "false", SinceRevision = 6)]
+    public bool Probe { get; init; }
+
+    /// <summary>True if the finished update gets the noise, and not each step of the training.</summary>
+    internal bool PerturbsUpdates => Noise is PrivacyNoise.Gaussian or PrivacyNoise.Laplace;
+
+    /// <summary>True if epsilon sets the noise, but is no bound.</summary>
+    internal bool IsNominal => PerturbsUpdates && Protects == PrivacyUnit.Sample;
+
+    internal double GetBudget(int device) => Budgets.IsEmpty ? Epsilon : Budgets[device % Budgets.Length];
 
     /// <summary>
     /// Returns the maximum change of a clipped update caused by one protected unit (a sample or a device). Two clipped

@@ -22,6 +22,22 @@ internal sealed class BalancedClasses(TrainingShard shard)
         }
     }
 
+    /// <summary>Returns a model that expects a data set's class shares, so training does not learn them.</summary>
+    /// <remarks>
+    /// DP-SGD balances in this way. Drawing a rare sample more often, or reading a device's own classes, would void its
+    /// guarantee.
+    /// </remarks>
+    public static float[] ExpectShares(ReadOnlySpan<float> parameters, Range outputBiases, LabelledImages data)
+    {
+        var shifted = parameters.ToArray();
+        for (var label = 0; label < data.ClassCount; label++)
+        {
+            shifted.AsSpan(outputBiases)[label] += (float)Math.Log((1.0 + data.Labels.Count((byte)label)) / data.Count);
+        }
+
+        return shifted;
+    }
+
     /// <summary>Returns a model that expects no absent class, so that training hardly unlearns one.</summary>
     public float[] SuppressAbsent(ReadOnlySpan<float> parameters, Range outputBiases)
     {

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Model.Learning.Privacy;
 
 namespace TwoLayerChainSim.Model.Learning;
 
@@ -20,6 +21,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     private readonly AlignedBuffer _inputs = new(options.BatchSize * model.FeatureCount);
     private readonly byte[] _labels = new byte[options.BatchSize];
     private int[] _order = [];
+    private DpSgdGradient? _noisyGradient;
 
     /// <summary>Trains from the global model on one device's samples.</summary>
     /// <param name="shard">The samples, with the labels to learn; at least one sample.</param>
@@ -64,6 +66,28 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         return new TrainingReport(shard.Count, lastEpochLossSum / shard.Count);
     }
 
+    /// <summary>Trains by DP-SGD. It reports no loss, which the guarantee would not cover.</summary>
+    internal TrainingReport TrainPrivately(
+        TrainingShard shard, ReadOnlySpan<float> start, DpSgdTerms terms, RandomStream stream, Span<float> update)
+    {
+        if (options.BalancesClasses)
+        {
+            start = BalancedClasses.ExpectShares(start, model.Layers[^1].Biases, shard.Data);
+        }
+
+        _noisyGradient ??= new DpSgdGradient(model);
+        var local = _local.Span;
+        start.CopyTo(local);
+        for (var step = 0; step < terms.Steps; step++)
+        {
+            _noisyGradient.Compute(shard, local, terms, stream, _gradient);
+            ApplyGradient(local, start);
+        }
+
+        TensorPrimitives.Subtract(local, start, update);
+        return new TrainingReport(shard.Count, MeanLoss: double.NaN);
+    }
+
     /// <summary>Runs one pass over the samples and returns the sum of their losses.</summary>
     private double TrainEpoch(
         TrainingShard shard, ReadOnlySpan<int> order, Span<float> parameters, ReadOnlySpan<float> globalParameters)
@@ -103,6 +127,12 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         }
 
         var meanLoss = _workspace.Gradient(parameters, inputs, labels, _gradient);
+        ApplyGradient(parameters, globalParameters);
+        return meanLoss;
+    }
+
+    private void ApplyGradient(Span<float> parameters, ReadOnlySpan<float> globalParameters)
+    {
         if (options.Proximal > 0)
         {
             // The proximal term (FedProx) pulls the parameters towards the global model.
@@ -112,7 +142,6 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         }
 
         TensorPrimitives.MultiplyAdd(_gradient, -options.LearningRate, parameters, parameters);
-        return meanLoss;
     }
 }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using TwoLayerChainSim.Model.Learning.Privacy;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
@@ -24,7 +25,10 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
         {
             var task = tasks[index];
             var training = _idle.TryPop(out var idle) ? idle : new LocalTraining(model, options);
-            var report = training.Train(task.Shard, task.Start ?? globalParameters.Span, task.Stream, task.Update.Span);
+            var start = task.Start ?? globalParameters.Span;
+            var report = task.DpSgd is { } terms
+                ? training.TrainPrivately(task.Shard, start, terms, task.Stream, task.Update.Span)
+                : training.Train(task.Shard, start, task.Stream, task.Update.Span);
             _idle.Push(training);
             return report;
         }
@@ -56,4 +60,7 @@ public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memo
 
     /// <summary>True if the trainer is a malicious device that attacks in this episode.</summary>
     public bool IsMalicious { get; init; }
+
+    /// <summary>The terms of DP-SGD; null for ordinary training.</summary>
+    internal DpSgdTerms? DpSgd { get; init; }
 }

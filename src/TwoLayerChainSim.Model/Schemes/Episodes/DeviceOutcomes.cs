@@ -32,6 +32,9 @@ internal sealed class DeviceOutcomes(Episode episode)
 
     public double GetPayment(int device) => new Tokens(MicroTokens[device].Sum()).InTokens;
 
+    public double? FindEpsilon(int device) =>
+        episode.Task.DpSgd?.ComputeEpsilon(device) ?? episode.Task.Privacy.FindEpsilon(device);
+
     public double? GetReputation(int device) =>
         episode.Task.Book.ReputationRule is null ? null : episode.Task.Book[device].Reputation;
 

@@ -219,6 +219,7 @@ public sealed class Episode
             // A malicious device that does not attack in this episode behaves like an honest one.
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
             Holds = Held.GetValueOrDefault(terms.Device),
+            DpSgd = Task.DpSgd?.Charge(terms.Device, Task.Learning.SamplesOf(terms.Device)),
         });
         var trained = Task.Learning.Train(model, [.. trainees], Number);
         var prepared = SentUpdates.Prepare(World, Task, Number, check ?? World.Options.Aggregation.Check, trained);

@@ -69,6 +69,9 @@ public sealed record EpisodeReport
     /// <summary>The mean numbers of other parties that received a raw update; null if they are not recorded.</summary>
     internal (double Devices, double Nodes)? Exposure { get; init; }
 
+    /// <summary>The result of the <see cref="LabelProbe"/> so far; null without one.</summary>
+    internal (double Guessed, double Blind)? LabelLeak { get; init; }
+
     /// <summary>The outcome of secure aggregation; null without it.</summary>
     internal MaskingReport? Masking { get; init; }
 

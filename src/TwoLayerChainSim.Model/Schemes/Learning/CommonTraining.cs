@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -142,4 +143,4 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
 /// </param>
 internal readonly record struct TrainingKey(
     ulong Stream, Digest Start, object Data, ulong Samples, TrainingOptions Options,
-    IModelSize? Program = null, bool IsMalicious = false, int Device = 0);
+    IModelSize? Program = null, bool IsMalicious = false, int Device = 0, DpSgdTerms? DpSgd = null);

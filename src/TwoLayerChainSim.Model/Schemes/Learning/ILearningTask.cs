@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
@@ -151,6 +152,9 @@ public readonly record struct Trainee(int Device, double Share = 1)
     /// The outdated or corrupt model that the device holds and trains from; null if it has the current global model.
     /// </summary>
     public GlobalModel? Holds { get; init; }
+
+    /// <summary>The terms of DP-SGD; null for ordinary training.</summary>
+    internal DpSgdTerms? DpSgd { get; init; }
 
     /// <summary>Returns how many of the device's <paramref name="samples"/> it trains on, rounded up.</summary>
     public int Samples(int samples) => Rounding.Up(Share * samples);

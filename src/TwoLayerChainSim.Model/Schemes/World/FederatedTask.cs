@@ -29,6 +29,9 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     /// <remarks>The default options add no noise, so the number of episodes is only a placeholder.</remarks>
     public PrivacyBudget Privacy { get; init; } = new(new PrivacyOptions(), episodes: 1);
 
+    /// <summary>The budgets of devices that train by DP-SGD, which a successor takes over; otherwise null.</summary>
+    internal DpSgdBudget? DpSgd { get; init; }
+
     /// <summary>The compression of updates. Default none.</summary>
     public UpdateCompression Compression { get; init; } = new(new CompressionOptions());
 

@@ -47,7 +47,9 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             (_, { }, _) => own.Build(costs),
             (_, _, { }) => new(Figures: [], tradeOff.Build(paper.Describe(), tolerance).With(paper.ListCaveats())),
             _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
-            _ => own.Build(BuildRanking()),
+            _ => LeakageAnswer.Lead(
+                own.Build(BuildRanking()), results.Trained, results.Find(StudyKind.Accuracy)?.Summary ?? [],
+                results.Score, legend),
         });
         return Join(
             opening,

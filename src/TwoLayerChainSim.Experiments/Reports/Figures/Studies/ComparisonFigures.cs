@@ -16,7 +16,7 @@ internal static class ComparisonFigures
 {
     public const string DevicesPerMec = "network.devices-per-mec";
 
-    private const string Bands = "Bands are 95 % confidence intervals of the mean over replications.";
+    public const string Bands = "Bands are 95 % confidence intervals of the mean over replications.";
 
     /// <summary>The delay models in the order of their figures.</summary>
     public static ImmutableArray<DelayModel> DelayModels { get; } =

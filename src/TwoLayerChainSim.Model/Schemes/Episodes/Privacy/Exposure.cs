@@ -19,6 +19,9 @@ internal sealed class Exposure
     private readonly Dictionary<int, HashSet<int>> _singleNodes = [];
     private readonly Dictionary<(HashSet<int>, HashSet<int>), HashSet<int>> _unions = [];
 
+    /// <summary>The devices whose update, raw or masked, has reached anyone.</summary>
+    public IEnumerable<int> Owners => _receiversByOwner.Keys;
+
     /// <summary>Records that a device has delivered an update which nobody can read.</summary>
     public void AddMasked(int owner) => _receiversByOwner.TryAdd(owner, default);
 

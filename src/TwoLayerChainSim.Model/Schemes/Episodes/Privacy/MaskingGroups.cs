@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning.Compression;
+using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
@@ -71,6 +72,9 @@ internal sealed class MaskingGroup(int collector, int[] members)
 
     /// <summary>The number of honest devices in the group's sum; null unless that was unmasked.</summary>
     public int? HonestInSum { get; set; }
+
+    /// <summary>The mean that the collector learned; null unless it was unmasked.</summary>
+    public LocalUpdate? Mean { get; set; }
 }
 
 /// <param name="SmallestSum">The fewest honest devices in an unmasked sum; null if there is no such sum.</param>

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The metrics of who sees a raw update, and of the secure aggregation that hides it.</summary>
+/// <summary>The metrics of who sees a raw update, what it gives away, and secure aggregation.</summary>
 internal static class PrivacyMetrics
 {
     public static Metric<EpisodeReport> SeenByDevices { get; } = Define(
@@ -26,8 +26,18 @@ internal static class PrivacyMetrics
         "largest_change", "Largest absolute value in an honest update before secure aggregation clips it.",
         report => report.Masking?.LargestChange);
 
+    public static Metric<EpisodeReport> LabelLeak { get; } = new(
+        "label_leak", "1", "Share of the probed devices whose commonest class a receiver guesses from their updates.",
+        report => report.LabelLeak?.Guessed)
+    { IsShare = true };
+
+    public static Metric<EpisodeReport> LabelLeakBlind { get; } = new(
+        "label_leak_blind", "1", "Share of the probed devices that the best single guess gets without any update.",
+        report => report.LabelLeak?.Blind)
+    { IsShare = true };
+
     public static ImmutableArray<Metric<EpisodeReport>> All { get; } =
-        [SeenByDevices, SeenByNodes, GroupsLost, SmallestSum, ValuesClipped, LargestChange];
+        [SeenByDevices, SeenByNodes, GroupsLost, SmallestSum, ValuesClipped, LargestChange, LabelLeak, LabelLeakBlind];
 
     private static Metric<EpisodeReport> Define(string name, string meaning, Func<EpisodeReport, double?> getValue) =>
         new(name, "1", meaning, getValue) { HasMean = true };

@@ -53,8 +53,9 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             var doneAt = episode.Processing.Queue(collector, cycles, _world.Options.MecCpuHz);
             await _world.Simulator.Delay(doneAt - _world.Simulator.Now, EpisodeCauses.Unmasked(collector));
             sum.Key.HonestInSum = senders.Count(device => !_world.IsMalicious[device]);
+            sum.Key.Mean = Average([.. sum]);
         });
-        return [.. sums.Select(sum => Average([.. sum]))];
+        return [.. sums.Select(sum => sum.Key.Mean!)];
     }
 
     /// <summary>Lets the collector send to each device, which computes and replies; waits for the last one.</summary>

@@ -1,0 +1,119 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The answer to what a receiver learns from updates, and what each protection buys and costs.</summary>
+internal sealed class LeakageAnswer(PointResult point, LearningScore score, Legend legend)
+{
+    private static readonly Metric Epsilon = MetricCatalog.Find("epsilon");
+
+    private static readonly CurveLabels Labels = ComparisonFigures.Accuracy with
+    {
+        Id = "leakage",
+        Metric = PrivacyMetrics.LabelLeak,
+        Y = FigureAxis.Of(PrivacyMetrics.LabelLeak, "Share of devices guessed") with
+        {
+            Includes = [0, 1],
+            TargetName = "blind guess",
+        },
+        Title = "Commonest class guessed, by episode",
+        Description = "Share of the devices whose commonest class a receiver guesses from all updates so far. "
+            + ComparisonFigures.Bands,
+    };
+
+    private readonly LeakageDecision _decision = new(point, score);
+
+    /// <summary>Lets the probe's result lead an answer, which is unchanged if nothing was probed.</summary>
+    public static ReportContent Lead(
+        ReportContent usual, PointResult? point, IReadOnlyList<SummaryRow> summary, LearningScore score, Legend legend)
+    {
+        var isProbed = point?.Measure(PrivacyMetrics.LabelLeak) is [_, ..];
+        return isProbed ? new LeakageAnswer(point!, score, legend).Build(usual, summary) : usual;
+    }
+
+    private ReportContent Build(ReportContent usual, IReadOnlyList<SummaryRow> summary)
+    {
+        Figure[] figures = [.. Labels.Draw(summary).Select(figure =>
+            legend.Apply(figure) with { Targets = [Math.Round(_decision.Blind.Mean, 2)] })];
+        string[] ranking = [usual.Answer.Verdict, .. usual.Answer.Explanation];
+        var answer = usual.Answer with
+        {
+            Verdict = $"{DescribeLeak()} {DescribeHiding()}".TrimEnd(),
+            Explanation = _decision.Protections is [] ? ranking : DescribeGuarantee(),
+            Table = BuildTable(),
+            FigureId = figures.FirstOrDefault()?.Id,
+            Findings =
+            [
+                new("probe", Importance.Caveat, "A stronger attack may learn more than this probe."),
+                .. usual.Answer.Findings.Union([ComparisonTable.SeenByMeaning]),
+                .. StudyFinding.From("ranking", Importance.Detail, ranking),
+            ],
+        };
+        return usual with { Figures = [.. figures, .. usual.Figures], Answer = answer };
+    }
+
+    private string DescribeLeak()
+    {
+        var opening = point.Designs.Length > 1 ? $"With {legend.Label(_decision.Open.Id)}, a" : "A";
+        var shares = $"{opening} receiver guesses the commonest class of {Percent(_decision.Open.Mean)} of the "
+            + $"devices; a blind guess gets {Percent(_decision.Blind.Mean)}.";
+        return _decision switch
+        {
+            { HasIidData: true } => $"With IID data, this probe has nothing to find. {shares}",
+            { Blind.Mean: 1 } => "All devices have the same commonest class, so this probe has nothing to find.",
+            { Leaks: false } => $"{shares} These runs confirm no leak.",
+            _ => shares,
+        };
+    }
+
+    private string DescribeHiding() => _decision switch
+    {
+        { Leaks: false } or { Protections: [] } => string.Empty,
+        { Hiding: { } best } =>
+            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)}, {DescribeCost(best.Id)}.",
+        _ => "No protection that keeps learning is confirmed to halve this lead.",
+    };
+
+    private string[] DescribeGuarantee()
+    {
+        if (_decision.Guaranteeing is not { } design)
+        {
+            return [];
+        }
+
+        var unit = _decision.GetPrivacy(design.Id).Noise == PrivacyNoise.DpSgd ? "sample" : "device";
+        var rest = _decision.Leaks ? $" The class is then guessed for {Percent(design.Mean)}." : "";
+        return
+        [
+            $"{legend.Label(design.Id)} bounds what one {unit} gives away (epsilon {FormatEpsilon(design.Id)}), "
+                + $"{DescribeCost(design.Id)}.{rest}",
+        ];
+    }
+
+    private string DescribeCost(string id) =>
+        (Format(id, score.Metric), Format(_decision.Open.Id, score.Metric)) is ([_, ..] own, [_, ..] open)
+            ? $"at {score.WithArticle} of {own} against {open}"
+            : $"at an unknown {score.Name}";
+
+    private ResultTable BuildTable() => ResultTable.Of<string>(
+        "answer", $"After episode {point.Settings.Episodes} with {point.Size}",
+        [
+            new("Design", id => legend.Label(id)),
+            new(score.Heading, id => Format(id, score.Metric)),
+            new("Episode", id => ComparisonTable.Format(point.Find(id, Metrics.Delay), "s") ?? ""),
+            new("Epsilon", id => FormatEpsilon(id)),
+            new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(point, id) ?? ""),
+            new("Guessed", id => point.FindMean(id, PrivacyMetrics.LabelLeak) is { } share ? Percent(share) : ""),
+        ],
+        point.Designs.Select(run => run.Key.Scheme));
+
+    private string FormatEpsilon(string id) => point.Find(id, Epsilon)?.Values.Values.Max() is { } largest
+        ? $"{largest:0.###}{(_decision.GetPrivacy(id).IsNominal ? " (nominal)" : "")}"
+        : "none";
+
+    private string Format(string id, Metric metric) => $"{point.FindMean(id, metric):0.00}";
+}

@@ -1,0 +1,44 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>Whether updates give away a device's commonest class, and which protection to choose.</summary>
+/// <param name="point">A deployment in which at least one design was probed.</param>
+internal sealed class LeakageDecision(PointResult point, LearningScore score)
+{
+    private readonly DesignResult[] _leaks = point.Measure(PrivacyMetrics.LabelLeak);
+
+    /// <summary>The design that leaks most, among the unprotected ones if there are any.</summary>
+    public DesignResult Open => _leaks.OrderBy(IsProtected).ThenByDescending(design => design.Mean).First();
+
+    public DesignResult Blind => field ??= point.Find(Open.Id, PrivacyMetrics.LabelLeakBlind)!;
+
+    public bool HasIidData => point.GetSettings(Open.Id).World.Learning
+        is { Partition: PartitionKind.Iid, Table: null or { Sites.IsEmpty: true } };
+
+    public bool Leaks => !HasIidData && IsBelowOpen(Blind);
+
+    public DesignResult[] Protections => [.. _leaks.Where(design => design.Id != Open.Id && IsProtected(design))];
+
+    /// <summary>The most accurate protection that at least halves the lead over a blind guess; null for none.</summary>
+    public DesignResult? Hiding => Working
+        .Where(design => design.Mean <= (Open.Mean + Blind.Mean) / 2 && IsBelowOpen(design))
+        .MaxBy(design => point.FindMean(design.Id, score.Metric));
+
+    /// <summary>The first protection with a true epsilon; null for none.</summary>
+    public DesignResult? Guaranteeing =>
+        Working.FirstOrDefault(design => GetPrivacy(design.Id) is { Noise: not PrivacyNoise.None, IsNominal: false });
+
+    private IEnumerable<DesignResult> Working => Protections.Where(design => !design.Status.HasFailed());
+
+    public PrivacyOptions GetPrivacy(string design) => point.GetSettings(design).World.Privacy;
+
+    private bool IsProtected(DesignResult design) =>
+        GetPrivacy(design.Id) is not { Noise: PrivacyNoise.None, Group: 0 };
+
+    private bool IsBelowOpen(DesignResult other) =>
+        PairedComparison.Compute(Open.Values, other.Values).Difference.Low > 0;
+}
