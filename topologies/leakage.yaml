@@ -22,6 +22,7 @@ attacks:
 privacy:
   probe: true
   epsilon: 2                  # of the rows with DP-SGD
+  clip: 4                     # of each sample's gradient; the default of 2 suppresses rare classes
 
 compare:
   delay-replications: 0

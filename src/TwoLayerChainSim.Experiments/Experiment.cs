@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments;
@@ -57,7 +58,11 @@ internal abstract class Experiment(ResolvedScenario scenario)
 
     /// <summary>Checks the input and loads the data, before anything is written.</summary>
     /// <exception cref="InputException">The input is invalid.</exception>
-    public virtual Preparation Prepare(StudyRunner runner) => runner.Prepare(Scenario, Runs);
+    public virtual Preparation Prepare(StudyRunner runner)
+    {
+        Preparation.Refuse(Scenario, PrivacyConflicts.FindInStudy(Scenario));
+        return runner.Prepare(Scenario, Runs);
+    }
 
     /// <summary>Returns the text of config.yaml and the hash with which all run ids begin.</summary>
     /// <param name="recorded">The scenario with the hashes of its input files.</param>

@@ -111,10 +111,31 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
             $"run {Masked} --set learning.model=softmax --set privacy.noise=gaussian --set privacy.epsilon=0.01",
             exitCode: 0));
 
-    private string Execute(string command, int exitCode)
+    [Theory]
+    [InlineData("learning.dirichlet-alpha=0.2", @"remedy is Masked groups.* DP-SGD bounds .*\(epsilon 2\).* Guessed")]
+    [InlineData("privacy.epsilon=0.01", "^(?!.*DP-SGD bounds).*learn.* nothing")]
+    [InlineData("learning.partition=iid", "^(?!.*remedy).*this probe has nothing to find")]
+    public void The_verdict_on_leakage_follows_the_runs(string setting, string pattern)
+    {
+        var text = Execute(
+            $"compare leakage --set {setting} --set learning.model=softmax --set learning.test-samples=300",
+            exitCode: 0, size: "--episodes 2 --replications 4");
+
+        Assert.Matches(pattern, text);
+        Assert.Contains("A stronger attack may learn more", text);
+        Assert.DoesNotContain("nominal", text);
+    }
+
+    [Theory]
+    [InlineData("--designs crowdsensing --set privacy.noise=dp-sgd", "devices hand over their samples")]
+    [InlineData("--set privacy.probe=true --set learning.mode=timing-only", "updates have no content")]
+    public void A_guarantee_or_probe_that_cannot_work_is_refused(string options, string reason) =>
+        Assert.Contains(reason, Execute($"run {options}", exitCode: 2));
+
+    private string Execute(string command, int exitCode, string size = Small)
     {
         var result = InProcessCli.RunAsTyped(
-            [.. $"{command} {Small}".Split(' '), "--progress", "off", "--output", study.NewFolder()]);
+            [.. $"{command} {size}".Split(' '), "--progress", "off", "--output", study.NewFolder()]);
         Assert.True(exitCode == result.ExitCode, result.Error);
         return Regex.Replace(result.Out + result.Error, @"\s+", " ");
     }

@@ -49,7 +49,6 @@ internal sealed record Preparation(
         Preparation? earlier = null)
     {
         WorkLimits.Check(scenario, runs);
-        Refuse(scenario, PrivacyConflicts.FindInStudy(scenario));
 
         // Load each distinct data set once. Data from a user's program that has not started yet are not known.
         var data = runs
@@ -167,7 +166,8 @@ internal sealed record Preparation(
             : null;
     }
 
-    private static void Refuse(ResolvedScenario point, SettingConflict? conflict)
+    /// <exception cref="InputException">There is a conflict.</exception>
+    public static void Refuse(ResolvedScenario point, SettingConflict? conflict)
     {
         if (conflict is ({ } keys, var problem, var allowed))
         {

@@ -1,5 +1,4 @@
 using System.Numerics.Tensors;
-using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning.Privacy;
 
@@ -10,6 +9,7 @@ internal sealed class DpSgdGradient(IModel model)
 {
     private readonly List<int> _batch = [];
     private readonly float[] _ofSample = new float[model.ParameterCount];
+    private readonly float[] _noise = new float[model.ParameterCount];
     private IModelWorkspace _workspace = model.CreateWorkspace(capacity: 1);
     private float[] _inputs = new float[model.FeatureCount];
     private byte[] _labels = new byte[1];
@@ -26,16 +26,9 @@ internal sealed class DpSgdGradient(IModel model)
         // empty batch gets its noise too.
         var expectedSize = terms.Mechanism.Rate * shard.Count;
         TensorPrimitives.Multiply(gradient, (float)(_batch.Count / expectedSize), gradient);
-        AddNoise(gradient, terms.Mechanism.Noise * terms.Clip / expectedSize, stream);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Skips the much slower unoptimised JIT tier.
-    private static void AddNoise(Span<float> values, double deviation, RandomStream stream)
-    {
-        foreach (ref var value in values)
-        {
-            value += (float)(deviation * stream.NextNormal());
-        }
+        var deviation = (float)(terms.Mechanism.Noise * terms.Clip / expectedSize);
+        stream.FillNormal(_noise);
+        TensorPrimitives.MultiplyAdd(_noise, deviation, gradient, gradient);
     }
 
     /// <summary>Draws each sample independently. Geometric gaps take one draw per member, not per sample.</summary>

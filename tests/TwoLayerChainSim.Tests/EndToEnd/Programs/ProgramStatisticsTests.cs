@@ -68,5 +68,6 @@ public class ProgramStatisticsTests
 
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.Contains("privacy clips and perturbs its running statistics", result.Error, StringComparison.Ordinal);
+        Assert.Contains("cannot clip each sample's gradient", study.Run("privacy.noise=dp-sgd").Error);
     }
 }

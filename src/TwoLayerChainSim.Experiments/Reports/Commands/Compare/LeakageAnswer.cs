@@ -58,14 +58,17 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
 
     private string DescribeLeak()
     {
-        var opening = point.Designs.Length > 1 ? $"With {legend.Label(_decision.Open.Id)}, a" : "A";
-        var shares = $"{opening} receiver guesses the commonest class of {Percent(_decision.Open.Mean)} of the "
+        var opening = _decision.IsProtected(_decision.Open)
+            ? $"With {legend.Label(_decision.Open.Id)}"
+            : "Without protection";
+        var shares = $"{opening}, a receiver guesses the commonest class of {Percent(_decision.Open.Mean)} of the "
             + $"devices; a blind guess gets {Percent(_decision.Blind.Mean)}.";
         return _decision switch
         {
             { HasIidData: true } => $"With IID data, this probe has nothing to find. {shares}",
             { Blind.Mean: 1 } => "All devices have the same commonest class, so this probe has nothing to find.",
-            { Leaks: false } => $"{shares} These runs confirm no leak.",
+            { Leaks: false } when _decision.Open.Mean > _decision.Blind.Mean =>
+                $"{shares} The replications are too few to confirm this lead.",
             _ => shares,
         };
     }
@@ -74,7 +77,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
     {
         { Leaks: false } or { Protections: [] } => string.Empty,
         { Hiding: { } best } =>
-            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)}, {DescribeCost(best.Id)}.",
+            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)} guessed, {DescribeCost(best.Id)}.",
         _ => "No protection that keeps learning is confirmed to halve this lead.",
     };
 

@@ -21,7 +21,8 @@ internal sealed class LeakageDecision(PointResult point, LearningScore score)
 
     public bool Leaks => !HasIidData && IsBelowOpen(Blind);
 
-    public DesignResult[] Protections => [.. _leaks.Where(design => design.Id != Open.Id && IsProtected(design))];
+    /// <summary>The designs that have another kind of noise or group than <see cref="Open"/>.</summary>
+    public DesignResult[] Protections => [.. _leaks.Where(design => GetProtection(design) != GetProtection(Open))];
 
     /// <summary>The most accurate protection that at least halves the lead over a blind guess; null for none.</summary>
     public DesignResult? Hiding => Working
@@ -36,8 +37,10 @@ internal sealed class LeakageDecision(PointResult point, LearningScore score)
 
     public PrivacyOptions GetPrivacy(string design) => point.GetSettings(design).World.Privacy;
 
-    private bool IsProtected(DesignResult design) =>
-        GetPrivacy(design.Id) is not { Noise: PrivacyNoise.None, Group: 0 };
+    public bool IsProtected(DesignResult design) => GetProtection(design) != (PrivacyNoise.None, 0);
+
+    private (PrivacyNoise, int) GetProtection(DesignResult design) =>
+        (GetPrivacy(design.Id).Noise, GetPrivacy(design.Id).Group);
 
     private bool IsBelowOpen(DesignResult other) =>
         PairedComparison.Compute(Open.Values, other.Values).Difference.Low > 0;
