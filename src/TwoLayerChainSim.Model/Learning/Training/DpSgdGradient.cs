@@ -1,5 +1,4 @@
 using System.Numerics.Tensors;
-using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning.Privacy;
 
 namespace TwoLayerChainSim.Model.Learning;
@@ -52,6 +51,7 @@ internal sealed class DpSgdGradient(IModel model)
             _labels = new byte[_batch.Count];
         }
 
+        _batch.ForEach(position => shard.Data.Prefetch(shard.Indices[position]));
         for (var i = 0; i < _batch.Count; i++)
         {
             shard.Data.Read(shard.Indices[_batch[i]], _inputs.AsSpan(i * model.FeatureCount, model.FeatureCount));

@@ -67,6 +67,8 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
         {
             { HasIidData: true } => $"With IID data, this probe has nothing to find. {shares}",
             { Blind.Mean: 1 } => "All devices have the same commonest class, so this probe has nothing to find.",
+            { Leaks: false, ResamplesClasses: true } =>
+                $"{shares} Devices resample this table's unequal classes, which misleads the probe.",
             { Leaks: false } when _decision.Open.Mean > _decision.Blind.Mean =>
                 $"{shares} The replications are too few to confirm this lead.",
             _ => shares,
@@ -89,7 +91,8 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
         }
 
         var unit = _decision.GetPrivacy(design.Id).Noise == PrivacyNoise.DpSgd ? "sample" : "device";
-        var rest = _decision.Leaks ? $" The class is then guessed for {Percent(design.Mean)}." : "";
+        var beatsBlind = !_decision.HasIidData && design.Mean > _decision.Blind.Mean;
+        var rest = beatsBlind ? $" The class is then guessed for {Percent(design.Mean)}." : "";
         return
         [
             $"{legend.Label(design.Id)} bounds what one {unit} gives away (epsilon {FormatEpsilon(design.Id)}), "

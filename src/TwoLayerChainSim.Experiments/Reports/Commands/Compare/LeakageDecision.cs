@@ -19,6 +19,9 @@ internal sealed class LeakageDecision(PointResult point, LearningScore score)
     public bool HasIidData => point.GetSettings(Open.Id).World.Learning
         is { Partition: PartitionKind.Iid, Table: null or { Sites.IsEmpty: true } };
 
+    public bool ResamplesClasses => point.GetSettings(Open.Id).World
+        is { Learning.Training.BalancesClasses: true, Privacy.Noise: not PrivacyNoise.DpSgd };
+
     public bool Leaks => !HasIidData && IsBelowOpen(Blind);
 
     /// <summary>The designs that have another kind of noise or group than <see cref="Open"/>.</summary>
