@@ -60,6 +60,7 @@ items:
       - href: evidence/findings/compare.md
       - href: evidence/findings/plan.md
       - href: evidence/findings/stress.md
+      - href: evidence/findings/privacy.md
       - href: evidence/validation.md
       - href: reproduce.md
       - href: evidence/speed.md

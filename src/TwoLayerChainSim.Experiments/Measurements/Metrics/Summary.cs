@@ -143,7 +143,8 @@ internal static class SummaryCsv
             previous = row;
             var isFirstMatch = row.IsOfOneRun && !hasSingleRun;
             hasSingleRun |= isFirstMatch;
-            var isDrawnByEpisode = LearningScore.IsScore(row.Metric) || row.Metric == Metrics.BackdoorSuccess;
+            var isDrawnByEpisode = LearningScore.IsScore(row.Metric) || row.Metric == Metrics.BackdoorSuccess
+                || row.Metric == PrivacyMetrics.LabelLeak;
             if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
             {
                 kept.Add((index, row));

@@ -106,16 +106,22 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             : $"at an unknown {score.Name}";
 
     private ResultTable BuildTable() => ResultTable.Of<string>(
-        "answer", $"After episode {point.Settings.Episodes} with {point.Size}",
+        "answer",
+        $"After episode {point.Settings.Episodes} with {point.Size} and "
+            + $"{Percent(point.Settings.World.Attacks.MaliciousFraction)} attackers",
         [
             new("Design", id => legend.Label(id)),
             new(score.Heading, id => Format(id, score.Metric)),
-            new("Episode", id => ComparisonTable.Format(point.Find(id, Metrics.Delay), "s") ?? ""),
+            new("Episode", id => FormatDelay(point.Find(id, Metrics.Delay)!)),
             new("Epsilon", id => FormatEpsilon(id)),
             new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(point, id) ?? ""),
             new("Guessed", id => point.FindMean(id, PrivacyMetrics.LabelLeak) is { } share ? Percent(share) : ""),
         ],
         point.Designs.Select(run => run.Key.Scheme));
+
+    /// <summary>The verdict names failures. Naming them here would push the last column off a terminal.</summary>
+    private static string FormatDelay(DesignResult delay) =>
+        delay.Status == DesignStatus.Stopped ? delay.Status.ToWords() : ComparisonTable.Format(delay.Mean, "s")!;
 
     private string FormatEpsilon(string id) => point.Find(id, Epsilon)?.Values.Values.Max() is { } largest
         ? $"{largest:0.###}{(_decision.GetPrivacy(id).IsNominal ? " (nominal)" : "")}"
