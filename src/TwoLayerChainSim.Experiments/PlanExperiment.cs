@@ -16,7 +16,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     /// </summary>
     private const int RunsBeforeForecast = 6;
 
-    private const string Continuation = "The plan goes on to confirm it; Ctrl-C ends it with a report.";
+    private const string Continuation = "The plan goes on; Ctrl-C ends it with a report.";
 
     private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan FirstRowDelay = TimeSpan.FromSeconds(2);

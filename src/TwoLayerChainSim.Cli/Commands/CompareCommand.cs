@@ -11,17 +11,34 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         Description = "Try the plausible alternatives to every setting, and report those that change the winner",
     };
 
+    private readonly MetricOption _metric = new("Metrics that open the answer, such as energy; see list metrics");
+
     public override CommandTerms Terms => CommandTerms.Compare;
 
     public override Command Create() => Create(
         name: "compare",
         description: "Compares the designs: accuracy against episode, and delay against devices",
         example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
-        [.. QuestionOptions.All, Assumptions]);
+        [.. QuestionOptions.All, Assumptions, _metric]);
 
-    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
-        parsed.GetValue(Assumptions)
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
+    {
+        if (_metric.GetNames(parsed) is [_, ..] metrics)
+        {
+            if (parsed.GetValue(Assumptions) || scenario.Settings.Compare is { Incentives.Length: > 1 }
+                or { TradeOff.IsEmpty: false })
+            {
+                throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
+            }
+
+            // Beside a file's axes, the stored metrics would belong to its sweep.
+            var withoutAxes = scenario.Changed(ScenarioOverride.OfList(SweepStudy.AxesKey, [], _metric.Name));
+            scenario = SweepStudy.StoreMetrics(withoutAxes, metrics);
+        }
+
+        return parsed.GetValue(Assumptions)
             ? new ReviewExperiment(scenario)
             : new CompareExperiment(Comparison.Create(
                 question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario));
+    }
 }

@@ -19,7 +19,10 @@ internal static class AnswerText
     private const int MaxCaveatLines = 3;
     private const int MaxSetupLines = 5;
 
-    /// <summary>The height of a table for which the later caveats give way.</summary>
+    /// <summary>The most rows of a table that is never cut, even if the answer then exceeds its lines.</summary>
+    private const int MaxWholeRows = 12;
+
+    /// <summary>The height of a longer table for which the later caveats give way.</summary>
     private const int PreferredTableLines = 8;
 
     private const string FurtherHeading = "Further studies";
@@ -94,10 +97,9 @@ internal static class AnswerText
 
         // The table gets the room that the other parts leave, less an empty line before and after it.
         int GetRoom(List<string> closing) => MaxLines - verdict.Length - closing.Count - 2;
-        var preferredLines = answer.IsTableWhole ? MaxLines : PreferredTableLines;
-        var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, preferredLines).Length;
+        var neededRoom = answer.Table is null ? -1 : FitTable(answer.Table, PreferredTableLines).Length;
         var caveats = Math.Min(StudyAnswer.MaxCaveats, answer.Caveats.Count);
-        string[] setup = [.. answer.Setup.SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines))];
+        string[] setup = [.. ListBriefSetup(answer).SelectMany(paragraph => Wrap(paragraph, Width, MaxSetupLines))];
         bool IsCrowded() => GetRoom(FormatClosing(answer, caveats, setup, report)) < neededRoom;
 
         // The setup gives up its line breaks before any caveat is dropped.
@@ -116,6 +118,16 @@ internal static class AnswerText
         closing[hint] = FormatHint(answer.Caveats.Count - caveats, further is [] ? answer.FurtherStudies.Count : 0);
         closing.InsertRange(hint, further);
         return (table.Length > 0 ? [.. verdict, "", .. table, "", .. closing] : [.. verdict, "", .. closing], caveats);
+    }
+
+    /// <summary>Lists the paragraphs of the small print. The last defines the columns that fit the terminal.</summary>
+    private static IEnumerable<string> ListBriefSetup(StudyAnswer answer)
+    {
+        var columns = answer.Table is null ? [] : TextTable.KeepColumnsThatFit(answer.Table, Width).Columns;
+        var byColumn = answer.Findings.Where(finding => finding.Importance == Importance.Setup)
+            .ToLookup(finding => finding.Column, finding => finding.Brief);
+        var definitions = string.Join(' ', columns.SelectMany(column => byColumn[column.Name]));
+        return byColumn[null].Append(definitions).Where(text => text.Length > 0);
     }
 
     /// <summary>Lays out as many of the further studies as fit into some lines.</summary>
@@ -150,21 +162,31 @@ internal static class AnswerText
         return $"Add --verbose for {Phrases.Join([.. caveats, .. studies, "the details"])}.";
     }
 
-    /// <summary>Drops the last columns and rows of a table until it fits; returns no lines if it cannot.</summary>
+    /// <summary>Drops the last columns, and the last rows of a long table; returns no lines if none fit.</summary>
     private static string[] FitTable(ResultTable table, int maxLines)
     {
         var narrow = TextTable.KeepColumnsThatFit(table, Width);
-        for (var rows = Math.Min(narrow.Rows.Length, maxLines); rows > 0; rows--)
+        string[] LayOut(int rows) => [.. TextTable.ToLines(LimitRows(narrow, rows), Width, avoidsWrappedHeaders: true)];
+        return narrow.Rows.Length is > 0 and <= MaxWholeRows
+            ? LayOut(MaxWholeRows)
+            : Enumerable.Range(1, Math.Clamp(maxLines, 0, narrow.Rows.Length)).Reverse().Select(LayOut)
+                .FirstOrDefault(lines => lines.Length <= maxLines, []);
+    }
+
+    /// <summary>Returns a copy of a table with only its first rows, and a title that says so.</summary>
+    private static ResultTable LimitRows(ResultTable table, int maxRows)
+    {
+        if (table.Rows.Length <= maxRows)
         {
-            var shortened = StudyAnswer.LimitRows(narrow, rows);
-            string[] lines = [.. TextTable.ToLines(shortened, Width, avoidsWrappedHeaders: true)];
-            if (lines.Length <= maxLines)
-            {
-                return lines;
-            }
+            return table;
         }
 
-        return [];
+        var note = $"first {maxRows} of {table.Rows.Length} rows";
+        return table with
+        {
+            Title = table.Title.Length > 0 ? $"{table.Title} ({note})" : $"The {note}",
+            Rows = table.Rows[..maxRows],
+        };
     }
 
     /// <summary>Breaks a text into lines, and ends it with an ellipsis if it needs too many.</summary>

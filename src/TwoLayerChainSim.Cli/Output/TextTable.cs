@@ -19,6 +19,9 @@ internal static class TextTable
 
     private const int MinimumTextWidth = 12;
 
+    /// <summary>The width up to which a text stays on one line at the cost of optional columns.</summary>
+    private const int PreferredTextWidth = 24;
+
     /// <summary>Returns the lines of a table; a table without rows has none.</summary>
     /// <param name="width">The line width in characters, at least 40.</param>
     /// <param name="avoidsWrappedHeaders">True to keep each header on one line if the table then still fits.</param>
@@ -53,7 +56,10 @@ internal static class TextTable
             return table;
         }
 
-        var count = SplitIntoBlocks(CreateColumns(table), table.KeyColumns, width).First().Count;
+        int CountFitting(TextColumn[] columns) => SplitIntoBlocks(columns, table.KeyColumns, width).First().Count;
+        var narrowest = CreateColumns(table);
+        var required = Math.Min(CountFitting(narrowest), narrowest.Length - table.OptionalColumns);
+        var count = Math.Max(required, CountFitting([.. narrowest.Select(column => column.Widen())]));
         var (shown, all) = (count - table.KeyColumns, table.Columns.Length - table.KeyColumns);
         return table with
         {
@@ -135,6 +141,9 @@ internal static class TextTable
 
         /// <summary>The width in characters at which neither the header nor any cell wraps.</summary>
         public int FullWidth => Cells.Append(Header).Max(text => text.Length);
+
+        public TextColumn Widen() =>
+            IsNumeric ? this : this with { MinimumWidth = Math.Min(PreferredTextWidth, FullWidth) };
 
         public static TextColumn Create(string name, ResultCell[] cells)
         {

@@ -68,6 +68,11 @@ public static class Metrics
         report => report.Effort.DeviceEnergyJoules)
     { HasMean = true };
 
+    internal static Metric<EpisodeReport> TotalEnergy { get; } = new(
+        "energy_total", "J", "Energy of all devices and MEC nodes: the sum of energy and energy_mec.",
+        report => report.Effort.DeviceEnergyJoules + report.Effort.MecEnergyJoules)
+    { HasMean = true };
+
     /// <summary>Traffic on all links.</summary>
     public static Metric<EpisodeReport> BytesTotal { get; } = new(
         "bytes_total", "B", "Bytes on all links: uplink, downlink, D2D and backbone.",
@@ -178,6 +183,7 @@ public static class Metrics
     public static ImmutableArray<Metric<EpisodeReport>> Others { get; } =
     [
         ToVoters,
+        TotalEnergy,
         DefineMean("messages_lmuc", "1", "Consensus messages on the local chains.",
             report => report.Effort.LocalChainMessages),
         DefineMean("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",

@@ -26,6 +26,33 @@ public class AnswerTextTests
         Assert.Contains($"Add --verbose for {5 - caveats} more caveats and the details.", lines);
     }
 
+    [Fact]
+    public void Twelve_rows_stay_whole_beside_a_long_verdict()
+    {
+        var longText = string.Join(' ', Enumerable.Repeat("[word]", 200));
+        var table = ResultTable.Of<int>("table", "Title", [new("Row", row => $"row-{row}")], Enumerable.Range(0, 12));
+
+        var (lines, _) = AnswerText.Format(new StudyAnswer(longText, table) { Explanation = [longText] }, report: null);
+
+        Assert.Equal(12, lines.Count(line => line.Contains("row-", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void An_optional_column_and_its_definition_give_way_to_a_name()
+    {
+        const string Name = "A name of twenty letters";
+        var numbers = Enumerable.Range(0, 5).Select(i => new Column<int>($"column-{i}", row => row)).ToArray();
+        var table = ResultTable.Of<int>("table", "Title", [new("Design", _ => Name), .. numbers], [1]);
+        var answer = new StudyAnswer("verdict", table with { OptionalColumns = 2 }).With(numbers[3..].Select((_, i) =>
+            new StudyFinding("id", Importance.Setup, "Long.") { Brief = $"{i}.", Column = $"column-{3 + i}" }));
+
+        var (lines, _) = AnswerText.Format(answer, report: null);
+
+        Assert.Contains(lines, line => line.Contains(Name, StringComparison.Ordinal));
+        Assert.Equal("0.", lines[^2]);
+        Assert.Equal(["Long.", "Long."], answer.Setup);
+    }
+
     [Theory]
     [InlineData(false, "Title")]
     [InlineData(true, "Title (first 3 of 9 columns)")]

@@ -17,15 +17,15 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Plan_gives_the_times_of_its_advice_and_of_run()
     {
         const string Flags = "--sites 4 --devices 48 --model-size 5MB --environment public-5g";
-        var (plan, folder) = Ask($"plan {Flags}");
+        var (plan, folder) = Ask($"plan {Flags} --verbose");
         var advised = Find(plan, "let 4 devices per site vote: an episode takes");
 
         Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
-            Find(plan, "If all 12 vote, as published, it takes"));
+            Find(plan, "If all 12 per site vote, as published, it takes"));
         Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);
-        Assert.DoesNotContain("assumes up to 4 voters", Ask($"plan {Flags} --voters 4 --quick").Text);
+        Assert.DoesNotContain("assumes up to 4 voters", Ask($"plan {Flags} --voters 4 --quick --verbose").Text);
     }
 
     [Theory]

@@ -17,6 +17,10 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
             .SelectMany(stage => stage == Upload ? [stage, ToVoters] : new[] { stage }),
     ];
 
+    /// <summary>The stages of consensus. Where sites vote, the exchange of updates is the copying to voters.</summary>
+    public static ImmutableArray<DelayStage> OfConsensus { get; } = All.RemoveAll(stage => stage != ToVoters
+        && stage.Metric.Name is not ("delay_lmuc" or "delay_cross_chain" or "delay_gmuc" or "delay_restart"));
+
     /// <summary>Returns whether a metric is the delay of an episode or a part of it.</summary>
     public static bool IsDelay(Metric metric) => metric == Metrics.Delay || All.Any(stage => stage.Metric == metric);
 

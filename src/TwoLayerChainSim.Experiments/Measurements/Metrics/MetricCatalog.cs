@@ -27,7 +27,7 @@ internal static class MetricCatalog
         [
             Metrics.BytesTotal, Metrics.LedgerBytes, Metrics.ToVoters, .. ChainUsage.Rows.Shown.Except(commonMetrics),
             .. DeviceMetrics.All, .. PrivacyMetrics.All,
-            Metrics.BalancedAccuracy, Metrics.MacroF1,
+            Metrics.BalancedAccuracy, Metrics.MacroF1, Metrics.TotalEnergy,
         ];
         EpisodeMetrics =
             [.. all.Where(metric => !newer.Contains(metric) || all.Count(other => other.Name == metric.Name) == 1)];

@@ -46,6 +46,9 @@ public sealed record ResultTable(
     /// <summary>True if the columns are a figure's curves or points. The title then says if any are cut.</summary>
     internal bool IsOfFigure { get; init; }
 
+    /// <summary>The number of last columns that a short answer omits before it wraps a name.</summary>
+    internal int OptionalColumns { get; init; }
+
     /// <summary>Creates a table with one row for each object.</summary>
     /// <typeparam name="TRow">The type of these objects.</typeparam>
     /// <param name="title">A few words that describe the contents.</param>

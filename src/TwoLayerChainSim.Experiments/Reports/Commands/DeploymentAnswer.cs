@@ -28,7 +28,6 @@ internal sealed class DeploymentAnswer(
         {
             Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
             FigureId = Devices.LeadingFigureId ?? designs.FigureId,
-            IsTableWhole = tasks.IsTableWhole || designs.IsTableWhole,
             Findings = [.. designs.Findings, .. tasks.Findings],
         };
         return new(Figures: [], answer.With(StudyFinding.From("ranking", Importance.Detail, detail)));

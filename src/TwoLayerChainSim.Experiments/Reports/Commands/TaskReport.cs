@@ -106,6 +106,6 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
             byRecord.Contains(true) ? "Two-layer starts a later task with the reputations on its global chain." : "",
             byRecord.Contains(false) ? $"Each task starts afresh in {Phrases.JoinFirst(byRecord[false])}." : "",
         ];
-        return new StudyAnswer("", table) { Explanation = [string.Join(' ', memory).Trim()], IsTableWhole = true };
+        return new StudyAnswer("", table) { Explanation = [string.Join(' ', memory).Trim()] };
     }
 }

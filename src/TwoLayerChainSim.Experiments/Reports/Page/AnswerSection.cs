@@ -5,9 +5,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The parts of report.html that show a <see cref="StudyAnswer"/> with one figure beside it.</summary>
 internal static class AnswerSection
 {
-    /// <summary>The maximum number of table rows that leave room for the caveats on the first screen.</summary>
-    private const int MaxRows = 8;
-
     /// <param name="figure">The figure beside the answer; null if the report has none.</param>
     public static void Add(Html html, StudyAnswer answer, Figure? figure)
     {
@@ -21,7 +18,7 @@ internal static class AnswerSection
 
         if (isOpening && answer.Table is { } table)
         {
-            ReportTables.AddTable(html, "Summary", StudyAnswer.LimitRows(table, MaxRows));
+            ReportTables.AddTable(html, "Summary", table);
         }
 
         if (answer.Caveats.Count > 0)

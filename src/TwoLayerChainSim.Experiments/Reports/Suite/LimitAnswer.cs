@@ -29,14 +29,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var answer = new StudyAnswer(string.Join(' ', ListVerdicts()), tables.Rounded)
         {
             Explanation = [.. ListExplanations()],
-            IsTableWhole = true,
             FigureId = LimitTables.Id,
             ScenarioFile = decision.FirstBreak is { } first ? AttackScenario.GetPath(first) : null,
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
                 .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
-                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained, timed)),
+                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
+                .. timed.IsEmpty ? [] : new[] { SetupText.Describe(timed, "Delays") },
             ],
             Sections = [definitions],
         };
@@ -159,7 +159,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         }
     }
 
-    private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
+    private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained)
     {
         if (!legend.HasVariants && decision.Designs.All.Any(one => BuiltInVariants.Hardened.Contains(one.Id)))
         {
@@ -171,7 +171,5 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return $"Attacked: {(_plan.IsModelSmall ? "a small" : "your")} model, for "
                 + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}.";
         }
-
-        yield return SetupText.Describe(timed, "Delays");
     }
 }

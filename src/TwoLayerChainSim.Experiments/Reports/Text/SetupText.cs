@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
@@ -17,14 +18,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A number that varies between runs is given as a range.</remarks>
 internal static class SetupText
 {
-    /// <summary>Returns the sentence on the deployment that every command uses; empty if no run finished.</summary>
-    public static string Describe(ImmutableArray<ObservedPoint> points, string opening = "Simulated")
-    {
-        if (points.IsEmpty)
-        {
-            return string.Empty;
-        }
+    private const string AllVote = "all devices vote";
 
+    /// <summary>Describes the deployment of at least one point, in the same words for every command.</summary>
+    /// <param name="table">The answer's table, whose title may already have the size.</param>
+    public static StudyFinding Describe(
+        ImmutableArray<ObservedPoint> points, string opening = "Simulated", ResultTable? table = null)
+    {
         ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
         var environments = Join(points.Select(point => point.Settings.Environment).Distinct());
         var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
@@ -33,20 +33,36 @@ internal static class SetupText
 
         // The stated delays are modelled as immense rates and speeds, which are no facts about the deployment.
         var areStated = points.All(point => point.Settings.Delays == CountedDelays.Stated);
-        string?[] clauses =
-        [
-            points[0].Run.Trains ? $"training on {splits}" : "timing only",
-            $"{environments} with {DescribeSize(scenarios)}", DescribeVoters(points), DescribeMovement(points),
-            FindCommon(points.Select(point => DescribeModel(point.Settings))),
-            points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
-                ? $"a new task after {Count([length], "episode")}"
-                : null,
-            DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
-            areStated ? "only the delays that Feng et al. state" : FindCommon(backbones.Select(LinkText.Describe)),
-            DescribeServices(points.Select(point => point.Settings)),
-            SiteDistances.DescribeDelays(scenarios), .. DescribeAttackers(points).DefaultIfEmpty("no attackers"),
-        ];
-        return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";
+        var links =
+            areStated ? "only the delays that Feng et al. state" : FindCommon(backbones.Select(LinkText.Describe));
+        var (size, voters) = (DescribeSize(scenarios), DescribeVoters(points));
+        var distances = SiteDistances.DescribeDelays(scenarios);
+        var isSizeShown = table?.Title.Contains(size, StringComparison.Ordinal) == true;
+
+        // Without a file, the rate of the links is the user's or that of the named environment.
+        var areLinksKnown = !areStated && points.All(point => point.Settings.World.BackboneFile is null);
+        return new(StudyAnswer.SetupId, Importance.Setup, Compose(isBrief: false)) { Brief = Compose(isBrief: true) };
+
+        string Compose(bool isBrief)
+        {
+            string?[] clauses =
+            [
+                points[0].Run.Trains ? $"training on {splits}" : "timing only",
+                isBrief && isSizeShown ? environments : $"{environments} with {size}",
+                isBrief && voters == AllVote ? null : voters,
+                DescribeMovement(points),
+                FindCommon(points.Select(point => DescribeModel(point.Settings))),
+                points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
+                    ? $"a new task after {Count([length], "episode")}"
+                    : null,
+                DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
+                isBrief && areLinksKnown ? null : links,
+                DescribeServices(points.Select(point => point.Settings)),
+                distances,
+                .. DescribeAttackers(points).DefaultIfEmpty(isBrief ? null : "no attackers"),
+            ];
+            return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";
+        }
     }
 
     /// <summary>Names only the size and the attackers, for a study beside the main one.</summary>
@@ -69,7 +85,7 @@ internal static class SetupText
         return voters switch
         {
             [] => null,
-            ["all"] => "all devices vote",
+            ["all"] => AllVote,
             ["1"] => "1 voter per site",
             _ => $"{Join(voters, "or")} voters per site",
         };
@@ -130,7 +146,7 @@ internal static class SetupText
         ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
         if (filtered.Length > 0)
         {
-            var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 3
+            var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 2
                 && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
             var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
             clauses.Add($"two-layer's update check to {designs} (off with --as-published)");

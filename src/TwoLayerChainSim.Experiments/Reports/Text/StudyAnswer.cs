@@ -60,9 +60,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The scenario in the result folder with which <c>run</c> repeats the verdict; null for none.</summary>
     public string? ScenarioFile { get; init; }
 
-    /// <summary>True if the later caveats give way to all rows of the table.</summary>
-    public bool IsTableWhole { get; init; }
-
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];
 
@@ -156,8 +153,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         Verdict = $"{StatusText.Describe(points)} {Verdict}".Trim(),
         Findings =
         [
-            .. StudyFinding.From(
-                SetupId, Importance.Setup, Findings.Any(one => one.Id == SetupId) ? "" : SetupText.Describe(points)),
+            .. Findings.Any(one => one.Id == SetupId) ? [] : new[] { SetupText.Describe(points, table: Table) },
             .. Findings,
             .. StudyFinding.From(NominalEpsilon.FindingId, Importance.Caveat, NominalEpsilon.Describe(points)),
             .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
@@ -177,24 +173,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         Verdict = vocabulary.Reword(Verdict),
         Explanation = [.. Explanation.Select(vocabulary.Reword)],
         Table = Table is null ? null : vocabulary.Reword(Table),
-        Findings = [.. Findings.Select(finding => finding with { Text = vocabulary.Reword(finding.Text) })],
+        Findings = [.. Findings.Select(finding => finding.Reword(vocabulary))],
     };
-
-    /// <summary>Returns a copy of a table with only its first rows, and a title that says so.</summary>
-    public static ResultTable LimitRows(ResultTable table, int maxRows)
-    {
-        if (table.Rows.Length <= maxRows)
-        {
-            return table;
-        }
-
-        var note = $"first {maxRows} of {table.Rows.Length} rows";
-        return table with
-        {
-            Title = table.Title.Length > 0 ? $"{table.Title} ({note})" : $"The {note}",
-            Rows = table.Rows[..maxRows],
-        };
-    }
 
     /// <summary>Returns whether a table has any value outside the columns that name its rows.</summary>
     private static bool HasValues(ResultTable table) =>

@@ -22,7 +22,16 @@ internal enum Importance
 /// <param name="Text">One or more complete sentences, as plain text.</param>
 internal sealed record StudyFinding(string Id, Importance Importance, string Text)
 {
+    /// <summary>The part of a setup that the short answer keeps, because it could change the verdict.</summary>
+    public string Brief { get; init; } = Text;
+
+    /// <summary>The column of the answer's table that a setup defines; null for none.</summary>
+    public string? Column { get; init; }
+
     /// <summary>Returns one finding for each text that is not empty.</summary>
     public static IEnumerable<StudyFinding> From(string id, Importance importance, params IEnumerable<string> texts) =>
         texts.Where(text => text.Length > 0).Select(text => new StudyFinding(id, importance, text));
+
+    public StudyFinding Reword(Vocabulary vocabulary) =>
+        this with { Text = vocabulary.Reword(Text), Brief = vocabulary.Reword(Brief) };
 }

@@ -51,7 +51,7 @@ internal sealed record CommandTerms
     /// <summary>A further key that <c>--replications</c> sets; null for none.</summary>
     public string? ReplicationsKey { get; init; }
 
-    /// <summary>True if <c>--devices</c> and <c>--attackers</c> may have several values.</summary>
+    /// <summary>True if <c>--devices</c>, <c>--attackers</c> and <c>--shards</c> may be lists.</summary>
     public bool TakesLists { get; init; }
 
     /// <summary>True if the sizes are an <see cref="OperatorQuestion"/>, which has assumptions of its own.</summary>

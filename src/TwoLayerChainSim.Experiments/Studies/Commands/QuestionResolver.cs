@@ -97,7 +97,10 @@ internal sealed class QuestionResolver
             throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
         }
 
-        var list = question.Devices.Length > 1 ? Flag.Devices : question.Attackers.Length > 1 ? Flag.Attackers : null;
+        var list = question.Devices.Length > 1 ? Flag.Devices
+            : question.Attackers.Length > 1 ? Flag.Attackers
+            : question.ShardList.Length > 1 ? Flag.Shards
+            : null;
         if (list is not null && !terms.TakesLists)
         {
             throw Question.Reject(
@@ -128,6 +131,7 @@ internal sealed class QuestionResolver
         else if (!_question.Flags.IsEmpty)
         {
             _flags.ApplyFlags();
+            ShardVariants.Expand(_layers, _question.ShardList);
             KeepTotalsInVariants();
             AdaptComparison();
         }

@@ -29,7 +29,7 @@ internal sealed class SweepStudy
 
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         Axes = AddVariants(scenario, axes);
-        Scenario = StoreOptions(scenario, given, [.. metrics.Distinct()]);
+        Scenario = StoreMetrics(StoreAxes(scenario, given), metrics);
         DrawnMetrics = ResolveMetrics(Scenario);
 
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
@@ -68,11 +68,10 @@ internal sealed class SweepStudy
         return axes.Add(variants);
     }
 
-    private static ResolvedScenario StoreOptions(ResolvedScenario scenario, ImmutableArray<Axis> axes, string[] names)
+    private static ResolvedScenario StoreAxes(ResolvedScenario scenario, ImmutableArray<Axis> axes)
     {
         var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}");
-        scenario = axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
-        return names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names, "--metric"));
+        return axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
     }
 
     public static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)
@@ -92,6 +91,13 @@ internal sealed class SweepStudy
             ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
             : [.. names.Select(MetricCatalog.Find)];
     }
+
+    /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
+    public static Metric GetReported(Metric metric) => metric == Metrics.Energy ? Metrics.TotalEnergy : metric;
+
+    /// <summary>Stores the names of <c>--metric</c>, so that the result's config.yaml repeats them.</summary>
+    public static ResolvedScenario StoreMetrics(ResolvedScenario scenario, string[] names) =>
+        names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names.Distinct(), "--metric"));
 
     /// <summary>Returns the axes that an old config.yaml got from <c>--axis</c>; empty if its key has them.</summary>
     private static ImmutableArray<Axis> ReadCommentedAxes(ResolvedScenario scenario, StoredConfig stored)

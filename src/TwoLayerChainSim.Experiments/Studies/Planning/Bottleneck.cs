@@ -75,7 +75,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         }
 
         // Brief runs are too rough to rank small savings.
-        if (study.UsesBriefRuns && found.IsMinor)
+        if (study.UsesBriefRuns && !study.IsQuick && found.IsMinor)
         {
             found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: false);
         }

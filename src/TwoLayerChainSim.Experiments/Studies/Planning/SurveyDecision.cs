@@ -30,6 +30,9 @@ internal sealed class SurveyDecision
     /// <summary>The error of a ratio of two single runs, for runs that are too few to show their own spread.</summary>
     private const double RatioNoise = 0.05;
 
+    /// <summary>The error of a ratio with a scaled brief run. Queues settle differently in each row.</summary>
+    private const double ScaledRatioNoise = 0.25;
+
     /// <summary>The replications that count. A search adds later ones to some candidates only.</summary>
     private readonly int _maxRuns;
     private readonly PlanStudy _study;
@@ -119,7 +122,7 @@ internal sealed class SurveyDecision
         }
 
         var deciding = ListCloseCalls().Append(Recommended).SelectMany(row => new[] { row, FindRival(row) });
-        if (deciding.FirstOrDefault(row => row.Samples.Any(run => run.IsScaled)) is { } scaled)
+        if (deciding.FirstOrDefault(IsScaled) is { } scaled)
         {
             return [(scaled, 1)];
         }
@@ -172,6 +175,8 @@ internal sealed class SurveyDecision
         return pairs.Sum(pair => pair.First) / pairs.Sum(pair => pair.Second);
     }
 
+    private static bool IsScaled(PlanCandidate row) => row.Samples.Any(run => run.IsScaled);
+
     private PlanCandidate? FindFastest(IEnumerable<int>? tasks) =>
         _eligible.MinBy(row => ComputeRatio(row, _eligible[^1], tasks));
 
@@ -214,8 +219,9 @@ internal sealed class SurveyDecision
         var tasks = FindWorstTasks(row);
         double[] excess =
             [.. ListDelays(row, tasks).Zip(ListDelays(faster, tasks), (own, best) => own - (SimilarDelayRatio * best))];
+        var noise = IsScaled(row) ? ScaledRatioNoise : RatioNoise;
         return excess.Length < FirstRuns
-            ? Math.Abs(ComputeRatio(row, faster, tasks) - SimilarDelayRatio) < RatioNoise / Math.Sqrt(excess.Length)
+            ? Math.Abs(ComputeRatio(row, faster, tasks) - SimilarDelayRatio) < noise / Math.Sqrt(excess.Length)
             : row != faster && Estimate.OfMean(excess) is { Low: < 0, High: > 0 };
     }
 

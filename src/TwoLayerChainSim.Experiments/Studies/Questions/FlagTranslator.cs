@@ -43,7 +43,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             Imply(Flag.Tasks.Option, hadTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
         }
 
-        if (question.Has(Flag.Shards))
+        if (question.Shards is not null)
         {
             ShardByArea(Flag.Shards.Option);
         }

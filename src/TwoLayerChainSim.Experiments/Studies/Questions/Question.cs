@@ -35,7 +35,11 @@ internal sealed partial record Question
 
     public int? Sites => ParseCount(Flag.Sites, like: "plan.sites");
 
-    public int? Shards => ParseCount(Flag.Shards, like: Flag.Shards.Key);
+    /// <summary>The shards of the whole deployment; null for none, and for a list.</summary>
+    public int? Shards => ShardList is [var only] ? only : null;
+
+    public int[] ShardList =>
+        [.. Split(Flag.Shards).Select(text => (int)Parse(Flag.Shards, text, like: Flag.Shards.Key)).Distinct()];
 
     /// <remarks>The key also accepts 0, which gives each shard a task and so multiplies the devices.</remarks>
     public int? Tasks => ParseCount(Flag.Tasks, like: Flag.Sites.Key);

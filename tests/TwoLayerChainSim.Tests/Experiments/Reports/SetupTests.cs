@@ -77,7 +77,7 @@ public class SetupTests
         var points = Observe([], program);
 
         Assert.Contains("no device tampers", AttackText.Describe(points), StringComparison.Ordinal);
-        Assert.Contains("the program's own data", SetupText.Describe(points), StringComparison.Ordinal);
+        Assert.Contains("the program's own data", SetupText.Describe(points).Text, StringComparison.Ordinal);
         Assert.EndsWith("the program loads its own data.", Assert.Single(UnusedMechanisms.ListWarnings(points)).Text);
     }
 

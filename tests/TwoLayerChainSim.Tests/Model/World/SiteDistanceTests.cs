@@ -67,8 +67,10 @@ public sealed class SiteDistanceTests : IDisposable
             [new("backbone.file", _path), new("plan.devices", "8"), new("plan.deadline", "10 s")];
         var plan = OperatorQuestion.Expand(ScenarioReader.ReadText("name: plan", "plan", question)).Scenario!;
 
-        var setup = SetupText.Describe([new ObservedPoint("x", Study.FromScenario(scenario).PlanRuns()[0], [])]);
-        var assumptions = SetupText.Describe([new ObservedPoint("x", Study.FromScenario(plan).PlanRuns()[0], [])]);
+        static string Describe(ResolvedScenario one) =>
+            SetupText.Describe([new ObservedPoint("x", Study.FromScenario(one).PlanRuns()[0], [])]).Brief;
+        var setup = Describe(scenario);
+        var assumptions = Describe(plan);
 
         Assert.Equal(isStated, setup.Contains(Phrase, StringComparison.Ordinal));
         Assert.Equal(isStated, assumptions.Contains(Phrase, StringComparison.Ordinal));

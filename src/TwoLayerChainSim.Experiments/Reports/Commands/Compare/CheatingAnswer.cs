@@ -95,7 +95,6 @@ internal sealed class CheatingAnswer
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation.Where(sentence => sentence.Length > 0))],
             Findings = [.. StudyFinding.From("protection", Importance.Detail, protections[false])],
-            IsTableWhole = true,
         });
     }
 

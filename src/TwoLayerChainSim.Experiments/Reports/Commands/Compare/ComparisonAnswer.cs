@@ -32,12 +32,12 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         accuracy = baselines is not null && learnAlike ? string.Empty : accuracy;
         var costs = $"{scope}{delays.Describe()} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
-        sentences = [.. sentences, $"{costs} {accuracy}".TrimEnd()];
+        var chosen = new ChosenMetrics(results, delays.Point).Describe();
+        sentences = [.. chosen, .. sentences, $"{costs} {accuracy}".TrimEnd()];
         var table = new ComparisonTable(results, delays).Build();
         return new StudyAnswer(sentences[0], table)
         {
             FigureId = figureId,
-            IsTableWhole = baselines is not null,
             Explanation = [.. sentences[1..], .. DescribeListedSizes(delays), .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
@@ -46,21 +46,17 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. StudyFinding.From("unequal-trust", Importance.Caveat, delays.DescribeUnequalTrust()),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
-                .. table.Columns.Where(column => column.Name == ComparisonTable.SeenBy)
-                    .Select(_ => ComparisonTable.SeenByMeaning),
+                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.SeenByMeaning }
+                    .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };
     }
 
     /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>
-    private string[] DescribeListedSizes(DelayVerdict own)
-    {
-        var scenario = results.Plan.Scenario;
-        return results.Settings.HasDesigns && scenario.IsChosen(CompareSettings.SizesKey)
-            && results.Find(StudyKind.Delay) is { Points: [_, _, ..] points } && !points.Contains(own.Point)
+    private string[] DescribeListedSizes(DelayVerdict own) =>
+        results.ListedSizes is [_, ..] points && points[^1] != own.Point
             ? [new DelayVerdict(results, StudyKind.Delay, points).Describe()]
             : [];
-    }
 
     /// <summary>
     /// Returns the sentence that tells how to compare the runs' common incentive with the unpaid baseline, a plain

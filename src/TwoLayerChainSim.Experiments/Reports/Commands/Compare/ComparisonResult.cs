@@ -38,6 +38,10 @@ internal sealed record ComparisonResult(
            select ($"{100 * share:0.#} %", result),
     ];
 
+    /// <summary>The sizes that the user listed for a plain comparison; empty unless there are several.</summary>
+    public PointResult[] ListedSizes => Settings.HasDesigns && Plan.Scenario.IsChosen(CompareSettings.SizesKey)
+        && Find(StudyKind.Delay) is { Points: [_, _, ..] points } ? points : [];
+
     /// <summary>The verdict on delay; null if no run gave a result.</summary>
     public DelayVerdict? Verdict => field ??= FindVerdict();
 

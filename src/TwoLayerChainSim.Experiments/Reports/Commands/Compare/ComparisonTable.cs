@@ -8,8 +8,23 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 {
     public const string SeenBy = "Seen by";
 
+    private const string Consensus = "Consensus";
+
     public static readonly StudyFinding SeenByMeaning =
-        new("seen-by", Importance.Setup, $"{SeenBy}: the other devices and sites that receive a device's raw update.");
+        new("seen-by", Importance.Setup, $"{SeenBy}: the other devices and sites that receive a device's raw update.")
+        {
+            Brief = $"{SeenBy}: receivers of a raw update.",
+            Column = SeenBy,
+        };
+
+    public static readonly StudyFinding ConsensusMeaning = new(
+        "consensus", Importance.Setup,
+        $"{Consensus}: the share of an episode for copying updates to the voting devices and sites, checking them, "
+            + "and voting or mining.")
+    {
+        Brief = $"{Consensus} includes copies to voters.",
+        Column = Consensus,
+    };
 
     public static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
     private static readonly Metric Downlink = MetricCatalog.Find("bytes_downlink");
@@ -26,7 +41,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private bool HasTable => _point.Settings.World.Learning.Table is not null && HasAccuracy;
 
-    private bool IsWide => verdict.IsCity || HasTable;
+    private bool HasOwnAllocation => _point.Designs.Any(run => run.Scenario.Settings.HasOwnAllocation);
+
+    private (string, Func<string, string?>) ScoreColumn =>
+        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
 
     public ResultTable Build()
     {
@@ -39,24 +57,14 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
             verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
             .Union(_point.Baselines);
-        (string Name, Func<string, string?> Format)[] columns =
+        Column<string>[] KeepFilled(IEnumerable<(string Name, Func<string, string?> Format)> columns) =>
         [
-            ("Design", results.Legend.Label),
-            ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
-            ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2) : null),
-            .. verdict.IsCity ? ListCityColumns()
-                : results.Shares.Length > 0 ? ListShareColumns()
-                : HasTable ? ListTableColumns()
-                : results.Settings.HasDesigns ? ListPlainColumns() : ListChainColumns(),
-
-            // A terminal has room for only one of these, and for neither beside a city or a user's table.
-            _point.Designs.Any(run => run.Scenario.Settings.HasOwnAllocation)
-                ? ("Energy", id => IsWide ? null : Format(_point.FindMean(id, Metrics.Energy), "J"))
-                : (SeenBy, id => IsWide ? null : FormatExposure(_point, id)),
+            .. columns.Where(column => rows.Any(id => column.Format(id) is not null)).DistinctBy(column => column.Name)
+                .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty)),
         ];
-        var filled = columns.Where(column => rows.Any(id => column.Format(id) is not null))
-            .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty));
-        return ResultTable.Of<string>("answer", title, [.. filled], rows);
+        var optional = KeepFilled(ListOptionalColumns());
+        var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
+        return table with { OptionalColumns = optional.Length };
     }
 
     /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
@@ -81,6 +89,61 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             ? count.ToString(count < 10 ? "0.#" : "0", CultureInfo.InvariantCulture)
             : null;
 
+    private (string, Func<string, string?>)[] ListMainColumns() =>
+    [
+        ("Design", results.Legend.Label),
+        .. new ChosenMetrics(results, _point).ListColumns(),
+        ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
+        ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2)
+            : HasOwnAllocation && !verdict.IsCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
+            : null),
+        .. verdict.IsCity ? ListCityColumns()
+            : results.Shares.Length > 0 ? ListShareColumns()
+            : HasTable ? ListTableColumns()
+            : results.Settings.HasDesigns ? [ScoreColumn] : ListChainColumns(),
+    ];
+
+    private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
+    {
+        yield return (Consensus, id => FormatConsensus(_point, id));
+        if (results.ListedSizes is [.., var largest] && largest.Size != _point.Size)
+        {
+            var devices = $"{largest.Settings.World.DeviceCount:N0} devices";
+            yield return (devices, id => Format(largest.Find(id, Metrics.Delay), "s"));
+            yield return ("Its consensus", id => FormatConsensus(largest, id));
+
+            // A further column would seem to belong to the largest size.
+            yield break;
+        }
+
+        if (verdict.IsCity || HasTable)
+        {
+            yield break;
+        }
+
+        if (results is { Settings.HasDesigns: true, Shares: [] })
+        {
+            yield return ("Between sites", id => Format(_point.FindMean(id, Backbone), "B", digits: 2));
+            yield return (_point.Settings.World.IsWired ? "Local cables" : "Radio",
+                id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
+        }
+
+        yield return (SeenBy, id => FormatExposure(_point, id));
+    }
+
+    private string? FormatConsensus(PointResult point, string id)
+    {
+        if (!results.Blockchains.Contains(id)
+            || point.Find(id, Metrics.Delay) is not { Status: not DesignStatus.Stopped, Mean: > 0 } episode)
+        {
+            return null;
+        }
+
+        var seconds = DelayStage.OfConsensus.Sum(stage => stage.Measure(metric => point.FindMean(id, metric)));
+        var percent = 100 * seconds / episode.Mean;
+        return percent < 10 ? $"{percent:0.0} %" : $"{percent:0} %";
+    }
+
     private (string, Func<string, string?>)[] ListCityColumns() =>
     [
         ("Backbone", id => Format(_point.MeasureLastEpisode(id, Backbone), "B", digits: 2)),
@@ -103,16 +166,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private (string, Func<string, string?>)[] ListTableColumns() =>
     [
-        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1")),
+        ScoreColumn,
         ("On own rows", id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
-    ];
-
-    private (string, Func<string, string?>)[] ListPlainColumns() =>
-    [
-        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1")),
-        ("Between sites", id => Format(_point.FindMean(id, Backbone), "B", digits: 2)),
-        (_point.Settings.World.IsWired ? "Local cables" : "Radio",
-            id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2)),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListChainColumns()
@@ -137,7 +192,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
                 id => scores.FirstOrDefault(score => score.Scheme == id) is { } own ? $"{own.Time} s" : null);
         }
 
-        yield return (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
+        yield return ScoreColumn;
     }
 
     private string? FormatBytes(string id, Metric metric) =>

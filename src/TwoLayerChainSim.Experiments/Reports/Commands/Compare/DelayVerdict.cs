@@ -80,6 +80,11 @@ internal sealed class DelayVerdict
         var among = HasReferences && IsCity ? "Among blockchains that record every update, " : "";
         var fastest = HasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
         fastest += Ranking.Designs.Length < _rivals ? " of the rest" : "";
+        if (DescribeTiedShards(fastest) is { } tie)
+        {
+            return among + tie;
+        }
+
         if (Ranking.Winner is null)
         {
             // The sentence names at most three designs; the table has all.
@@ -142,6 +147,23 @@ internal sealed class DelayVerdict
     private string DescribeSizes(IEnumerable<int> sizes) => IsCity
         ? Phrases.Count(sizes, "site")
         : Phrases.Count(sizes, "device") + (_results.Settings.HasDesigns ? "" : " per site");
+
+    /// <summary>Names the design whose numbers of shards share the lead; null if that is not the case.</summary>
+    private string? DescribeTiedShards(string fastest)
+    {
+        string Name(DesignResult design) => ShardVariants.RemoveShards(Label(design.Id));
+        var best = Ranking.Designs[0];
+        var slowest = Ranking.Designs.Last(design => Name(design) == Name(best));
+        var rival = Ranking.Designs.FirstOrDefault(design => Name(design) != Name(best));
+        if (Ranking.Winner is not null || rival is null || Ranking.Tiers[0].Contains(rival)
+            || !Ranking.IsBetter(slowest.Id, rival.Id))
+        {
+            return null;
+        }
+
+        return $"{Name(best)} is {fastest}{Place}: {Format(best)} to {Format(slowest)} per episode, depending on its "
+            + $"shards, against {Format(rival)} for {Label(rival.Id)}.";
+    }
 
     /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
     private string? DescribeOnlyChain()

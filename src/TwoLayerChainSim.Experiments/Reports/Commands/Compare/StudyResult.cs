@@ -88,9 +88,8 @@ internal sealed class PointResult
     public double? FindMean(string design, Metric metric) => Find(design, metric)?.Mean;
 
     /// <summary>Returns the energy of devices and sites; null for baselines, as pooled training counts none.</summary>
-    public double? FindEnergy(string design) => Baselines.Contains(design)
-        ? null
-        : FindMean(design, Metrics.Energy) + FindMean(design, MetricCatalog.Find("energy_mec"));
+    public double? FindEnergy(string design) =>
+        Baselines.Contains(design) ? null : FindMean(design, Metrics.TotalEnergy);
 
     /// <summary>Returns a design's mean over the replications in the last episode.</summary>
     public double MeasureLastEpisode(string design, Metric metric) => MetricRanking.Collect(

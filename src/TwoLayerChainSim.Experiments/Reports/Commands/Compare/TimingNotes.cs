@@ -68,7 +68,8 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
     {
         static bool HasShards(PlannedRun run) => run.Scenario.Settings.HasAreaShards;
         var sharded = NameDesigns(HasShards);
-        return verdict.Settings.World is { Load.Tasks: > 0, Shards: > 1 } && !verdict.Designs.All(HasShards)
+        var isCommon = verdict.Designs.All(run => run.Scenario.Settings.World is { Load.Tasks: > 0, Shards: > 1 });
+        return isCommon && !verdict.Designs.All(HasShards)
             ? $"The shards apply {(sharded.Length > 0 ? $"only to {sharded}" : "to none of these designs")}."
             : string.Empty;
     }

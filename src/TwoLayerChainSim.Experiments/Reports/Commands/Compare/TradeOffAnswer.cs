@@ -41,15 +41,14 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var tradeOff = string.Join(' ', Pairs.Select((pair, index) =>
             DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Trained.Select(one => Judge(one, pair)))));
         var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
-        var setup = Trained.Select(DescribeAttack).Append(ComparisonTable.SeenByMeaning.Text)
-            .Append(SetupText.DescribeBriefly(points, "Timed"));
+        var setup = Trained.Select(DescribeAttack).Append(SetupText.DescribeBriefly(points, "Timed"));
         return new StudyAnswer(paper is "" ? tradeOff : paper, BuildTable())
         {
             Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
-            IsTableWhole = true,
             FigureId = "trade-off",
             Points = points,
-            Findings = [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup)],
+            Findings =
+                [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup), ComparisonTable.SeenByMeaning],
         };
     }
 
@@ -74,7 +73,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             [
                 .. StudyFinding.From(StudyAnswer.LocalChainsId, Importance.Caveat, DescribeLocalChains()),
                 .. StudyFinding.From(
-                    StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])),
+                    StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])).Text,
                     warmUp > 0 ? $"Timed from episode {warmUp + 1} on." : ""),
             ],
         };

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
@@ -63,7 +64,10 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
             var isExact = !IsLowerBound && _best.Verdict == PlanVerdict.Answer;
             var amount = $"{(isExact ? "up to" : "at least")} {capacity.Result.Step.Words}";
             var setup = new PlanSetup(study, state);
-            var claim = $"{amount} meet {deadline} with {Names(_best)}{Outage}{setup.AssumedModel}";
+            var design = PlanStudy.IsVaried(study.Scenario, DesignNames.Key)
+                ? string.Empty
+                : $" in {new PlanDesign(study.Scenario).Name}";
+            var claim = $"{amount} meet {deadline}{design} with {Names(_best)}{Outage}{setup.AssumedModel}";
             return _best.Verdict == PlanVerdict.Answer
                 ? $"{Phrases.Capitalise(claim)} (95 % confidence).{setup.AllVoting}"
                 : $"{OperatorVerdict.Likely} {claim}.";
@@ -92,7 +96,6 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
     {
         Explanation = [DescribeDoubling()],
         FigureId = Name,
-        IsTableWhole = true,
         Findings = [.. new OperatorAnswer(study, state, _best).Caveats],
     };
 

@@ -81,7 +81,6 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         {
             Explanation = shown is null ? [] : [DescribeHoldUp(shown)],
             FigureId = Name,
-            IsTableWhole = true,
             Findings =
             [
                 .. StudyFinding.From("task-window", Importance.Caveat, isCovered ? "" : TaskReport.PartialWindow),

@@ -66,7 +66,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
     /// <summary>The advice of a survey, or the estimated capacity, before the remaining runs; otherwise null.</summary>
     public string? EarlyAdvice => _survey is CapacityAnswer capacity ? capacity.Verdict
         : _answer is null ? null
-        : $"Advice: use {Names(_answer)}.";
+        : $"Likely advice: use {Names(_answer)}.";
 
     /// <summary>The verdict on an operator's question while it is likely but not confirmed; otherwise null.</summary>
     public string? LikelyAnswer => _operator is { Verdict.IsLikelyMet: true } ? _operator.Verdict.Text : null;
@@ -96,7 +96,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         .. StudyFinding.From("ledgers", Importance.Caveat, _answer is null ? "" : DescribeLedgerProblems(_answer)),
         .. state.Assumptions.Select(DescribeAssumption),
         .. StudyFinding.From("known-beforehand", Importance.Detail, Known),
-        new StudyFinding("run-count", Importance.Setup, new PlanSetup(study, state).Describe()),
+        new PlanSetup(study, state).Describe(),
     ];
 
     private ImmutableArray<StudyFinding> Findings =>
@@ -123,7 +123,7 @@ internal sealed class PlanAnswer(PlanStudy study, PlanState state)
         // An assumption gets no sentence if no candidate meets the deadline before or after its change.
         .. state.Assumptions.Where(effect => state.Best is not null || effect.Choice is not null)
             .Take(MaxSentences).Select(DescribeAssumption),
-        new StudyFinding("run-count", Importance.Setup, new PlanSetup(study, state).Describe()),
+        new PlanSetup(study, state).Describe(),
     ];
 
     /// <summary>

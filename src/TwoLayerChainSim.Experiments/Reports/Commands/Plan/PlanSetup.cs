@@ -27,7 +27,8 @@ internal sealed class PlanSetup(PlanStudy study, PlanState state)
         get
         {
             var world = _scenario.Settings.World;
-            var condition = $"If all {(world.DeviceFile is null ? world.DevicesPerMec : "devices")} vote, as published";
+            var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
+            var condition = $"If all {devices} vote, as published";
             var deadline = _scenario.Settings.Plan.Deadline.TotalSeconds;
             return Voters is "" ? ""
                 : state.SecondsWithAllVoting is not { } seconds
@@ -43,24 +44,38 @@ internal sealed class PlanSetup(PlanStudy study, PlanState state)
     [
         SetupText.Describe(
             [.. study.Points.Select(point => new ObservedPoint("", point, Counts: []))],
-            study.SeeksCapacity ? "The search for the most devices starts with" : "To simulate"),
-        (DescribeAssumptions() + (study.SeeksCapacity ? "The more devices fit, the longer it takes." : "")).TrimEnd(),
+            study.SeeksCapacity ? "The search for the most devices starts with" : "To simulate").Brief,
+        .. study.SeeksCapacity ? ["The more devices fit, the longer it takes."] : Array.Empty<string>(),
     ];
 
-    public string Describe() => (OperatorQuestion.IsAsked(_scenario) ? DescribeAssumptions() : "")
-        + (study.AcceptedRisk is { } risk ? $"Accepted risk: {PlanWords.FormatLimit(risk)}. " : "")
-        + (state.Best?.Trial?.RestsOnMargin == true ? MarginNote : "")
-        + $"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}"
-        + (state.IsOutOfRuns ? " so far, the limit of plan.runs." : state.IsInterrupted ? " so far." : ".");
-
-    private string DescribeAssumptions()
+    public StudyFinding Describe()
     {
+        var risk = study.AcceptedRisk is { } accepted ? $"Accepted risk: {PlanWords.FormatLimit(accepted)}. " : "";
+        var margin = state.Best?.Trial?.RestsOnMargin == true ? MarginNote : "";
+        var progress = state.IsOutOfRuns ? " so far, the limit of plan.runs" : state.IsInterrupted ? " so far" : "";
+        var runs = $"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}{progress}.";
+        var hasRisk = state.Candidates.Any(candidate => candidate.Reason == PlanCandidate.TooRisky);
+        var brief = DescribeAssumptions(isBrief: true) + (hasRisk ? risk : "") + margin + (progress is "" ? "" : runs);
+        return new("run-count", Importance.Setup, DescribeAssumptions(isBrief: false) + risk + margin + runs)
+        {
+            Brief = brief.TrimEnd(),
+        };
+    }
+
+    private string DescribeAssumptions(bool isBrief)
+    {
+        if (!OperatorQuestion.IsAsked(_scenario))
+        {
+            return string.Empty;
+        }
+
         var design = new PlanDesign(_scenario);
-        var protocol = design.ConsensusKey is { } key && !PlanStudy.IsVaried(_scenario, key)
+        var protocol = design.ConsensusKey is { } key && !PlanStudy.IsVaried(_scenario, key) && !isBrief
             ? $" with {_scenario[key].Value.Text} among the sites"
             : string.Empty;
-        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario));
+        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario, onlyNetwork: isBrief));
+        var opening = isBrief ? "Assumed:" : "Unlike run, plan assumes";
         return (PlanStudy.IsVaried(_scenario, DesignNames.Key) ? "" : $"Design: {design.Name}{protocol}. ")
-            + (differences is "" ? "" : $"Unlike run, plan assumes {differences}. ");
+            + (differences is "" ? "" : $"{opening} {differences}. ");
     }
 }

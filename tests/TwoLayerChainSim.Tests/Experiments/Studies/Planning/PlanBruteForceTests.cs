@@ -18,8 +18,9 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     private const int Episodes = 40, WarmUp = 20;
 
     /// <summary>TLC_DEPLOYMENTS=40 checks more than the soak tests do.</summary>
+    /// <remarks>With seed 11, four shards are slower than both three and five.</remarks>
     public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "2"))];
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "2")).Union([11])];
 
     [Theory]
     [MemberData(nameof(Seeds))]

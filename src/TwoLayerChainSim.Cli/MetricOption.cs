@@ -1,0 +1,39 @@
+namespace TwoLayerChainSim.Cli;
+
+/// <summary>The option <c>--metric</c>, which takes lists of known metrics.</summary>
+internal sealed class MetricOption : Option<string[]>
+{
+    public MetricOption(string description)
+        : base("--metric")
+    {
+        Description = description;
+        HelpName = "name";
+        CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
+        Validators.Add(result =>
+        {
+            foreach (var error in SplitLists(result.Tokens.Select(token => token.Value))
+                .Select(FindMetricError).OfType<string>())
+            {
+                result.AddError(error);
+            }
+        });
+    }
+
+    public string[] GetNames(ParseResult parsed) => SplitLists(parsed.GetValue(this) ?? []);
+
+    private static string[] SplitLists(IEnumerable<string> lists) =>
+        [.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries))];
+
+    /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
+    private static string? FindMetricError(string name)
+    {
+        // Former metric names remain valid. The metrics of a user's training program are unknown before it runs, so
+        // they are recognised by the prefix score_.
+        string[] builtIn = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
+        var isValid = builtIn.Contains(MetricCatalog.GetCurrentName(name)) || ProgramMetrics.Find(name) is not null;
+        return isValid
+            ? null
+            : $"--metric: '{name}' not recognized; allowed: {string.Join(", ", builtIn)}, or score_NAME for a value "
+                + "that learning.program reports";
+    }
+}

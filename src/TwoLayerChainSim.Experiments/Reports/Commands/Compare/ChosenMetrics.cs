@@ -1,0 +1,54 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences and columns of a comparison for the metrics of <c>--metric</c>.</summary>
+internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
+{
+    /// <remarks>The metrics of a scenario with axes belong to its sweep. Every comparison judges the delay.</remarks>
+    private IEnumerable<Metric> Chosen => results.Plan.Scenario.Settings.Sweep is { Axes: [], Metrics: [_, ..] }
+        ? SweepStudy.ResolveMetrics(results.Plan.Scenario).Select(SweepStudy.GetReported).Except([Metrics.Delay])
+        : [];
+
+    private string Among => results.SelectRivals(point).Length < point.Designs.Length - point.Baselines.Length
+        ? " of the blockchains"
+        : string.Empty;
+
+    public IEnumerable<(string, Func<string, string?>)> ListColumns()
+    {
+        foreach (var metric in Chosen)
+        {
+            yield return (Phrases.Capitalise(PlainNames.NameMetric(metric)),
+                id => point.Baselines.Contains(id) && !LearningScore.IsScore(metric)
+                    ? null
+                    : ComparisonTable.Format(point.FindMean(id, metric), metric.Unit));
+        }
+    }
+
+    public IEnumerable<string> Describe() => Chosen.Select(Describe);
+
+    private string Describe(Metric metric)
+    {
+        var name = PlainNames.NameMetric(metric) + (PlainNames.IsPerEpisode(metric) ? " per episode" : "");
+        var working = point.Rank(Metrics.Delay, results.SelectRivals(point)).Contenders.Select(design => design.Id);
+        var ranking = point.Rank(metric, [.. working]);
+        var values = ranking.Designs.Take(2)
+            .Select(design => $"{ComparisonTable.Format(design.Mean, metric.Unit)} with {Label(design)}");
+        var extreme = MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest";
+        var statement = $"{Phrases.Capitalise(name)}: {Phrases.Join(values)}";
+        return ranking.Designs switch
+        {
+            [] => $"No working design measured the {name}.",
+            [_] => $"{statement}.",
+            [var best, var next, ..] when ranking.Winner is not null =>
+                $"{Label(best)} has the {extreme} {name}{Among}: {ComparisonTable.Format(best.Mean, metric.Unit)}, "
+                    + $"against {ComparisonTable.Format(next.Mean, metric.Unit)} for {Label(next)}.",
+            _ when ranking.AreSame(ranking.Tiers[0]) => $"{statement}, which is about the same.",
+            _ => $"{statement}; {Phrases.DescribeDoubt(ranking.Replications, $"the {extreme}")}.",
+        };
+    }
+
+    private string Label(DesignResult design) => results.Legend.Label(design.Id);
+}
