@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -61,6 +62,17 @@ internal sealed class ActivityCounter
     public void AddAttacker(int device) => Add(_attackers, device);
 
     public void AddLabelTamperer(int device) => Add(_labelTamperers, device);
+
+    /// <summary>
+    /// Counts a device as tampering if a label of the samples that are trained on is not the true one.
+    /// </summary>
+    public void CountTampering(int device, TrainingShard shard)
+    {
+        if (!shard.HasTrueLabels)
+        {
+            AddLabelTamperer(device);
+        }
+    }
 
     public void AddUpdateFalsifier(int device) => Add(_updateFalsifiers, device);
 
