@@ -28,6 +28,9 @@ internal sealed record RunActivity(
     /// <summary>The local committees that sat; null if an earlier release made the run.</summary>
     public IReadOnlyList<LocalVotes>? Votes { get; init; }
 
+    /// <summary>The replacements of leaders; null for none, or for a run of an earlier release.</summary>
+    public LeaderChanges? LeaderChanges { get; init; }
+
     /// <summary>The means of single sites that a colluding MEC node computed.</summary>
     public int ForgedMeans { get; init; }
 
@@ -71,6 +74,7 @@ internal sealed record RunActivity(
             Aggregations: counters.Sum(counter => counter.Aggregations))
         {
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
+            LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),

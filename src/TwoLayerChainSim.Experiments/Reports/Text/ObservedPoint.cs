@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -126,6 +127,12 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
                },
         ];
     }
+
+    public ConsensusEntry GetProtocol(CommitteeOf committee) =>
+        ConsensusCatalog.Find(Run.Scenario[committee.Consensus].Value.Text);
+
+    public int CountMembers(CommitteeOf committee) => committee
+        .Sizes(new EpisodePlan(Settings.World, Settings.Schemes, ParameterCount: 0, SamplesPerDevice: 0)).Members;
 
     private static bool IsAttack(string name) => name != LearningAttack.None.Name;
 }

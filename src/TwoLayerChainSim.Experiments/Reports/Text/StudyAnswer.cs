@@ -33,6 +33,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
+        ProtocolText.TimeoutId, ProtocolText.ToleranceId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
@@ -161,6 +162,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Findings,
             .. StudyFinding.From(NominalEpsilon.FindingId, Importance.Caveat, NominalEpsilon.Describe(points)),
             .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
+            .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
+            .. StudyFinding.From(ProtocolText.ToleranceId, Importance.Caveat, ProtocolText.DescribeTolerances(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),

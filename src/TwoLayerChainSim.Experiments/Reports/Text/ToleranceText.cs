@@ -48,10 +48,9 @@ internal static class ToleranceText
 
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
     {
-        var entry = ConsensusCatalog.Find(point.Run.Scenario[committee.Consensus].Value.Text);
+        var entry = point.GetProtocol(committee);
         var (world, attacks) = (point.Settings.World, point.Attacks);
-        var plan = new EpisodePlan(world, point.Settings.Schemes, ParameterCount: 0, SamplesPerDevice: 0);
-        var members = committee.Sizes(plan).Members;
+        var members = point.CountMembers(committee);
         if (entry.Committee is not { } protocol || members == 0)
         {
             yield break;

@@ -93,6 +93,8 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
     /// <summary>The chain with its committees, for verification.</summary>
     public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes };
 
+    public LeaderHistory Leaders { get; } = new(world.Options.Chain);
+
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World => world;
 
@@ -125,6 +127,11 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
         episode.Observer?.Invoke(new VoteHeld(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
+        if (Leaders.Record(request.Options, members, outcome) is { } change)
+        {
+            (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(change);
+        }
+
         if (request.IsChargedToEpisode)
         {
             CountCosts(episode, request, wiring, outcome);

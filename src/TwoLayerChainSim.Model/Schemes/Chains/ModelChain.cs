@@ -362,14 +362,15 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
 
         // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.
-        var hasFixedLeader = World.Options.Chain.Leader == LeaderOrder.First;
+        var hasFixedLeader = World.Options.Chain.Leader != LeaderOrder.Turns;
         var maxBlocks = _transactions is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
         return hasFixedLeader ? Math.Max(_blocksInFlight.Count, maxBlocks) : _blocksInFlight.Count;
     }
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>
-    private int GetLeaderIndex(int turn) =>
-        World.Options.Chain.Leader == LeaderOrder.First ? _fixedLeader : turn % Nodes.Length;
+    private int GetLeaderIndex(int turn) => World.Options.Chain.Leader == LeaderOrder.Turns
+        ? turn % Nodes.Length
+        : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec)) ?? _fixedLeader;
 
     /// <summary>Creates the client that waits for replies to this block; null if the scenario has none.</summary>
     private ChainClient? CreateClient(int turn)

@@ -5,6 +5,19 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The decisions of local committees with this many devices, and malicious ones among them.</summary>
 internal readonly record struct LocalVotes(int Voters, int Attackers, int Count, int Captured);
 
+/// <summary>The decisions whose first leader was replaced, with the range of their first timeouts.</summary>
+/// <param name="IsRepeated">True if a chain had to replace the same member more than once.</param>
+internal sealed record LeaderChanges(double ShortestSeconds, double LongestSeconds, bool IsRepeated)
+{
+    /// <summary>Returns the summary of some changes; null if there are none.</summary>
+    public static LeaderChanges? Combine(params IEnumerable<LeaderChanges?> changes)
+    {
+        LeaderChanges[] all = [.. changes.OfType<LeaderChanges>()];
+        return all is [] ? null : new(
+            all.Min(one => one.ShortestSeconds), all.Max(one => one.LongestSeconds), all.Any(one => one.IsRepeated));
+    }
+}
+
 /// <summary>A learning task that counts the attacks and defences of its run.</summary>
 internal interface ICountsActivity
 {
@@ -26,6 +39,8 @@ internal sealed class ActivityCounter
     private int _forgedMeans;
 
     public int ForgedMeans => _forgedMeans;
+
+    public LeaderChanges? LeaderChanges { get; private set; }
 
     public IEnumerable<LocalVotes> Votes => _votes.Values;
 
@@ -91,6 +106,14 @@ internal sealed class ActivityCounter
         {
             var (_, _, count, captured) = _votes.GetValueOrDefault((voters, attackers));
             _votes[(voters, attackers)] = new(voters, attackers, count + 1, captured + (isCaptured ? 1 : 0));
+        }
+    }
+
+    public void AddLeaderChange(LeaderChanges change)
+    {
+        lock (_gate)
+        {
+            LeaderChanges = LeaderChanges.Combine(LeaderChanges, change);
         }
     }
 

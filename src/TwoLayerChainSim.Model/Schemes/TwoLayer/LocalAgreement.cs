@@ -48,11 +48,13 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         // A voting MEC node can record which devices did not vote for the honest block, to blame them for a stall.
         var mecReplicaIndex = round.FullDevices.Length;
         var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecReplicaIndex, honest.Value) : null;
+        var members = CreateMembers(round, honest);
+        var leader = chain.Leaders.FindElected(members.Select(member => member.Node)) ?? round.LeaderIndex;
         var block = await chain.Decide(round.Episode, new DecisionRequest
         {
             Layer = ChainLayers.Local,
-            Options = CreateCommitteeOptions(round, honest.SizeBits),
-            Members = CreateMembers(round, honest),
+            Options = CreateCommitteeOptions(round, leader, honest.SizeBits),
+            Members = members,
             Transport = new LocalTransport(round.Radio, [.. round.FullDevices, LocalRadio.Mec]),
             Poisoned = _ => ToProposal(proposePoisoned()),
             Votes = votes,
@@ -65,8 +67,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
 
     private int CountMembers(CellSelection selection) => selection.FullDevices.Length + (options.HasMecVotes ? 1 : 0);
 
-    /// <summary>Chooses the first leader, the seed, and timeouts that are long enough for the slowest device.</summary>
-    private CommitteeOptions CreateCommitteeOptions(LocalRound round, long proposalBits)
+    /// <summary>Chooses the seed, and timeouts that are long enough for the slowest device.</summary>
+    private CommitteeOptions CreateCommitteeOptions(LocalRound round, int leader, long proposalBits)
     {
         var protocol = ConsensusCatalog.FindCommittee(options.LocalConsensus);
         var messages = protocol.MaxMessagesReceived(CountMembers(round.Selection));
@@ -77,7 +79,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         return chainOptions.Committee(options.LocalConsensus, world.Options.TimeUnit, load) with
         {
-            FirstLeader = round.LeaderIndex,
+            FirstLeader = leader,
             Seed = world.Streams.Key("lmuc-consensus", cell, round.Episode.Number),
         };
     }

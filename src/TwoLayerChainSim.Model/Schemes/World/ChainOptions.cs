@@ -36,6 +36,10 @@ public enum LeaderOrder
 
     [Choice("Always the first node", "Castro & Liskov 1999: a primary stays until it is suspected")]
     First,
+
+    [Choice("The leader stays until it fails, and then its successor does; also in local chains",
+        "Ongaro & Ousterhout 2014, Sec. 5.2")]
+    Elected,
 }
 
 /// <summary>The attribute of a text setting that suggests the members of an enumeration but accepts any name.</summary>
@@ -115,23 +119,26 @@ public sealed record ChainOptions
             + "or crowdsensing.consensus=pos|dpos")]
     public double StakeSkew { get; init; }
 
-    // The value "turns" rotates the leader, "first" keeps the first member, and any other value names the backbone node
-    // of a fixed leader. A chain that has no member there uses its first member.
     [WordOrName(
         typeof(LeaderOrder),
-        "Which MEC node starts as the leader of each decision: turns, first, or the name of its backbone "
+        "Which MEC node starts as the leader of each decision: turns, first, elected, or the name of its backbone "
             + "node; a chain without that node takes its first", "[P]", Name = "leader")]
     public string LeaderName { get; init; } = "turns";
 
     /// <summary>The leader rule that <see cref="LeaderName"/> selects. A named node counts as a fixed leader.</summary>
     public LeaderOrder Leader
     {
-        get => LeaderName == "turns" ? LeaderOrder.Turns : LeaderOrder.First;
+        get => LeaderName switch
+        {
+            "turns" => LeaderOrder.Turns,
+            "elected" => LeaderOrder.Elected,
+            _ => LeaderOrder.First,
+        };
         init => LeaderName = KeyChoice.Word(value.ToString());
     }
 
     /// <summary>The backbone node that always starts as the leader; null when none is named.</summary>
-    public string? LeaderNode => LeaderName is "turns" or "first" ? null : LeaderName;
+    public string? LeaderNode => LeaderName is "turns" or "first" or "elected" ? null : LeaderName;
 
     [Setting(
         "Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "

@@ -1,0 +1,76 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The caveats that the times of consensus protocols need: what each tolerates, and its timeout.</summary>
+internal static class ProtocolText
+{
+    public const string ToleranceId = "protocols";
+
+    public const string TimeoutId = "leader-timeout";
+
+    private const string LeaderKey = "consensus.leader";
+
+    /// <summary>Says what the protocols tolerate, for each layer on which a study compares some.</summary>
+    public static IEnumerable<string> DescribeTolerances(IEnumerable<ObservedPoint> points) =>
+        from use in points.SelectMany(ListUses)
+        group use by (use.Committee.Layer, use.Noun) into layer
+        let isKeyVaried = layer.DistinctBy(use => (use.Committee.Consensus, use.Protocol.Name))
+            .CountBy(use => use.Committee.Consensus).Any(key => key.Value > 1)
+        where isKeyVaried || layer.DistinctBy(use => use.Protocol.FaultModel).Count() > 1
+        let members = layer.Max(use => use.Members)
+        let clauses = layer.GroupBy(use => DescribeBound(use.Protocol, members), use => use.Protocol.Label)
+            .Select(same => $"{Phrases.JoinFirst(same)} can survive {same.Key}")
+        select $"Of {Phrases.Count([members], layer.Key.Noun)}, {string.Join("; ", clauses)}.";
+
+    /// <summary>Names the timeout that the scenario's faults caused; empty if no leader was replaced.</summary>
+    public static string DescribeTimeout(IEnumerable<ObservedPoint> points)
+    {
+        ObservedPoint[] faulty = [.. points.Where(point => !point.Settings.World.Faults.Faults.IsEmpty)];
+        if (LeaderChanges.Combine(faulty.Select(FindChanges)) is not { } changes)
+        {
+            return string.Empty;
+        }
+
+        double[] ends = [changes.ShortestSeconds, changes.LongestSeconds];
+        var length = string.Join(" to ", ends.Select(EstimateText.Seconds).Distinct());
+        var electing = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.HoldsElections);
+        var spread = electing is null ? "" : $", in {electing.Protocol.Label} up to twice that";
+        var timeout = $"A failed leader costs a timeout of {length}{spread}.";
+        if (faulty.FirstOrDefault(WouldGainFromElection) is not { } repeating)
+        {
+            return timeout;
+        }
+
+        var takesTurns = repeating.Settings.World.Chain.Leader == LeaderOrder.Turns;
+        var cause = takesTurns ? "Leaders take turns, so it leads again" : "It then leads again";
+        return $"{timeout} {cause}; --set {LeaderKey}=elected keeps its successor.";
+    }
+
+    private static LeaderChanges? FindChanges(ObservedPoint point) =>
+        LeaderChanges.Combine(point.Counts.Select(run => run.LeaderChanges));
+
+    /// <summary>Returns whether a faulty member led again. A fault of links or of any leader hits all alike.</summary>
+    private static bool WouldGainFromElection(ObservedPoint point) =>
+        FindChanges(point) is { IsRepeated: true }
+        && point.Settings.World.Chain.Leader != LeaderOrder.Elected
+        && point.Scheme.Reads(LeaderKey)
+        && point.Settings.World.Faults.Faults.Any(fault => fault.On is not (FaultTarget.Leaders or FaultTarget.Links));
+
+    private static string DescribeBound(ConsensusEntry protocol, int members) =>
+        $"{protocol.Committee!.Faults(members)} "
+        + (protocol.FaultModel == FaultModel.Byzantine ? "crashing or lying" : "crashing, but no liar");
+
+    private static IEnumerable<ProtocolUse> ListUses(ObservedPoint point) =>
+        from committee in point.Scheme.Committees
+        let use = new ProtocolUse(committee, point.GetProtocol(committee), point.CountMembers(committee))
+        where use is { Protocol.Committee: not null, Members: > 0 }
+        select use;
+
+    private sealed record ProtocolUse(CommitteeOf Committee, ConsensusEntry Protocol, int Members)
+    {
+        public string Noun => Committee.Members.Contains(FaultTarget.Devices) ? "voter" : "site";
+    }
+}
