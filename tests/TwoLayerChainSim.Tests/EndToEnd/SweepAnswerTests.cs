@@ -105,24 +105,56 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void Devices_stay_per_node_if_another_axis_changes_their_total() => Assert.Matches(
-        "with 1 device per site and 3 sites to .* with 8 devices per site and 4 sites",
+        "[Ff]or (1 and )?8 devices per site",
         Sweep("--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
     [Theory]
     [InlineData(Designs, "network.devices-per-mec=4,8")]
     [InlineData("network.devices-per-mec=4,8", Designs)]
-    public void A_range_stays_within_one_design(string first, string second) => Assert.Matches(
-        @"^In FLchain, traffic per episode ranges from \S+ MB with 12 devices to \S+ MB with 24 devices\. "
-            + @"In Central server, traffic per episode ranges from 25\.0 MB with 12 devices to 45\.0 MB with 24 ",
+    public void Designs_compete_on_either_axis(string first, string second) => Assert.Matches(
+        @"^Traffic per episode is best with Central server throughout\. For 24 devices it is 45\.0 MB, against \S+ MB ",
         Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
 
     [Fact]
-    public void Of_many_ranges_the_widest_of_each_metric_is_named() => Assert.Matches(
-        @"^In .*, whose means differ most, delay .* In FLchain, whose means differ most, traffic per episode ranges",
-        Sweep("--axis", Designs, "--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
+    public void Protocols_are_ranked_at_each_size_with_short_names_and_their_tolerance()
+    {
+        var text = Sweep(
+            "--axis", "sites=8,3,4,6", "--axis", "gmuc.consensus=pbft,hotstuff", "--designs", "two-layer",
+            "--devices", "24", "--metric", "messages_gmuc");
+
+        // PBFT sends 2n(n - 1) messages, and HotStuff 7(n - 1).
+        Assert.Contains("best with PBFT for 3 sites and with HotStuff for 4 to 8 sites.", text);
+        Assert.Contains("Of 8 sites, PBFT and HotStuff can survive 2 crashing or lying.", text);
+        var figure = File.ReadAllText($"{Scratch}/out/figures/messages-gmuc-by-sites.svg");
+        Assert.All([">PBFT<", ">HotStuff<", "#0072B2", "#D55E00"], part => Assert.Contains(part, figure));
+    }
 
     [Fact]
-    public void Long_ranges_are_not_cut() => Assert.DoesNotContain(" ...", Sweep(
+    public void A_protocol_that_stopped_is_not_the_best_and_the_timeout_is_named()
+    {
+        var text = Sweep(
+            "--axis", "gmuc.consensus=pbft,raft", "--metric", "view_changes", "--set", "consensus.leader=first",
+            "--set", "consensus.view-timeout=20 s", "--set", "consensus.patience=4",
+            "--set", "network.mec-nodes=5", "--set", "faults=[{kind: crash, on: mec-nodes, nodes: [0, 3]}]");
+
+        Assert.Contains("is best with Raft", text);
+        Assert.Matches(@"a timeout of 20\.0 s.*consensus.leader=elected", text);
+    }
+
+    [Theory]
+    [InlineData("devices_selected", "3", "is lowest with 6 devices")]
+    [InlineData("bytes_total", "1", "one replication cannot confirm")]
+    [InlineData("messages_gmuc", "3", "is 12.0 at every point")]
+    public void No_direction_too_few_runs_and_ties_name_no_best(string metric, string runs, string expected)
+    {
+        var text = Sweep("--axis", "network.devices-per-mec=2,4", "--metric", metric, "--replications", runs);
+
+        Assert.Contains(expected, text);
+        Assert.DoesNotContain("best", text);
+    }
+
+    [Fact]
+    public void Long_verdicts_are_not_cut() => Assert.DoesNotContain(" ...", Sweep(
         "--axis", Designs, "--axis", "network.devices-per-mec=2,4", "--axis", "network.mec-nodes=3,4",
         "--replications", "1"));
 

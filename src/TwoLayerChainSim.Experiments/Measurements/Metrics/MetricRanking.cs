@@ -5,6 +5,20 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>The inputs of a <see cref="Ranking"/>, taken from the rows of runs.</summary>
 internal static class MetricRanking
 {
+    /// <summary>The beginnings of the names of costs and harms, besides times, bytes and energy.</summary>
+    private static readonly string[] Harms =
+    [
+        "messages_", "setup_messages", "gas", "view_changes", "forks", "lost", "capture", "transactions_dropped",
+        "loss", "backdoor_success", "mined_by_malicious", "malicious_share", "excluded_honest", "epsilon", "seen_by_",
+    ];
+
+    /// <summary>The beginnings of the names of benefits, besides the scores that judge learning.</summary>
+    private static readonly string[] Benefits =
+    [
+        "macro_f1", "recall_", "throughput", "transaction_throughput", "honest_used", "malicious_kept_out",
+        "excluded_malicious",
+    ];
+
     /// <summary>Collects the final value of each run, by design. Designs without any value are left out.</summary>
     /// <param name="getId">Names the competitor to which a run belongs; by default, its scheme or variant.</param>
     public static DesignResult[] Collect(
@@ -18,7 +32,18 @@ internal static class MetricRanking
            select new DesignResult(design.Key.Id, design.ToDictionary(), design.Key.Status),
     ];
 
-    /// <summary>Returns the scale of a metric. More is better only for accuracy.</summary>
-    public static RankingScale GetScale(Metric metric) =>
-        new(IsLessBetter: !LearningScore.IsScore(metric), metric.IsShare);
+    /// <summary>Returns the scale of a metric. One without a better direction has its lowest value first.</summary>
+    public static RankingScale GetScale(Metric metric) => new(IsLessBetter(metric) ?? true, metric.IsShare);
+
+    /// <summary>Returns null if no direction is better for everyone, as with a payment or a user's own score.</summary>
+    public static bool? IsLessBetter(Metric metric)
+    {
+        bool IsAmong(string[] names) => names.Any(name => metric.Name.StartsWith(name, StringComparison.Ordinal));
+        if (LearningScore.IsScore(metric) || IsAmong(Benefits))
+        {
+            return false;
+        }
+
+        return metric.Unit is "s" or "B" or "J" || IsAmong(Harms) ? true : null;
+    }
 }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
@@ -13,10 +14,16 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 {
     private const string DevicesKey = "network.devices-per-mec";
 
+    /// <summary>The keys whose words are names, besides those of protocols.</summary>
+    private static readonly string[] KeysOfNames = ["environment", "aggregation.rule"];
+
     private readonly Vocabulary _nouns = Vocabulary.Choose([.. runs.Select(run => run.Scenario.Settings)]);
 
     /// <summary>The total number of devices by the swept number per MEC node; empty if that does not fix it.</summary>
     private readonly Dictionary<string, int> _totals = CountTotals(runs);
+
+    private readonly int _protocolAxes =
+        runs.Take(1).SelectMany(run => run.Key.Swept).Count(swept => IsProtocol(swept.Key));
 
     public Legend Legend => legend;
 
@@ -38,14 +45,18 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
         var number = ShowsTotal(axis) ? _totals[value] : CsvNumbers.TryParse(value);
         var unit = FindWrittenUnit(axis, GetUnit(axis));
-        return number is null ? value : FormatQuantity(number.Value / unit.Size, unit.Symbol);
+        return number is null ? FormatWord(axis, value) : FormatQuantity(number.Value / unit.Size, unit.Symbol);
     }
 
     /// <summary>Names a run's value on an axis, such as "backbone rate 1 Gbit/s" or "12 clients".</summary>
-    public string Describe(RunKey run, string axis)
+    public string Describe(RunKey run, string axis) => Describe(axis, FormatValue(run, axis));
+
+    /// <param name="value">One or more formatted values.</param>
+    public string Describe(string axis, string value)
     {
-        var (name, value) = (Name(axis), FormatValue(run, axis));
-        if (axis == Scheme)
+        var name = Name(axis);
+        var isOnlyProtocol = IsProtocol(axis) && _protocolAxes == 1;
+        if (axis == Scheme || isOnlyProtocol || KeysOfNames.Contains(axis))
         {
             return value;
         }
@@ -80,6 +91,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
                 Column = ShowsTotal(axis) ? "devices" : axis,
                 Title = Phrases.Capitalise(Name(axis)),
                 Unit = xUnit.Symbol,
+                Labels =
+                    IsProtocol(axis) ? [.. figure.X.Names.Select(word => FormatWord(axis, word))] : figure.X.Labels,
             },
             Y = figure.Y with { Title = TitleSummary(metric), Unit = yUnit.Symbol },
             Curves =
@@ -99,6 +112,12 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             Estimate = yUnit.Convert(point.Estimate),
         };
     }
+
+    private static bool IsProtocol(string axis) =>
+        SchemeCatalog.Entries.Any(scheme => scheme.Committees.Any(committee => committee.Consensus == axis));
+
+    private static string FormatWord(string axis, string word) =>
+        IsProtocol(axis) ? ConsensusCatalog.Find(word).Label : word;
 
     /// <summary>Removes the error that a conversion between units leaves in a whole number.</summary>
     private static double RoundOff(double value) =>

@@ -19,20 +19,11 @@ internal sealed class SweepReport(
     /// <summary>The maximum number of metrics in the verdict.</summary>
     private const int MaxVerdictMetrics = 2;
 
-    /// <summary>The maximum number of ranges in the verdict, each of one metric in one design.</summary>
-    private const int MaxVerdictRanges = 3;
-
-    /// <summary>The number of characters that fit into the five lines after which a paragraph is cut.</summary>
-    private const int MaxParagraphLength = 360;
-
     /// <summary>
     /// If the first axis is the scheme, each scheme's bars are drawn in shades of its colour. This is done only for up
     /// to this number of bars per scheme.
     /// </summary>
     private const int MaxShadedSeries = 4;
-
-    /// <summary>The metrics that are shares and for which lower is better. For all other shares, higher is.</summary>
-    private static readonly string[] HarmfulShares = [Metrics.BackdoorSuccess.Name, "mined_by_malicious"];
 
     /// <summary>The dash patterns (lengths of dashes and gaps) that tell apart the curves of one scheme.</summary>
     private static readonly string[] DashPatterns = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
@@ -46,6 +37,16 @@ internal sealed class SweepReport(
     /// <summary>The combinations of values on all axes, as text.</summary>
     private readonly string[] _points = [.. planned.Select(run => GetPoint(run, axes)).Distinct()];
 
+    /// <summary>The axes in which the curves differ.</summary>
+    private readonly string[] _curveAxes =
+        [.. axes.Skip(1).Where(axis => planned.DistinctBy(run => GetValue(run, axis)).Count() > 1)];
+
+    private readonly int _curveCount = planned.DistinctBy(run => GetPoint(run, axes.Skip(1))).Count();
+    private readonly int _designCount = planned.DistinctBy(run => run.Scheme).Count();
+
+    /// <summary>True if a design has several curves, and the colours suffice for all.</summary>
+    private bool HasColorPerCurve => _curveCount > _designCount && _curveCount <= SchemeStyle.Colors.Count;
+
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
@@ -56,15 +57,21 @@ internal sealed class SweepReport(
         var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(item => item.Curves.Length > 0)
             .ToArray();
-        var leading = measured.Take(MaxVerdictMetrics).ToArray();
-        var ranges =
-            leading.SelectMany(item => DescribeRanges(item.Metric, item.Curves, MaxVerdictRanges / leading.Length));
+        string[] verdicts =
+        [
+            .. from item in measured.Take(MaxVerdictMetrics)
+               let runs = item.Curves.SelectMany(curve => curve).Where(run => run.Value is not null)
+               let text = new SweepVerdict(item.Metric, [.. runs], axes, labels).Describe()
+               where text.Length > 0
+               select text,
+        ];
+        var opening = new StudyAnswer(verdicts.FirstOrDefault(string.Empty)) { Explanation = [.. verdicts.Skip(1)] };
 
         // The name of a training program's metric cannot be validated before the runs, so it may be misspelled.
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
-        var answer = Summarise(Arrange([.. ranges]), [.. measured.Select(item => item.Metric)])
+        var answer = Summarise(opening, [.. measured.Select(item => item.Metric)])
             .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
         var sections =
             from item in measured
@@ -75,30 +82,18 @@ internal sealed class SweepReport(
         return ReportContent.Join([new(Figures: [], answer), .. sections]);
     }
 
-    /// <summary>Fills the verdict and the explanation with whole sentences, since a cut would drop a doubt.</summary>
-    private static StudyAnswer Arrange(string[] sentences)
-    {
-        static string[] TakeParagraph(string[] texts) =>
-            [.. texts.TakeWhile((_, i) => i == 0 || texts.Take(i + 1).Sum(text => text.Length) <= MaxParagraphLength)];
-        var verdict = TakeParagraph(sentences);
-        var rest = sentences[verdict.Length..];
-        var explanation = TakeParagraph(rest);
-        return new StudyAnswer(string.Join(' ', verdict)) { Explanation = explanation }
-            .With(StudyFinding.From("trend", Importance.Detail, rest.Skip(explanation.Length)));
-    }
-
     /// <summary>Gives a sweep of several metrics one table, and compares its designs if it has two.</summary>
-    /// <param name="ranges">The answer that holds for any sweep.</param>
-    private StudyAnswer Summarise(StudyAnswer ranges, Metric[] metrics)
+    /// <param name="opening">The answer that holds for any sweep.</param>
+    private StudyAnswer Summarise(StudyAnswer opening, Metric[] metrics)
     {
         if (metrics.Length < 2)
         {
-            return ranges;
+            return opening;
         }
 
         RunKey[] points = [.. planned.DistinctBy(run => GetPoint(run, axes))];
         var summary = new SweepSummary(table, axes, points, metrics, labels);
-        return (summary.CompareDesigns() ?? ranges) with { Table = summary.BuildTable() };
+        return (summary.CompareDesigns() ?? opening) with { Table = summary.BuildTable() };
     }
 
     private IEnumerable<Figure> DrawMetric(Metric metric, SweptRun[][] curves)
@@ -109,89 +104,13 @@ internal sealed class SweepReport(
         }
 
         var figure = DrawFigure(metric, [.. curves.Select((runs, i) => DrawCurve(metric, runs, i))]);
-        return [labels.Present(figure, metric, curves.Select(runs => DescribeCurve(runs, labels.Describe)))];
+        return [labels.Present(figure, metric, curves.Select(LabelCurve))];
     }
 
-    /// <summary>Describes what the axes do to a metric. Designs are kept apart unless nothing else varies.</summary>
-    /// <param name="limit">The most sentences. Of more designs, only that with the widest range gets one.</param>
-    private IEnumerable<string> DescribeRanges(Metric metric, SweptRun[][] curves, int limit)
-    {
-        string[] otherAxes = [.. axes.Where(axis => axis != Scheme)];
-        var runs = curves.SelectMany(curve => curve).Where(run => run.Value is not null && !run.Status.HasFailed());
-        if (!runs.Any())
-        {
-            return [];
-        }
-
-        if (!axes.Contains(Scheme) || planned.DistinctBy(run => GetPoint(run, otherAxes)).Count() == 1)
-        {
-            var points = Collect(runs, run => DescribePoint(run.Key, axes));
-            return [DescribeRange(TitleSummary(metric), metric, points, CountPairs(points))];
-        }
-
-        (string Label, DesignResult[] Points)[] designs =
-        [
-            .. runs.GroupBy(run => run.Key.Scheme).Select(design =>
-                (_legend.Label(design.Key), Collect(design, run => DescribePoint(run.Key, otherAxes)))),
-        ];
-        var pairs = designs.Sum(design => CountPairs(design.Points));
-        string Describe(string design, DesignResult[] points) =>
-            DescribeRange($"In {design}, {PlainNames.NameSummary(metric)}", metric, points, pairs);
-        static double MeasureWidth(DesignResult[] points) => points.Max(one => one.Mean) - points.Min(one => one.Mean);
-        var (label, widest) = designs.MaxBy(design => MeasureWidth(design.Points));
-        return designs.Length <= limit ? designs.Select(design => Describe(design.Label, design.Points))
-            : MeasureWidth(widest) > 0 ? [Describe($"{label}, whose means differ most", widest)]
-            : [$"{TitleSummary(metric)} is the same at all measured points of each design."];
-    }
-
-    private static int CountPairs(DesignResult[] points) => points.Length * (points.Length - 1) / 2;
-
-    /// <summary>Describes the points with the lowest and the highest mean of a metric.</summary>
-    /// <param name="pairs">The number of pairs of points, in all designs, that could have been the extremes.</param>
-    private static string DescribeRange(string subject, Metric metric, DesignResult[] points, int pairs)
-    {
-        // The extremes are chosen after the runs, so the intervals are simultaneous over all pairs.
-        var ranking = Rank(points, metric, comparisons: pairs);
-        var (lowest, highest) = (ranking.Designs[0], ranking.Designs[^1]);
-        string Describe(DesignResult point) => $"{Format(point.Mean, metric)} with {point.Id}";
-        if (points.Length == 1 || lowest.Mean == highest.Mean)
-        {
-            var value = Format(lowest.Mean, metric);
-            return $"{subject} is {(points.Length == 1 ? Describe(lowest) : $"{value} at every point")}.";
-        }
-
-        var isClearAlone = points.Length > 2 && Rank([lowest, highest], metric, comparisons: 1).Winner is not null;
-        var claim = isClearAlone ? $"these as the extremes of {points.Length} points" : "the difference";
-        var remark = ranking.Compare(lowest.Id, highest.Id) switch
-        {
-            Standing.Same => $", a difference of less than {DescribeMargin(metric)}",
-            Standing.Unconfirmed => $"; {Phrases.DescribeDoubt(ranking.Replications, claim)}",
-            _ => string.Empty,
-        };
-        return $"{subject} ranges from {Describe(lowest)} to {Describe(highest)}{remark}.";
-    }
-
-    private static string Format(double value, Metric metric) => ReadableUnit.Choose(metric.Unit, value).Format(value);
-
-    private static DesignResult[] Collect(IEnumerable<SweptRun> runs, Func<SweptRun, string> getName) =>
-    [
-        .. from run in runs
-           where run.Value is not null
-           group (run.Key.Replication, run.Value!.Value) by (run.Key.Point, Name: getName(run), run.Status) into point
-           select new DesignResult(point.Key.Name, point.ToDictionary(), point.Key.Status),
-    ];
-
-    /// <summary>Orders points by their mean alone, because a range recommends none of them.</summary>
-    private static Ranking Rank(DesignResult[] points, Metric metric, int comparisons) => new(
-        points.Select(point => point with { Status = DesignStatus.Worked }),
-        new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
-
-    private static string DescribeMargin(Metric metric) =>
-        metric.IsShare ? CsvNumbers.Text(Ranking.DefaultMargin / 100) : $"{Ranking.DefaultMargin} %";
-
-    /// <summary>Names a run's value on some axes, with units.</summary>
-    private string DescribePoint(RunKey run, IEnumerable<string> named) =>
-        string.Join(" and ", named.Select(axis => labels.Describe(run, axis)));
+    /// <summary>Returns the label in the legend, which leaves out what all curves share.</summary>
+    private string LabelCurve(SweptRun[] runs) => _curveAxes is []
+        ? DescribeCurve(runs, labels.Describe)
+        : string.Join(", ", _curveAxes.Select(axis => labels.Describe(runs[0].Key, axis)));
 
     /// <summary>Names a run's value on one axis by its key, such as <c>rate 1 Gbit/s</c>.</summary>
     private string DescribeWithUnit(RunKey run, string axis) =>
@@ -227,7 +146,7 @@ internal sealed class SweepReport(
             Description = $"{TitleSummary(metric)}, mean over replications{suffix}. Darker is worse.",
             Form = FigureForm.Cells,
             X = CreateAxis(axes[0]) with { Names = [.. _places] },
-            Y = FigureAxis.Of(metric, Title(metric)) with { IsBetterMore = !HarmfulShares.Contains(metric.Name) },
+            Y = FigureAxis.Of(metric, Title(metric)) with { IsBetterMore = MetricRanking.IsLessBetter(metric) != true },
             CurveAxis = CreateAxis(axes[1]) with { Names = [.. rowNames] },
         };
 
@@ -238,7 +157,8 @@ internal sealed class SweepReport(
     private SweptRun[][] GroupIntoCurves(Metric metric) =>
     [
         .. table.Rows.GroupBy(row => row.Run).OrderBy(run => Array.IndexOf(_points, GetPoint(run.Key, axes)))
-            .Select(run => new SweptRun(run.Key, GetX(run.Key), GetValue(run, metric), Judge(run.First(), metric)))
+            .Select(run => new SweptRun(
+                run.Key, GetX(run.Key), GetValue(run, metric), Judge(run.First(), metric), run.First().Status))
             .GroupBy(run => GetPoint(run.Key, axes.Skip(1)))
             .Select(curve => curve.ToArray())
             .Where(curve => curve.Any(run => run.Value is not null)),
@@ -306,8 +226,8 @@ internal sealed class SweepReport(
         string[] otherAxes = [.. axes.Skip(1).Where(axis => axis != Scheme)];
         var schemeStyle = _legend.Style(run.Scheme);
         var mixesSchemes = axes[0] == Scheme;
-        var allCurvesShareScheme = otherAxes.Length > 0 && !axes.Contains(Scheme);
-        if (mixesSchemes || allCurvesShareScheme)
+        var needsOwnColor = otherAxes.Length > 0 && (!axes.Contains(Scheme) || HasColorPerCurve);
+        if (mixesSchemes || needsOwnColor)
         {
             return byIndex;
         }
@@ -335,9 +255,13 @@ internal sealed class SweepReport(
     {
         var places = runs.Where(run => !run.Status.HasFailed()).Select(run => run.X).Order();
         double[] ends = [.. places.Take(1), .. places.TakeLast(1)];
-        var points = Collect(
+        var points = SweptRun.Collect(
             runs.Where(run => ends.Contains(run.X)).OrderBy(run => run.X), run => labels.Describe(run.Key, axes[0]));
-        var ranking = Rank(points, metric, comparisons);
+
+        // The ends are ordered by their means alone, because a trend recommends neither.
+        var ranking = new Ranking(
+            points.Select(point => point with { Status = DesignStatus.Worked }),
+            new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
         if (points is not [var start, var end] || (start.Mean == 0 && end.Mean == 0)
             || ranking.CompareValues(end.Id, start.Id).Difference is not { Mean: { } change } difference)
         {
@@ -346,7 +270,7 @@ internal sealed class SweepReport(
 
         var subject = axes is [Scheme]
             ? TitleSummary(metric)
-            : $"With {DescribeCurve(runs, labels.Describe)}, {PlainNames.NameSummary(metric)}";
+            : $"With {LabelCurve(runs)}, {PlainNames.NameSummary(metric)}";
         var unit = ReadableUnit.Choose(metric.Unit, Math.Max(start.Mean, end.Mean));
         var (before, after) = (unit.Format(start.Mean), unit.Format(end.Mean));
         var standing = ranking.Compare(start.Id, end.Id);
@@ -357,7 +281,7 @@ internal sealed class SweepReport(
             : $"is {before} with {start.Id} and {after} with {end.Id}";
         return $"{subject} {values}" + standing switch
         {
-            Standing.Same => $", a difference of less than {DescribeMargin(metric)}.",
+            Standing.Same => $", a difference of less than {SweepVerdict.DescribeMargin(metric)}.",
             Standing.Unconfirmed => $"; {Phrases.DescribeDoubt(difference.Count)}.",
             _ => $": difference {EstimateText.FormatDifference(unit.Convert(difference), comparisons)}.",
         };
@@ -380,9 +304,4 @@ internal sealed class SweepReport(
     private double GetX(RunKey run) => IsNumeric
         ? CsvNumbers.TryParse(GetValue(run, axes[0]))!.Value
         : Array.IndexOf(_places, GetValue(run, axes[0])) + 1;
-
-    /// <summary>
-    /// A run with its position on the first axis and its value, which is null if it was not measured.
-    /// </summary>
-    private sealed record SweptRun(RunKey Key, double X, double? Value, DesignStatus Status);
 }

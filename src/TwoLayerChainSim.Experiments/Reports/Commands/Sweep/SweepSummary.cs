@@ -147,7 +147,7 @@ internal sealed class SweepSummary(
             }
 
             var estimate = EstimateMean(result, metric, unit);
-            return metrics.Length > MaxMetricsWithIntervals
+            return metrics.Length > MaxMetricsWithIntervals || estimate.HalfWidth == 0
                 ? EstimateText.FormatMean(estimate)
                 : EstimateText.FormatForTable(estimate);
         }

@@ -1,0 +1,19 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>A run of a sweep with its value of one metric, which is null if it was not measured.</summary>
+/// <param name="X">The position on the first axis.</param>
+/// <param name="Status">The status that voids the value; see <see cref="Swept.Judge"/>.</param>
+/// <param name="Outcome">The status of the run's design, whatever the metric.</param>
+internal sealed record SweptRun(RunKey Key, double X, double? Value, DesignStatus Status, DesignStatus Outcome)
+{
+    /// <summary>Collects the measured values of each point.</summary>
+    public static DesignResult[] Collect(IEnumerable<SweptRun> runs, Func<SweptRun, string> getName) =>
+    [
+        .. from run in runs
+           where run.Value is not null
+           group (run.Key.Replication, run.Value!.Value) by (run.Key.Point, Name: getName(run), run.Status) into point
+           select new DesignResult(point.Key.Name, point.ToDictionary(), point.Key.Status),
+    ];
+}
