@@ -1,47 +1,93 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The recorder of the sample episodes that report.html plays as an animation.</summary>
-internal static class EpisodeSampler
+internal sealed class EpisodeSampler(ResolvedScenario scenario, Legend legend, IEnumerable<ReplicationResult> results)
 {
     // These limits keep a report small and quick to write.
     private const int MaxEvents = 5_000;
     private const int MaxDevices = 200;
     private const int MaxSchemes = 6;
+    private const int MaxEpisode = 4;
 
-    /// <summary>Simulates the first episode of each scheme again, without training, at one point of a study.</summary>
-    /// <param name="runs">The candidates: finished runs of one replication.</param>
-    /// <returns>A player of the episodes; null if every candidate has too many devices.</returns>
-    public static EpisodePlayer? Record(ResolvedScenario scenario, Legend legend, IEnumerable<PlannedRun> runs)
+    private readonly ILookup<string, ReplicationResult> _finished =
+        results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
+
+    /// <summary>Simulates a typical episode of each design again, without training, at one point of a study.</summary>
+    /// <param name="timed">One run of each design in the verdict's deployment, which is played if it fits.</param>
+    /// <returns>A player of the episodes; null if every point has too many devices.</returns>
+    public EpisodePlayer? Record(IEnumerable<PlannedRun> runs, IReadOnlyList<PlannedRun> timed)
     {
-        var point = ChoosePoint(scenario, runs);
+        var isTooLarge = !timed.All(Fits);
+        var point = timed.Count == 0 || isTooLarge ? ChoosePoint(runs) : [.. timed];
+        point = [.. point.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(MaxSchemes)];
+        Delays[] delays = [.. point.Select(ReadDelays)];
+        var (replication, episode) = ChooseTypical(delays);
         var recordings = new List<Recording>();
-        foreach (var run in point.OrderBy(run => legend.Rank(run.Key.Scheme)).Take(MaxSchemes))
+        foreach (var run in point)
         {
             // The changed scenario is null if it is invalid in timing-only mode. The scheme is then skipped.
             if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
             {
-                var explainer = new Explainer(timingOnly, run.Key.Replication);
-                var label = SchemeStyle.Display(legend.Label(run.Key.Scheme));
-
-                recordings.Add(explainer.Record(label, number: 1, task: null, MaxEvents, CancellationToken.None));
+                var explainer = new Explainer(timingOnly, replication);
+                recordings.Add(explainer.Record(GetLabel(run), episode, task: null, MaxEvents, CancellationToken.None));
             }
         }
 
-        return recordings.Count == 0 ? null : new EpisodePlayer(recordings, DescribePoint(point))
+        if (recordings.Count == 0)
+        {
+            return null;
+        }
+
+        var means = point.Zip(delays, (run, one) => $"{GetLabel(run)} {EstimateText.Seconds(one.Mean)}");
+        var introduction =
+            (isTooLarge ? "The verdict's deployment is too large to play, and another design may lead here. " : "")
+            + $"This is {DescribePoint(point)}. Of the early episodes, this one came closest to the means: "
+            + $"{string.Join(", ", means)}."
+            + (point.Any(run => run.Trains) ? " It is replayed without training, which can change its time." : "");
+        return new EpisodePlayer(recordings, introduction)
         {
             Vocabulary = Vocabulary.Choose([.. point.Select(run => run.Scenario.Settings)]),
         };
     }
 
+    private static bool Fits(PlannedRun run) => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices;
+
+    /// <summary>Chooses one episode for all designs, so that they play in the same world.</summary>
+    private static (int Replication, int Episode) ChooseTypical(Delays[] designs) => (
+        from design in designs
+        from episode in design.Episodes
+        group Math.Abs((episode.Max() / design.Mean) - 1) by episode.Key into deviations
+        orderby deviations.Count() descending, Math.Round(deviations.Max(), 3), deviations.Key
+        select deviations.Key).FirstOrDefault((0, 1));
+
+    private Delays ReadDelays(PlannedRun design)
+    {
+        var runs = _finished[design.Key.Point].ToDictionary(
+            result => result.Run.Replication,
+            result => result.Measurements.Where(one => one.Metric.Name == Metrics.Delay.Name).ToArray());
+        var episodes =
+            from run in runs
+            from delay in run.Value
+            where delay is { Episode: <= MaxEpisode, Value: not null }
+            select (Key: (run.Key, delay.Episode!.Value), Seconds: delay.Value!.Value);
+        return new Delays(
+            runs.Values.Average(run => Measurement.GetFinal(run, Metrics.Delay)) ?? 0,
+            episodes.ToLookup(one => one.Key, one => one.Seconds));
+    }
+
+    private string GetLabel(PlannedRun run) => SchemeStyle.Display(legend.Label(run.Key.Scheme));
+
     /// <summary>
     /// Returns the runs of the point that best represents the scenario; none if all have too many devices.
     /// </summary>
-    private static PlannedRun[] ChoosePoint(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
+    private PlannedRun[] ChoosePoint(IEnumerable<PlannedRun> runs)
     {
         var scenarioDevices = EpisodePlayer.CountDevices(scenario);
 
@@ -51,7 +97,7 @@ internal static class EpisodeSampler
         // 3. the device count closest to the scenario's;
         // 4. complete delays. With the swept value "stated", a run counts only the delays that Feng et al. state.
         return runs
-            .Where(run => EpisodePlayer.CountDevices(run.Scenario) <= MaxDevices)
+            .Where(run => run is { Key.Replication: 0, Trials: null } && _finished.Contains(run.Key.Point) && Fits(run))
             .GroupBy(run => string.Join(", ", run.Key.Swept), (_, point) => point.ToArray())
             .OrderBy(point => point[0].IsAside)
             .ThenByDescending(point => point.Count(run => run.Trains))
@@ -67,4 +113,7 @@ internal static class EpisodeSampler
         return $"{environments} with {SetupText.DescribeSize([.. point.Select(run => run.Scenario)])}"
             + (point[0].Scenario.HasDefault("delays") ? "" : ", only the paper's delays");
     }
+
+    /// <summary>A design's mean delay, and the delay of each task in the episodes that can be played.</summary>
+    private sealed record Delays(double Mean, ILookup<(int Replication, int Episode), double> Episodes);
 }

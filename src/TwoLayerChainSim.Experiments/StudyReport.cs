@@ -91,11 +91,11 @@ internal sealed class StudyReport(
         var map = experiment.IsSearch
             ? null
             : optional.TryBuild("the map of the scenario", () => WorldMap.Create(scenario), fallback: null);
-        var player = analysis.HasPlayer && canReplay
-            ? optional.TryBuild("the episode player", RecordEpisodes, fallback: null)
-            : null;
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
         var content = BuildContent(results, analysis, publication.Table, publication.SummaryRows);
+        var player = analysis.HasPlayer && canReplay
+            ? optional.TryBuild("the episode player", () => RecordEpisodes(content.TimedDesigns), fallback: null)
+            : null;
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
@@ -208,8 +208,6 @@ internal sealed class StudyReport(
         }
     }
 
-    private EpisodePlayer? RecordEpisodes() => EpisodeSampler.Record(
-        scenario, experiment.Legend,
-        _runs.Where(run => run is { Key.Replication: 0, Trials: null })
-            .Where(run => folder.Find(run.Key) is { IsFinished: true }));
+    private EpisodePlayer? RecordEpisodes(IReadOnlyList<PlannedRun> timed) =>
+        new EpisodeSampler(scenario, experiment.Legend, _ended).Record(_runs, timed);
 }

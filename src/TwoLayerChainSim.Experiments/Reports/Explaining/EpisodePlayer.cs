@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The section of an HTML page that animates recorded episodes side by side on one clock. This class writes the text
 /// and the data; the scripts in the folder Player draw them.
 /// </summary>
-/// <param name="setting">The settings that distinguish these runs from the others of a study; may be empty.</param>
-internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string setting = "")
+/// <param name="introduction">The sentences that say which runs of a study these are; may be empty.</param>
+internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string introduction = "")
 {
     /// <summary>The maximum number of events per episode when the player has a page of its own.</summary>
     public const int MaximumEvents = 200_000;
@@ -40,14 +40,14 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     {
         html.Add($"<section class=\"player\" data-activities=\"{string.Join(' ', Enum.GetNames<Activity>())}\">")
             .Add($"<h2 id=\"player\">Episode {recordings[0].Episode.Episode}, step by step</h2>")
+            .Add($"<p class=\"answer\">{introduction}</p>")
             .Add($"<noscript>The animation needs JavaScript.</noscript><div class=\"episodes\">");
         foreach (var recording in recordings)
         {
             AddEpisode(html, recording);
         }
 
-        var settingNote = setting.Length > 0 ? $" ({setting})" : "";
-        html.Add($"</div><p class=\"soft\">One replication, timed without training{settingNote}.")
+        html.Add($"</div><p class=\"soft\">One replication, timed without training.")
             .Add($"Verdicts on updates are therefore drawn: an update check catches attackers at the rates")
             .Add($"<code>attacks.detected-first</code> and <code>attacks.detected</code>.</p>")
             .Add($"<script>{Script}</script></section>");

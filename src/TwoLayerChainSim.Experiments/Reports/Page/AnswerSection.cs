@@ -2,18 +2,25 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The parts of report.html that show a <see cref="StudyAnswer"/> with one figure beside it.</summary>
+/// <summary>The parts of report.html that show a <see cref="StudyAnswer"/> with one figure.</summary>
 internal static class AnswerSection
 {
     /// <summary>The maximum number of table rows that leave room for the caveats on the first screen.</summary>
     private const int MaxRows = 8;
 
-    /// <param name="figure">The figure beside the answer; null if the report has none.</param>
+    /// <param name="figure">The figure of the verdict; null if the report has none.</param>
     public static void Add(Html html, StudyAnswer answer, Figure? figure)
     {
         var isOpening = answer.Question is "";
-        html.Add($"<section class=\"brief\" aria-label=\"{(isOpening ? "Answer" : answer.Question)}\"><div>");
+        var layout = figure is { NeedsFullWidth: false } ? "beside" : "stacked";
+        var label = isOpening ? "Answer" : answer.Question;
+        html.Add($"<section class=\"brief\" data-layout=\"{layout}\" aria-label=\"{label}\">");
         html.Add($"<p class=\"{(isOpening ? "verdict" : "answer")}\">{answer.Verdict}</p>");
+        if (figure is not null)
+        {
+            ReportPage.AddFigure(html, figure);
+        }
+
         if (answer.Explanation.Count > 0)
         {
             html.Add($"<p>{string.Join(' ', answer.Explanation)}</p>");
@@ -24,6 +31,7 @@ internal static class AnswerSection
             ReportTables.AddTable(html, "Summary", StudyAnswer.LimitRows(table, MaxRows));
         }
 
+        html.Add($"<div class=\"notes\">");
         if (answer.Caveats.Count > 0)
         {
             var shown = isOpening ? answer.Caveats.Take(StudyAnswer.MaxCaveats) : answer.Caveats;
@@ -37,13 +45,7 @@ internal static class AnswerSection
             html.Add($"<p class=\"soft\">{string.Join(' ', notes)}</p>");
         }
 
-        html.Add($"</div>");
-        if (figure is not null)
-        {
-            ReportPage.AddFigure(html, figure);
-        }
-
-        html.Add($"</section>");
+        html.Add($"</div></section>");
     }
 
     /// <summary>Appends links to the sections, and then each with its numbers folded.</summary>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -19,6 +20,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
 
     /// <summary>The page's interactive replay of recorded episodes; null if the page has none.</summary>
     public EpisodePlayer? Player { get; init; }
+
+    /// <summary>One run of each design whose time the verdict compares; empty if it compares none.</summary>
+    public IReadOnlyList<PlannedRun> TimedDesigns { get; init; } = [];
 
     /// <summary>One sentence for each part of the report that could not be computed.</summary>
     public IReadOnlyList<string> LeftOut { get; init; } = [];

@@ -1,7 +1,8 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>
-/// The script of the report page. It adds buttons to each figure that hide curves and save the figure as PNG.
+/// The script of the report page. It adds buttons to each figure that hide curves and save the figure as PNG. It also
+/// keeps numbers on one line with their units; the file has plain spaces, so that it can be searched.
 /// </summary>
 /// <remarks>
 /// The page is fully readable without the script. The script avoids less-than signs (hence <c>2 &gt; names.length</c>)
@@ -12,6 +13,12 @@ internal static class ReportScript
 {
     public static Markup Text { get; } = new("""
 
+        const spaceBeforeUnit = /(\d) (?=%|(?:[mµ]?s|min|h|k?m|[kMGT]?(?:B|bit|Hz|J|W))\b)/g;
+        for (const element of document.querySelectorAll("h1, h2, p, li, th, .brief td, caption, figcaption")) {
+          for (const text of [...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE)) {
+            text.data = text.data.replace(spaceBeforeUnit, "$1\u00a0");
+          }
+        }
         for (const figure of document.querySelectorAll("figure")) {
           const save = document.createElement("button");
           save.type = "button";

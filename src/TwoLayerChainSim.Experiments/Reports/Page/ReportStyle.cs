@@ -41,23 +41,28 @@ internal static class ReportStyle
         figure.wide svg { max-width: 60rem; }
         figure:first-child:nth-last-child(odd of :not(.wide)) { grid-column: 1 / -1; }
         figure svg { display: block; width: 100%; height: auto; max-width: 40rem; }
-        .brief { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 28rem), 1fr)); gap: 0 2rem; }
-        .brief > * { min-width: 0; max-width: 50rem; }
+        .brief > * { min-width: 0; }
         .brief .verdict { font-size: 1.2rem; font-weight: 600; line-height: 1.35; margin: 0 0 .5rem; }
-        .brief table { width: 100%; margin: 0; }
-        .brief tbody th { white-space: normal; }
-        .brief table:has(th:nth-child(6)) :is(th, td) { padding: .25rem .3rem; font-size: .8rem; }
+        .brief table { width: 100%; margin: .5rem 0 0; }
+        .brief > p { margin: .5rem 0; }
         .brief caption { font-weight: 400; color: var(--soft); }
         .brief .soft, .brief figcaption { font-size: .85rem; }
-        .brief > figure.wide { grid-column: auto; }
-        .brief figure svg { max-height: 32rem; }
-        @media screen and (min-width: 70rem) { .brief:has(> figure.wide) { grid-template-columns: 5fr 6fr; } }
+        .brief > figure.wide svg { max-width: 68rem; margin-inline: auto; }
+        @media screen and (min-width: 62rem) {
+          [data-layout="beside"] { display: grid; grid-template: auto auto 1fr / 1fr 1fr; gap: 0 2rem; }
+          [data-layout="beside"]:has(> .wide) { grid-template-columns: 2fr 3fr; }
+          .brief[data-layout="beside"] > figure { grid-area: 1 / 2 / 4; }
+          [data-layout="beside"] > figure:not(.wide) svg { max-height: 20rem; }
+          [data-layout="beside"] > .scroll { grid-area: 4 / 1 / 5 / 3; }
+        }
+        .curves { margin: 0 0 .25rem; }
         nav.sections { display: flex; flex-wrap: wrap; gap: .25rem 1.5rem; margin: 1rem 0; }
         details { margin: .4rem 0; }
         summary { cursor: pointer; }
         .caveats { list-style: none; padding: 0; margin: .75rem 0; font-size: .9rem; line-height: 1.35; }
         .caveats li { border-left: .25rem solid #D55E00; padding-left: .6rem; margin: .4rem 0; }
         .answer { margin: .5rem 0; max-width: 60rem; }
+        p:empty { display: none; }
         button { font: inherit; font-size: .8rem; margin: .25rem .25rem 0 0; padding: .15rem .5rem; cursor: pointer; }
         button { color: inherit; background: var(--card); border: 1px solid var(--line); border-radius: 1rem; }
         .curves [aria-pressed="false"] { text-decoration: line-through; opacity: .6; }
@@ -118,6 +123,8 @@ internal static class ReportStyle
           figure.wide figcaption::before { display: block; font-style: italic; }
           caption { max-width: calc(100vw - 2rem); }
           button { min-height: 2rem; }
+          .brief :is(th, td) { white-space: normal; }
+          .brief th:first-child { min-width: 5rem; }
           .brief :is(th, td) { padding: .25rem .2rem; font-size: .8rem; }
         }
         @media screen and (prefers-color-scheme: dark) {

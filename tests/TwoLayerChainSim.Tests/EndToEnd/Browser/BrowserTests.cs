@@ -16,7 +16,7 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
     {
         await using var page = await chromium.OpenAsync(Report);
 
-        string[] parts = [".brief .verdict", ".brief table", ".brief svg", ".brief > div", "main > :last-child"];
+        string[] parts = [".brief .verdict", ".brief table", ".brief svg", ".brief .notes", "main > :last-child"];
         Assert.Equal(["main > :last-child"], await page.FindHiddenAsync(width: 1280, height: 800, parts));
     }
 

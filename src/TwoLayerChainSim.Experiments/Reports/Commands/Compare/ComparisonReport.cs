@@ -49,8 +49,9 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
             _ => own.Build(BuildRanking()),
         });
+        var timed = paper.TimedDesigns ?? tradeOff?.TimedDesigns ?? results.Verdict?.Point.Designs;
         return Join(
-            opening,
+            opening with { TimedDesigns = timed ?? [] },
             scores with
             {
                 Answer = StudyAnswer.None,

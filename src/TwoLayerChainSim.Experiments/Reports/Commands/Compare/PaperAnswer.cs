@@ -38,6 +38,9 @@ internal sealed class PaperAnswer
     private PointResult? Largest => _curves.Select(one => one.Points[^1]).GroupBy(point => point.Size)
         .FirstOrDefault()?.Aggregate((point, other) => point.Complete(other));
 
+    /// <summary>The main designs in the deployment of the claim on delay; null without that claim.</summary>
+    public PlannedRun[]? TimedDesigns => _curves.FirstOrDefault()?.Points[^1].Designs;
+
     public bool Covers(StudyResult study) =>
         Describe() is not "" && (study == _accuracy || _curves.Contains(study) || _limits.Contains(study));
 

@@ -29,6 +29,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private string[][] Pairs => [.. Shown.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
 
+    public PlannedRun[] TimedDesigns => Timed[0].Points[0].Designs;
+
     /// <summary>Returns null if the scenario has no trade-off, or a column lacks results.</summary>
     public static TradeOffAnswer? Create(ComparisonResult results) =>
         new TradeOffAnswer(results) is { Timed: [_, ..], _designs: [_, _, ..] designs } answer
@@ -47,7 +49,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         {
             Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
             IsTableWhole = true,
-            FigureId = "trade-off",
+            FigureId = paper is "" ? "trade-off" : OverviewFigure.PaperId,
             Points = points,
             Findings = [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup)],
         };

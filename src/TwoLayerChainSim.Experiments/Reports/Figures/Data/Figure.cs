@@ -146,6 +146,9 @@ public sealed record Figure
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
 
+    /// <summary>True if the figure is too dense to stand beside a text.</summary>
+    internal bool NeedsFullWidth => Subplots.Length > 1 || Form == FigureForm.Panels || Matrix is not null;
+
     internal string Caption => FigureCaption.Write(this);
 
     /// <summary>Returns the opacity of a curve's bars in the <see cref="BarColors"/>; later curves are paler.</summary>

@@ -18,13 +18,10 @@ internal static class FigureCaption
             where point.Status.HasFailed()
             let name = chart.X.Names.IsEmpty ? curve.Style.Label : chart.X.TextOf(point.X)
             select $"{name} ({point.Status.ToWords()})");
-        var equal = charts.Where(chart => chart.Form == FigureForm.Lines)
-            .SelectMany(chart => chart.Curves.Where(curve => curve.Points.Count > 1).GroupBy(
-                curve => string.Join(',', curve.Points.Select(one => (one.X, one.Y))), curve => curve.Style.Label))
-            .FirstOrDefault(labels => labels.Count() > 1);
+        var equal = charts.SelectMany(CoincidingCurves.Find).FirstOrDefault()?.Select(curve => curve.Style.Label);
         return figure.Description
             + (hasDots ? " With only two runs, dots show the runs instead." : "")
-            + (equal is null ? "" : $" Curves of {Phrases.JoinFirst(equal)} coincide.")
+            + (equal is null ? "" : $" Curves of {Phrases.JoinFirst(equal, limit: 5)} coincide.")
             + (failed is "" ? "" : $" Not working{(figure.Form == FigureForm.Lines ? " at a cross" : "")}: {failed}.");
     }
 }

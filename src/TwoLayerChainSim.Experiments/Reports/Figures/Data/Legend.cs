@@ -11,6 +11,11 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     /// <summary>Dash patterns: alternating lengths of dashes and gaps in points. The empty one is solid.</summary>
     private static readonly string[] Dashes = ["", "5 2.5", "6 2 1.5 2", "9 2", "1.5 2.5"];
 
+    /// <summary>Colours that no scheme has, with a contrast of 3:1 on the light and the dark page.</summary>
+    private static readonly string[] SpareColors = ["#7B52D3", "#A07800", "#808080"];
+
+    private readonly string[] _colors = ChooseColors(variants);
+
     /// <summary>The legend of a study without variants.</summary>
     public static Legend OfSchemes { get; } = new([]);
 
@@ -49,12 +54,9 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         // each further cycle, the dashes and markers shift against the colours, which keeps the styles distinct.
         const int choices = 5;
         var cycle = index / choices;
-        string?[] colors = [.. variants.Select(variant => variant.Changes.Where(one => one.Key.Path == DesignNames.Key)
-            .Select(scheme => SchemeStyle.GetFamilyColor(scheme.Value.Text)).FirstOrDefault())];
-        var comparesSchemes = !colors.Contains(null) && colors.Distinct().Count() > 1;
         return new PlotStyle(
             variants[index].Name,
-            comparesSchemes ? colors[index]! : SchemeStyle.Colors[index % choices],
+            _colors[index],
             Dashes[(index + (2 * cycle)) % choices],
             (Marker)((index + cycle) % choices),
             IsOpen: cycle % 2 == 1);
@@ -95,6 +97,33 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
                 .Select(curve => curve with { Style = Style(curve.Scheme) }),
         ],
     };
+
+    /// <summary>Gives each variant its scheme's colour, unless that would not tell a user's variants apart.</summary>
+    private static string[] ChooseColors(ImmutableArray<Variant> variants)
+    {
+        string[] schemes =
+        [
+            .. variants.SelectMany(variant => variant.Changes.Where(one => one.Key.Path == DesignNames.Key).Take(1))
+                .Select(scheme => scheme.Value.Text),
+        ];
+        string[] colors = [.. schemes.Select(SchemeStyle.GetFamilyColor)];
+        if (schemes.Length < variants.Length || colors.Distinct().Count() < 2)
+        {
+            return [.. variants.Select((_, index) => SchemeStyle.Colors[index % SchemeStyle.Colors.Count])];
+        }
+
+        var repeated = Enumerable.Range(0, variants.Length)
+            .Where(index => DesignNames.FindVariant(LimitPlan.RemovePrefix(variants[index].Id)) is null)
+            .GroupBy(index => schemes[index])
+            .SelectMany(family => family.Skip(1));
+        string[] unused = [.. SpareColors, .. SchemeStyle.Colors.Except(colors)];
+        foreach (var (index, color) in repeated.Zip(unused))
+        {
+            colors[index] = color;
+        }
+
+        return colors;
+    }
 
     private int IndexOf(string id) => variants.Select(variant => variant.Id).ToList().IndexOf(id);
 }

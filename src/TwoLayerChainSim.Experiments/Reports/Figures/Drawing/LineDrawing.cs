@@ -121,9 +121,11 @@ internal sealed class LineDrawing
         DrawVerticalMark();
 
         // The first curve is the most important and is drawn over the others.
+        Curve[][] covered = [.. CoincidingCurves.Find(_figure).Where(group => group[0].Style.Dash is "")];
         for (var i = _curves.Count - 1; i >= 0; i--)
         {
-            DrawCurve(_curves[i], i);
+            var curve = _curves[i];
+            DrawCurve(curve, i, Array.Find(covered, group => group.Contains(curve)));
         }
     }
 
@@ -291,17 +293,29 @@ internal sealed class LineDrawing
             // A target near the top has its label there.
             var top = _figure.Targets.Select(_frame.Y).Where(y => y - _frame.Top < 2 * LabelHeight)
                 .Select(y => y + LabelHeight).Append(_frame.Top).Max();
-            _canvas.Text(x + (isLeft ? 3 : -3), top + FigureText.Size, mark.Name, anchor);
+            var isCrossed = _curves.Any(curve => curve.At(mark.X) is { } at && _frame.Y(at.Y) < top + LabelHeight);
+            var baseline = isCrossed ? _frame.Bottom - 3 : top + FigureText.Size;
+            _canvas.Text(x + (isLeft ? 3 : -3), baseline, mark.Name, anchor);
         }
     }
 
-    private void DrawCurve(Curve curve, int index)
+    /// <summary>Returns dashes that leave one stripe in view for each curve below this one.</summary>
+    private static string ChooseStripes(Curve curve, Curve[] stack)
+    {
+        const int stripeLength = 7;
+        var below = stack.Length - 1 - Array.IndexOf(stack, curve);
+        return below == 0 ? "" : $"{(stack.Length - below) * stripeLength} {below * stripeLength}";
+    }
+
+    /// <param name="stack">A solid curve and those that it would hide, if this is one of them. They take turns.</param>
+    private void DrawCurve(Curve curve, int index, Curve[]? stack)
     {
         _canvas.BeginGroup(curve.Style.Label);
         var points = curve.Points.Select(point => (X: _frame.X(point.X), Y: _frame.Y(point.Y))).ToArray();
         if (curve.HasLine)
         {
-            _canvas.Curve(points, curve.Style.Color, LineWidth, curve.Style.Dash);
+            var dash = stack is null ? curve.Style.Dash : ChooseStripes(curve, stack);
+            _canvas.Curve(points, curve.Style.Color, LineWidth, dash);
         }
 
         if (curve.HasMarkers)
@@ -310,6 +324,11 @@ internal sealed class LineDrawing
             // markers of different curves do not overlap.
             var step = curve.HasLine ? (points.Length + MaximumMarkers - 1) / MaximumMarkers : 1;
             var firstMarked = step * index / _curves.Count;
+            if (stack?.Length > step)
+            {
+                (step, firstMarked) = (stack.Length, Array.IndexOf(stack, curve));
+            }
+
             for (var i = firstMarked; i < points.Length; i += step)
             {
                 _canvas.Marker(points[i].X, points[i].Y, curve.Style);

@@ -197,6 +197,20 @@ public class LineDrawingTests
         }
     }
 
+    [Fact]
+    public void A_solid_curve_leaves_stripes_for_one_that_it_would_hide()
+    {
+        var apart = SmallFigure();
+        var close = new Curve("flchain", [Point(0, 0.1, null), Point(5, 0.401, null), Point(10, 0.5, null)]);
+        var covered = apart with { Curves = [apart.Curves[0], close] };
+
+        Assert.All(["dasharray=\"7 7\"", "Two-layer and FLchain coincide"], sign =>
+        {
+            Assert.Contains(sign, covered.ToSvg());
+            Assert.DoesNotContain(sign, apart.ToSvg());
+        });
+    }
+
     internal static Figure SmallFigure() => new()
     {
         Id = "small",
