@@ -147,7 +147,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
     [Theory]
     [InlineData(Compare, @"takes [\d.]+ s per episode and \S+ [\d.]+ s; one replication cannot confirm the fastest")]
-    [InlineData(Sweep, @"from [\d.]+ s with .* to [\d.]+ s with .*; one replication cannot confirm the difference")]
+    [InlineData(Sweep, @"is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot confirm the difference")]
     [InlineData(
         Sweep + " --verbose", @"delay per episode is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
     public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
@@ -160,7 +160,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
     [Theory]
     [InlineData(Compare, "none is faster by more than 1 %")]
-    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "a difference of less than 1 %")]
+    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "the difference is less than 1 %")]
     public void No_difference_is_claimed_if_the_interval_lies_within_the_margin(string command, string expected)
     {
         var variants = "compare.variants={A: {scheme: flchain}, B: {scheme: flchain, consensus.processing: 1 us}}";

@@ -123,7 +123,7 @@ public class SweepAnswerTests : ResultScratch
             "--devices", "24", "--metric", "messages_gmuc");
 
         // PBFT sends 2n(n - 1) messages, and HotStuff 7(n - 1).
-        Assert.Contains("best with PBFT for 3 sites and with HotStuff for 4 to 8 sites.", text);
+        Assert.Contains("best with PBFT for 3 sites, and with HotStuff for 4 to 8 sites.", text);
         Assert.Contains("Of 8 sites, PBFT and HotStuff can survive 2 crashing or lying.", text);
         var figure = File.ReadAllText($"{Scratch}/out/figures/messages-gmuc-by-sites.svg");
         Assert.All([">PBFT<", ">HotStuff<", "#0072B2", "#D55E00"], part => Assert.Contains(part, figure));

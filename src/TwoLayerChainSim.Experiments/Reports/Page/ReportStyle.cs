@@ -124,7 +124,6 @@ internal static class ReportStyle
           caption { max-width: calc(100vw - 2rem); }
           button { min-height: 2rem; }
           .brief :is(th, td) { white-space: normal; }
-          .brief th:first-child { min-width: 5rem; }
           .brief :is(th, td) { padding: .25rem .2rem; font-size: .8rem; }
         }
         @media screen and (prefers-color-scheme: dark) {

@@ -41,12 +41,6 @@ internal sealed class SweepReport(
     private readonly string[] _curveAxes =
         [.. axes.Skip(1).Where(axis => planned.DistinctBy(run => GetValue(run, axis)).Count() > 1)];
 
-    private readonly int _curveCount = planned.DistinctBy(run => GetPoint(run, axes.Skip(1))).Count();
-    private readonly int _designCount = planned.DistinctBy(run => run.Scheme).Count();
-
-    /// <summary>True if a design has several curves, and the colours suffice for all.</summary>
-    private bool HasColorPerCurve => _curveCount > _designCount && _curveCount <= SchemeStyle.Colors.Count;
-
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
@@ -226,8 +220,8 @@ internal sealed class SweepReport(
         string[] otherAxes = [.. axes.Skip(1).Where(axis => axis != Scheme)];
         var schemeStyle = _legend.Style(run.Scheme);
         var mixesSchemes = axes[0] == Scheme;
-        var needsOwnColor = otherAxes.Length > 0 && (!axes.Contains(Scheme) || HasColorPerCurve);
-        if (mixesSchemes || needsOwnColor)
+        var allCurvesShareScheme = otherAxes.Length > 0 && !_curveAxes.Contains(Scheme);
+        if (mixesSchemes || allCurvesShareScheme)
         {
             return byIndex;
         }
