@@ -51,8 +51,9 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 own.Build(BuildRanking()), results.Trained, results.Find(StudyKind.Accuracy)?.Summary ?? [],
                 results.Score, legend),
         });
+        var timed = paper.TimedDesigns ?? tradeOff?.TimedDesigns ?? results.Verdict?.Point.Designs;
         return Join(
-            opening,
+            opening with { TimedDesigns = timed ?? [] },
             scores with
             {
                 Answer = StudyAnswer.None,
