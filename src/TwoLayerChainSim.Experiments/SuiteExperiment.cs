@@ -56,8 +56,7 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
         var search = suite.CreateSearch(results.Folder.Find);
         var points = suite.Series.GroupBy(series => series.Case).Select(search.Conclude);
         var decision = SuiteDecision.Create(suite, [.. points], run => results.Statuses[run]);
-        var report = new SuiteReport(suite, decision, Legend);
-        return new StudyAnalysis((_, _) => report.Build())
+        return new StudyAnalysis((table, _) => new SuiteReport(suite, decision, Legend, table.Score).Build())
         {
             CoversBackdoors = true,
             Controls = Scenario.Settings.Compare.Variants.Where(StressDefence.IsRemovedBy)

@@ -56,7 +56,10 @@ internal static class StressAnswer
 
         var verdict = string.Join(' ', sentences);
         return decision.Percentages.Length > 1
-            ? new(verdict, BuildAccuracyTable(decision, legend, maxLoss)) { FigureId = StressFigures.AccuracyId }
+            ? new(verdict, BuildAccuracyTable(decision, legend, maxLoss, results.Score))
+            {
+                FigureId = StressFigures.AccuracyId,
+            }
             : new(verdict, BuildShardTable(shards));
     }
 
@@ -93,14 +96,15 @@ internal static class StressAnswer
             + $"{string.Concat(others)}.";
     }
 
-    private static ResultTable BuildAccuracyTable(ToleranceDecision decision, Legend legend, double maxLoss)
+    private static ResultTable BuildAccuracyTable(
+        ToleranceDecision decision, Legend legend, double maxLoss, LearningScore score)
     {
         Column<DesignTolerance> CreateColumn(int percent) => new(
-            $"Accuracy at {percent} %",
+            $"{score.Heading} at {percent} %",
             row => row.Accuracies.TryGetValue(percent, out var mean) ? EstimateText.Significant(mean, digits: 2) : "");
         return ResultTable.Of<DesignTolerance>(
             "answer",
-            $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of accuracy",
+            $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of {score.Name}",
             [
                 new("Design", row => legend.Label(row.Design)),
                 new("Holds up to", row => row.Status.HasFailed() ? row.Status.ToWords() : $"{row.HeldPercent} %"),

@@ -11,14 +11,14 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 {
     private const string Title = "Harm to the model";
 
-    private const string Description = "Harm is the accuracy that an attack costs, or the success of its backdoor if "
-        + "that is larger. A point shows the worst attack that ran with that many or fewer, often once.";
-
     private static readonly FigureAxis Harm = new("harm", "Harm", "1") { Includes = [0, 1], TargetName = "limit" };
 
     private readonly StressSettings _stress = decision.Plan.Settings;
 
     private LearningScore Score => decision.Plan.Score;
+
+    private string Description => $"Harm is the {Score.Name} that an attack costs, or the success of its backdoor if "
+        + "that is larger. A point shows the worst attack that ran with that many or fewer, often once.";
 
     private readonly Limit[] _models = [.. decision.Rows.SelectMany(design => design.Limits)
         .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any())];

@@ -8,7 +8,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The chart of the attack suite: the breaking points, with a row per design and a column per attack.
 /// </summary>
 /// <remarks>Version 1 colours a cell by its outcome. Version 2 shades it by its share, to rank the designs.</remarks>
-internal sealed class SuiteChart(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend)
+internal sealed class SuiteChart(
+    SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend, LearningScore score)
 {
     public const string Id = "breaking-points";
 
@@ -54,7 +55,7 @@ internal sealed class SuiteChart(SuitePlan suite, ImmutableArray<BreakingPoint> 
         {
             Id = Id,
             Title = "Breaking points",
-            Description = description + SuiteWords.DescribeThresholds(suite.Settings),
+            Description = description + SuiteWords.DescribeThresholds(suite.Settings, score),
             WidthMillimetres = Figure.TwoColumns,
 
             X = new FigureAxis("attack", "Attack", "1"),

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The report of the attack suite: each design's weakest point, the chart and the tables.</summary>
-internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legend legend)
+internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legend legend, LearningScore score)
 {
     /// <summary>The accuracy without attack below which a design may hold only because it has little to lose.</summary>
     private const double MinimumUsefulAccuracy = 0.5;
@@ -27,7 +27,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         var points = decision.Points;
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite, points);
         ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(points)] : [];
-        var summary = new SuiteSummary(suite, points, _baselines, legend).Build();
+        var summary = new SuiteSummary(suite, points, _baselines, legend, score).Build();
 
         // The table of version 2 already shows which attackers break every design.
         var ofUnbeaten = suite.EstimatesProbabilities ? Importance.Detail : Importance.Caveat;
@@ -43,7 +43,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             .. StudyFinding.From("breaking-points", Importance.Detail, suite.Designs.Select(ListBreakingPoints)),
         ];
         var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
-        var chart = new SuiteChart(suite, points, legend).Build(breakingPoints);
+        var chart = new SuiteChart(suite, points, legend, score).Build(breakingPoints);
         return new ReportContent([chart, .. ProbabilityFigures.Build(suite, points, legend)], answer)
         {
             Tables = new OutcomeTables(
@@ -151,8 +151,8 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
 
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Each design is measured against its own accuracy without attack. That of {legend.Label(worst.Design)} "
-            + $"is {gap:0.00} below the best on {worst.Partition} data.");
+            $"Each design is measured against its own {score.Name} without attack. That of "
+            + $"{legend.Label(worst.Design)} is {gap:0.00} below the best on {worst.Partition} data.");
     }
 
     /// <summary>Names the designs that seem safe in version 2, because no run broke their chain.</summary>
@@ -199,7 +199,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             .ToArray();
         return weak.Length == 0
             ? string.Empty
-            : $"Accuracy without attack is below {CsvNumbers.Text(MinimumUsefulAccuracy)} in "
+            : $"{score.Heading} without attack is below {CsvNumbers.Text(MinimumUsefulAccuracy)} in "
                 + $"{Phrases.Join(weak)}, so an attack has little to destroy; train longer or on more data.";
     }
 

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The small table in the answer of the attack suite, with a row per design.</summary>
 internal sealed class SuiteSummary(
-    SuitePlan suite, ImmutableArray<BreakingPoint> points, ImmutableArray<DesignBaseline> baselines, Legend legend)
+    SuitePlan suite, ImmutableArray<BreakingPoint> points, ImmutableArray<DesignBaseline> baselines, Legend legend,
+    LearningScore score)
 {
     private const string NoBreak = "-";
 
@@ -15,8 +16,9 @@ internal sealed class SuiteSummary(
     {
         var (title, columns) = suite.EstimatesProbabilities
             ? ("Breaking points in % (random / placed), and results without attack", ListColumnsByAttacker())
-            : ("Worst and median attack; accuracy and delay without attack", ListColumnsOfVersion1());
-        Column<string>[] accuracy = [new("Accuracy", design => FormatMean(design, baseline => baseline.Accuracy))];
+            : ($"Worst and median attack; {score.Name} and delay without attack", ListColumnsOfVersion1());
+        Column<string>[] accuracy =
+            [new(score.Heading, design => FormatMean(design, baseline => baseline.Accuracy))];
         return ResultTable.Of(
             "answer",
             title,

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
@@ -12,10 +13,10 @@ internal static class SuiteWords
     public static string GetName(AttackOutcome outcome) => outcome.ToString().ToLowerInvariant();
 
     /// <summary>Returns the definitions of the four ways to break a scheme, with the scenario's thresholds.</summary>
-    public static string DescribeThresholds(StressSettings stress) => string.Create(
+    public static string DescribeThresholds(StressSettings stress, LearningScore score) => string.Create(
         CultureInfo.InvariantCulture,
         $"Inaccurate: the worst of the last {RunHealth.LastEpisodes} episodes loses over {stress.MaxAccuracyLoss} of "
-        + $"accuracy. Backdoored: success above {stress.MaxBackdoorSuccess}. Stalled: over "
+        + $"{score.Name}. Backdoored: success above {stress.MaxBackdoorSuccess}. Stalled: over "
         + $"{100 * stress.MaxUndecided:0.#} % of episodes without a decision, or over {stress.MaxSlowdown} times the "
         + $"delay. Unsafe: a ledger diverged, or attackers chose a block, a cell's mean or the model.");
 }

@@ -16,6 +16,12 @@ internal sealed partial class ImageCsvReader
     /// <summary>The pixels of scikit-learn's digits. A table may have a smaller square of columns by chance.</summary>
     private const int SmallestUsualImage = 8 * 8;
 
+    /// <summary>The white of scikit-learn's digits. Smaller values under numbered headings are scores.</summary>
+    private const int DimmestWhite = 16;
+
+    /// <summary>A value that shows the scale of 0 to 255, whatever the headings are.</summary>
+    private const int NearlyWhite = 240;
+
     private const int NoColumn = -1;
 
     private static readonly string[] LabelHeadings = ["label", "labels", "class", "target", "digit", "y"];
@@ -81,7 +87,7 @@ internal sealed partial class ImageCsvReader
             return null;
         }
 
-        if (!layout.HasHeadings)
+        if (layout.PixelHeadings is [])
         {
             AddImage(layout);
         }
@@ -91,6 +97,12 @@ internal sealed partial class ImageCsvReader
             AddImage(layout);
         }
 
+        if (IsSmallTable(layout))
+        {
+            throw new DataFormatException(
+                $"{_path}: neither the headings nor the values look like pixels; name the columns pixel0, pixel1, ...");
+        }
+
         // The first pixel is nearly always 0, so a label in another column would otherwise go unnoticed.
         var hasNoClasses = _labels.Count == 0 || (_labels.Count > 1 && _labels.Max() == 0);
         return hasNoClasses
@@ -98,6 +110,18 @@ internal sealed partial class ImageCsvReader
                 $"{_path}: found {(_labels.Count == 0 ? "no image" : "only the label 0")}; "
                 + "expected one image per row, with its label first or under the heading 'label'")
             : new LabelledImages([.. _pixels], [.. _labels], layout.PixelCount, _classCount);
+    }
+
+    private bool IsSmallTable(Layout layout)
+    {
+        if (layout.PixelCount >= SmallestUsualImage || layout.PixelHeadings.All(IsPixelHeading))
+        {
+            return false;
+        }
+
+        var areNumbered = layout.PixelHeadings.All(heading => heading.Any(char.IsAsciiDigit));
+        var white = areNumbered ? DimmestWhite : NearlyWhite;
+        return _pixels.All(value => value < white);
     }
 
     /// <summary>Moves to the next row that has enough cells with text; returns false at the end of the file.</summary>
@@ -128,14 +152,8 @@ internal sealed partial class ImageCsvReader
             labelColumn = firstColumn;
         }
 
-        var layout = new Layout(hasHeadings, firstColumn, columnCount, labelColumn);
-        var pixelHeadings = cells[firstColumn..columnCount].Where((_, index) => firstColumn + index != labelColumn);
-        var isTiny = IsSquare(layout.PixelCount) && layout.PixelCount < SmallestUsualImage;
-        if (hasHeadings && isTiny && !pixelHeadings.All(IsPixelHeading))
-        {
-            throw CreateError("the headings do not name pixels, as pixel0 or 1x1 would");
-        }
-
+        var headings = cells[firstColumn..columnCount].Where((_, index) => firstColumn + index != labelColumn);
+        var layout = new Layout(hasHeadings ? [.. headings] : [], firstColumn, columnCount, labelColumn);
         return IsSquare(layout.PixelCount) && layout.PixelCount <= ImageLimits.MaximumPixels
             ? layout
             : throw CreateError(
@@ -186,9 +204,10 @@ internal sealed partial class ImageCsvReader
 
     private DataFormatException CreateError(string problem) => new($"{_path}:{_csv.LineNumber}: {problem}");
 
+    /// <param name="PixelHeadings">Empty if the file has no headings.</param>
     /// <param name="FirstColumn">The first column with a label or a pixel.</param>
     /// <param name="LabelColumn">The column of the labels, or <see cref="NoColumn"/>.</param>
-    private sealed record Layout(bool HasHeadings, int FirstColumn, int ColumnCount, int LabelColumn)
+    private sealed record Layout(string[] PixelHeadings, int FirstColumn, int ColumnCount, int LabelColumn)
     {
         public int PixelCount => ColumnCount - FirstColumn - (LabelColumn == NoColumn ? 0 : 1);
     }

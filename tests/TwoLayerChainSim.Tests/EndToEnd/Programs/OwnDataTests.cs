@@ -33,6 +33,22 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("On each site's own rows, learning alone wins", answer);
         Assert.Matches("Sites alone .* Pooled data .* 800 rows train, and 200 test", answer);
         Assert.DoesNotContain("fastest", answer);
+        Assert.DoesNotContain("--replications", answer);
+    }
+
+    [Fact]
+    public void A_doubtful_lead_comes_with_a_next_step_and_the_page_names_its_rows_and_its_score()
+    {
+        var answer = Ask(
+            "compare", "--data", Sensors, "--label", "fault", "--device-column", "machine", "--site-column", "plant",
+            "--designs", "central", "--replications", "1", "--output", study.PathOf("once"));
+
+        Assert.Matches("leads, unconfirmed.* use --replications 4", answer);
+        var page = Regex.Replace(File.ReadAllText(study.PathOf("once/report.html")), @"(<[^>]*>|\s)+", " ");
+        var sites = Regex.Match(page, @"Test rows Of its rarest class(?:\D+(?:\d\.\d+ ){3}(\d+) (\d+)){3}");
+        int Sum(int column) => sites.Groups[column].Captures.Sum(count => int.Parse(count.Value));
+        Assert.Equal((601, 31), (Sum(1), Sum(2)));
+        Assert.DoesNotMatch("Accuracy|(Test|Final) accuracy", page);
     }
 
     [PythonFact]

@@ -80,13 +80,37 @@ public sealed class TableReaderTests : IDisposable
         Assert.Contains("more than 2000000 rows", Assert.Throws<DataFormatException>(() => Read(text)).Message);
     }
 
-    [Fact]
-    public void Nine_named_columns_are_no_image()
+    [Theory]
+    [InlineData("age,pulse,height,weight", 190)]
+    [InlineData("q1,q2,q3,q4", 10)]
+    public void A_square_number_of_columns_is_not_enough_for_an_image(string headings, int largest)
     {
-        File.WriteAllText(_path, "a,b,c,d,e,f,g,h,i,class\n1,1,1,1,1,1,1,1,1,2\n1,1,1,1,1,1,1,1,1,4\n");
+        File.WriteAllText(_path, $"{headings},class\n1,1,{largest},1,2\n1,1,{largest},1,4\n");
 
         Assert.Throws<DataFormatException>(() => ImageCsvReader.Read(_path, classCount: 10));
         Assert.EndsWith("--label. Likely columns: 'class'", TableReader.AskForLabel(_path));
+    }
+
+    [Theory]
+    [InlineData("pixel0,pixel1,pixel2,pixel3", 1)]
+    [InlineData("V1,V2,V3,V4", 16)]
+    [InlineData("r0c0,r0c1,r1c0,r1c1", 130)]
+    [InlineData("a,b,c,d", 255)]
+    public void Small_images_are_known_by_their_headings_or_values(string headings, byte white)
+    {
+        File.WriteAllText(_path, $"label,{headings}\n3,0,{white},0,0\n");
+
+        Assert.Equal([0, white, 0, 0], ImageCsvReader.Read(_path, classCount: 10)!.Pixels.ToArray());
+    }
+
+    [Fact]
+    public void A_site_with_one_row_gets_a_warning_and_trains_on_it()
+    {
+        var table = Read(Write(row => row == 41 ? "nrth" : "north"), Columns with { SiteColumn = "extra" });
+
+        Assert.StartsWith("Line 43 is the only row of its device or site", Assert.Single(table.Warnings));
+        var misspelt = table.Sites.Single(site => site.Name == "nrth");
+        Assert.Equal((1, 0), (misspelt.Samples.Length, misspelt.Test.Count));
     }
 
     public void Dispose() => File.Delete(_path);

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Baselines;
 
@@ -10,9 +11,12 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="alone">The id of the baseline in which each site learns alone.</param>
 internal sealed class BaselineAnswer(ComparisonResult results, PointResult point, string best, string alone)
 {
+    /// <summary>The factor of replications that at least halves an interval.</summary>
+    private const int ConfirmingFactor = 4;
+
     private readonly LearningScore _score = results.Score;
 
-    private string[] SiteNames => [.. point.Settings.World.Learning.Table?.Sites.Select(site => site.Name) ?? []];
+    private ImmutableArray<TableSite> Sites => point.Settings.World.Learning.Table?.Sites ?? [];
 
     /// <summary>Returns null unless the verdict's deployment has trained both together and alone.</summary>
     public static BaselineAnswer? Create(ComparisonResult results)
@@ -35,7 +39,7 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         var sentence = $"{Phrases.Capitalise(Judge(_score.Metric))}: {_score.WithArticle} of "
             + $"{Format(best, _score.Metric)} with {results.Legend.Label(best)}, against "
             + $"{Format(alone, _score.Metric)} if each site learns alone{unattacked}{pooled}.";
-        return $"{sentence} {DescribeOwnRows()}".Trim();
+        return $"{sentence} {DescribeOwnRows()}".Trim() + SuggestReplications(_score.Metric, GetOwnScore(site: null));
     }
 
     /// <summary>Says what the fastest blockchain costs beyond a central server; empty unless both worked.</summary>
@@ -64,14 +68,28 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
         var designs = point.Baselines.Prepend(best)
             .Select(id => new Column<int>(results.Legend.Label(id), site => Format(id, GetOwnScore(site))));
+        Column<int>[] counts =
+        [
+            new("Test rows", site => Sites[site].Test.Count),
+            new("Of its rarest class", site => CountRarest(Sites[site].Test)),
+        ];
         var table = ResultTable.Of(
             "sites", $"{_score.Heading} on each site's own test rows",
-            [new("Site", site => SiteNames[site]), .. designs], Enumerable.Range(0, SiteNames.Length));
+            [new("Site", site => Sites[site].Name), .. designs, .. counts], Enumerable.Range(0, Sites.Length));
+        verdict += SuggestReplications(GetOwnScore(site: null));
         return new ReportContent([], new StudyAnswer(verdict, table)).AsSection("Which sites gain from federating?");
     }
 
     private static string? Find(PointResult point, SchemeEntry baseline) =>
         point.Baselines.FirstOrDefault(id => point.GetSettings(id).Scheme == baseline.Name);
+
+    private static int CountRarest(LabelledImages rows) =>
+        DataProfile.CountClasses(rows.Labels, rows.ClassCount).Where(count => count > 0).DefaultIfEmpty().Min();
+
+    private string SuggestReplications(params Metric[] metrics) =>
+        metrics.Any(metric => Compare(metric) == Standing.Unconfirmed && !IsWithinTestError(metric))
+            ? $" To test the lead, use --replications {ConfirmingFactor * point.Rank(_score.Metric).Replications}."
+            : string.Empty;
 
     private string DescribeOwnRows()
     {
@@ -81,10 +99,9 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
             return string.Empty;
         }
 
-        var sites = SiteNames;
         bool IsWorse(Metric own) =>
-            Compare(own, sites.Length) == Standing.Worse && !IsWithinTestError(own, sites.Length);
-        string[] losers = [.. sites.Where((_, site) => IsWorse(GetOwnScore(site)))];
+            Compare(own, Sites.Length) == Standing.Worse && !IsWithinTestError(own, Sites.Length);
+        string[] losers = [.. Sites.Where((_, site) => IsWorse(GetOwnScore(site))).Select(site => site.Name)];
         var exceptions = point.FindMean(best, mean) >= point.FindMean(alone, mean) && losers is not []
             ? $"; alone is better for {TableText.Quote(losers, limit: 3)}"
             : string.Empty;

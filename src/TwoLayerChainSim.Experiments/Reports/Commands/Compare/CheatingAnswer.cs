@@ -158,7 +158,7 @@ internal sealed class CheatingAnswer
         return Phrases.Capitalise(scope + options.Key switch
         {
             Protector.Check => "the update check stops poisoners, not the incentive: without the check, "
-                + $"{Describe(one => one.Unchecked)} and the accuracy is "
+                + $"{Describe(one => one.Unchecked)} and the {_results.Score.Name} is "
                 + $"{Phrases.FormatRange(options.Select(one => one.Unchecked!.Accuracy), "0.00")} instead of "
                 + $"{Phrases.FormatRange(options.Select(one => one.Poisoned!.Accuracy), "0.00")}.",
             Protector.Incentive =>

@@ -38,7 +38,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         var isPlain = results.Settings.HasDesigns && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
         var plain = isPlain || byShare.Length > 0
             ? NoteStandIn(OverviewFigure.BuildPlain(
-                [.. byShare.Length > 0 ? byShare : accuracy, .. delay.Select(CountAllDevices)]))
+                [.. byShare.Length > 0 ? byShare : accuracy, .. delay.Select(CountAllDevices)], results.Score))
             : null;
         var byTime = TryDraw("accuracy by time", StudyKind.Accuracy, result => accuracy
             .Select(figure => figure with { Targets = results.Settings.TargetAccuracy })
@@ -52,7 +52,8 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         // The overview has room for one task.
         Figure[] overview = results.Settings.HasEdge
             && (paper, stated, byTime, delay) is ([var a], [var b], [var c], [_])
-            ? [NoteStandIn(OverviewFigure.Build(a, b, c, city.Concat(added).Concat(delay).First(), _training!))]
+            ? [NoteStandIn(OverviewFigure.Build(
+                a, b, c, city.Concat(added).Concat(delay).First(), _training!, results.Score))]
             : [];
         accuracy = [.. accuracy.Select(NoteStandIn)];
         Figure[] curves =

@@ -71,7 +71,7 @@ internal sealed class PaperAnswer
         var delay = (_curves.Select(one => ComparisonFigures.FindLabels(one.Study)).FirstOrDefault()
             ?? ComparisonFigures.Delay).Draw([.. rows]);
         Figure[] figures = (accuracy, delay) is ([var left], [var right])
-            ? [OverviewFigure.BuildPaper(_results.Legend.Apply(left), _results.Legend.Apply(right))]
+            ? [OverviewFigure.BuildPaper(_results.Legend.Apply(left), _results.Legend.Apply(right), _results.Score)]
             : [];
         var limits =
             from study in _limits

@@ -81,15 +81,17 @@ internal static class SchemeScores
     /// </summary>
     public static OutcomeTables BuildTables(ImmutableArray<SchemeScore> scores)
     {
-        const string Name = "scores", Title = "Final accuracy, median episode, and median time to the target accuracy";
+        const string Name = "scores";
         if (scores.IsEmpty)
         {
             return new([], []);
         }
 
+        var kind = scores[0].Kind;
+        var title = $"Final {kind.Name}, median episode, and median time to the target {kind.Name}";
         var exact = ResultTable.Of(
             Name,
-            Title,
+            title,
             [
                 new("scheme", "string", "name of the scheme", score => score.Scheme),
                 new("panel", "string", "learning task and what else varies; empty when nothing does", score =>
@@ -114,14 +116,14 @@ internal static class SchemeScores
 
             // The panel's column has the header "of", so that a row reads as "FLchain" of "task 1".
             .. hasPanels ? [new("of", score => score.Panel)] : Array.Empty<Column<SchemeScore>>(),
-            new(scores[0].Kind.Heading, score => EstimateText.FormatForTable(score.Accuracy)),
+            new(kind.Heading, score => EstimateText.FormatForTable(score.Accuracy)),
             new("Episode (s)", score => score.Delay is { } delay ? EstimateText.Significant(delay, digits: 3) : null),
             new("Target", score => score.Target),
             new("Time (s)", score => score.Time),
             new("Reached", score => score.Reached),
         ];
         return new(
-            [exact], [ResultTable.Of(Name, Title, [.. columns], scores) with { KeyColumns = hasPanels ? 2 : 1 }]);
+            [exact], [ResultTable.Of(Name, title, [.. columns], scores) with { KeyColumns = hasPanels ? 2 : 1 }]);
     }
 
     /// <summary>Draws the median times as bars, one per scheme and target. An unreached target has no bar.</summary>
@@ -143,14 +145,14 @@ internal static class SchemeScores
                 Id = naming.FileName("time-to-accuracy", panels.Length),
                 Title = naming.Title($"Time to {scores[0].Kind.WithArticle}", panels.Length),
                 Description =
-                    "Simulated time until the global model first reaches an accuracy, median over the runs, one bar "
-                        + "per design and accuracy. Whiskers are the shortest and the longest run. A design without a "
-                        + "bar does not get there in most runs.",
+                    $"Simulated time until the global model first reaches {scores[0].Kind.WithArticle}, median over "
+                        + "the runs, one bar per design and target. Whiskers are the shortest and the longest run. A "
+                        + "design without a bar does not get there in most runs.",
                 WidthMillimetres = schemes.Length > 4 ? Figure.TwoColumns : Figure.OneColumn,
 
                 X = legend.CreateAxis("scheme", schemes),
                 BarColors = [.. schemes.Select(scheme => legend.Style(scheme).Color)],
-                Y = FigureAxis.Of(timeMetric, "Time to the accuracy"),
+                Y = FigureAxis.Of(timeMetric, $"Time to the {scores[0].Kind.Name}"),
                 EstimateWords = "median [shortest, longest run]",
 
                 Curves =
@@ -162,7 +164,7 @@ internal static class SchemeScores
                         target.Select(
                             score => (X: Array.IndexOf(schemes, score.Scheme) + 1.0, GetMedianAndRange(score.Times)))
                             .OrderBy(point => point.X))
-                        .WithLabel(FormattableString.Invariant($"Accuracy {target.Key}"))),
+                        .WithLabel(FormattableString.Invariant($"{scores[0].Kind.Heading} {target.Key}"))),
                 ],
             });
         }

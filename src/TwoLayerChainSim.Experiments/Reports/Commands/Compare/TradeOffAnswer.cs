@@ -175,7 +175,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     {
         // On non-IID data, the robust designs lose about as much as survival allows, so the seed would decide.
         _ when pair.All(id => BuiltInVariants.IsRobust(id) && Works(column, id)) =>
-            $" With {column.Study.Name}, they lose at most {MeasureLargestLoss(column, pair):0.00} of accuracy.",
+            $" With {column.Study.Name}, they lose at most {MeasureLargestLoss(column, pair):0.00} of "
+                    + $"{results.Score.Name}.",
         [] => $" Neither survives {column.Study.Name}.",
         [var only] => $" Only {_legend.Label(only)} survives {column.Study.Name}.",
         _ => $" Both survive {column.Study.Name}.",
@@ -223,7 +224,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             new("Between sites", id => ComparisonTable.Format(MeasureBackbone(id), "B", digits: 2)!),
             new("Radio", id => ComparisonTable.Format(MeasureRadio(id), "B", digits: 2)!),
             .. Trained.Select(column => new Column<string>(
-                Trained.Length > 1 ? Phrases.Capitalise(column.Study.Name) : "Accuracy*",
+                Trained.Length > 1 ? Phrases.Capitalise(column.Study.Name) : $"{results.Score.Heading}*",
                 id => $"{MeasureAccuracy(column, id).Attacked:0.00}")),
             new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(Timed[0].Points[0], id) ?? ""),
         ],

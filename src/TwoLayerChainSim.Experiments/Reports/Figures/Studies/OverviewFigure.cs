@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
@@ -17,19 +18,19 @@ internal static class OverviewFigure
 
     /// <summary>Builds the one figure of a plain comparison from the curves of its studies.</summary>
     /// <param name="panels">Accuracy by episode and delay by devices per MEC node, as far as they ran.</param>
-    public static Figure BuildPlain(Figure[] panels) => panels is [var only]
+    public static Figure BuildPlain(Figure[] panels, LearningScore score) => panels is [var only]
         ? only with { Id = Id }
         : Combine(
             [.. panels.Select((panel, index) => panel with { Title = $"({(char)('a' + index)}) {panel.Title}" })],
-            "Test accuracy after each episode, and the time of an episode with fewer and more devices.");
+            $"{score.Heading} after each episode, and the time of an episode with fewer and more devices.", score);
 
     /// <summary>Builds the two curves of Feng et al. 2022, Fig. 5.</summary>
-    public static Figure BuildPaper(Figure accuracy, Figure delay) => Combine(
+    public static Figure BuildPaper(Figure accuracy, Figure delay, LearningScore score) => Combine(
         [
-            accuracy with { Title = "(a) Accuracy; only two-layer checks updates" },
+            accuracy with { Title = $"(a) {score.Heading}; only two-layer checks updates" },
             delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } },
         ],
-        "Fig. 5 of Feng et al. 2022, under their conditions.") with
+        "Fig. 5 of Feng et al. 2022, under their conditions.", score) with
     {
         Id = PaperId,
     };
@@ -44,7 +45,8 @@ internal static class OverviewFigure
     /// </param>
     /// <param name="measured">The settings of the training runs in the measured environment.</param>
     public static Figure Build(
-        Figure paperAccuracy, Figure paperDelay, Figure accuracyByTime, Figure delay, ScenarioSettings measured)
+        Figure paperAccuracy, Figure paperDelay, Figure accuracyByTime, Figure delay, ScenarioSettings measured,
+        LearningScore score)
     {
         var environment = measured.Environment;
 
@@ -75,17 +77,18 @@ internal static class OverviewFigure
             accuracyByTime with { Title = $"(c) {environment}: {defence}, {data}" },
             delay with { Title = $"(d) {environment}: {delayTitle}" },
         ];
-        return Combine(subplots, $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}{delayNote}");
+        return Combine(
+            subplots, $"Top: the conditions of Feng et al. 2022, Fig. 5. Bottom: {environment}{delayNote}", score);
     }
 
-    private static Figure Combine(Figure[] subplots, string description)
+    private static Figure Combine(Figure[] subplots, string description, LearningScore score)
     {
         // All panels share one legend. To fill it, the combined figure gets one curve per scheme, without points.
         var legendCurves = subplots.SelectMany(subplot => subplot.Curves).DistinctBy(curve => curve.Scheme);
         return new Figure
         {
             Id = Id,
-            Title = "Accuracy and delay",
+            Title = $"{score.Heading} and delay",
             Description = $"{description} Bands are 95 % confidence intervals.",
             WidthMillimetres = Figure.TwoColumns,
             X = subplots[^1].X,

@@ -72,12 +72,13 @@ internal static class ParetoFigures
         return new Figure
         {
             Id = taskCount == 1 ? "pareto" : $"pareto-task-{decision.Task}",
-            Title =
-                "Delay, accuracy, energy and payment" + (taskCount == 1 ? string.Empty : $", task {decision.Task}"),
+            Title = $"Delay, {decision.Score.Name}, energy and payment"
+                + (taskCount == 1 ? string.Empty : $", task {decision.Task}"),
 
             Description =
                 "Each point is a design under an incentive: mean over the replications with a cross of 95 % confidence "
-                    + "intervals. Delay, energy and payment are means of an episode, accuracy is that of the last one. "
+                    + "intervals. Delay, energy and payment are means of an episode, "
+                    + $"{decision.Score.Name} is that of the last one. "
                     + "In each panel the points with a ring are not dominated by another one in its two quantities; "
                     + "the upper reference and failed options are left out.",
             WidthMillimetres = Figure.TwoColumns,

@@ -96,9 +96,9 @@ internal static class StressFigures
         .Select(rowsAtCount => new Figure
         {
             Id = AccuracyId,
-            Title = "Accuracy by malicious devices",
+            Title = $"{results.Score.Heading} by malicious devices",
             Description =
-                "Share of the test set that the global model classifies correctly after the last episode, against the "
+                $"{results.Score.Heading} of the global model on the test set after the last episode, against the "
                     + $"malicious devices, with {rowsAtCount.Key} malfunctioning sites in each episode. Bands are "
                     + "95 % confidence intervals of the mean over replications.",
             X = MaliciousDevices,
@@ -125,10 +125,10 @@ internal static class StressFigures
         {
             Id = $"accuracy-{misbehaviour.Key}",
             Title =
-                $"Accuracy of {results.Legend.Label(misbehaviour.First().Scheme)} when chosen ones "
+                $"{results.Score.Heading} of {results.Legend.Label(misbehaviour.First().Scheme)} when chosen ones "
                     + $"{GetVerbPhrase(misbehaviour.Key)}",
             Description =
-                "Share of the test set that the global model classifies correctly after the last episode, against "
+                $"{results.Score.Heading} of the global model on the test set after the last episode, against "
                     + "the number of those who misbehave. "
                     + "Bands are 95 % confidence intervals of the mean over replications.",
             X = new("taken", "Chosen ones that misbehave", "1"),
@@ -157,9 +157,10 @@ internal static class StressFigures
         .Select(scheme => new Figure
         {
             Id = "map-accuracy",
-            Title = $"Accuracy of {results.Legend.Label(scheme.Key)} by malicious devices and malfunctioning sites",
+            Title = $"{results.Score.Heading} of {results.Legend.Label(scheme.Key)} by malicious devices and "
+                + "malfunctioning sites",
             Description =
-                "Share of the test set that the global model classifies correctly after the last episode, mean over "
+                $"{results.Score.Heading} of the global model on the test set after the last episode, mean over "
                     + "replications. The malfunctioning sites are drawn anew in each episode among all. Darker is "
                     + "worse.",
             Form = FigureForm.Cells, // a heat map

@@ -36,9 +36,9 @@ internal static class TimeFigures
         return new Figure
         {
             Id = rows.FileName("accuracy-by-time", panels),
-            Title = rows.Title("Accuracy by simulated time", panels),
-            Description = "Test accuracy after each episode, at the mean time at which the episode ends. Bands are "
-                + "95 % confidence intervals of the accuracy."
+            Title = rows.Title($"{table.Score.Heading} by simulated time", panels),
+            Description = $"{table.Score.Heading} after each episode, at the mean time at which the episode ends. "
+                + $"Bands are 95 % confidence intervals of the {table.Score.Name}."
                 + (isLogarithmic ? " The time axis is logarithmic." : string.Empty),
             X = new FigureAxis("time", "Simulated time", "s", isLogarithmic),
             Y = byEpisode.Y,

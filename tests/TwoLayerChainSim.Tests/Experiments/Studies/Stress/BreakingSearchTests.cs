@@ -147,6 +147,6 @@ public class BreakingSearchTests
 
         var point = Suite.CreateSearch(_results.GetValueOrDefault).Conclude(Suite.Series);
         var decision = SuiteDecision.Create(Suite, [point], _ => DesignStatus.Worked);
-        return new SuiteReport(Suite, decision, Legend.OfSchemes).Build();
+        return new SuiteReport(Suite, decision, Legend.OfSchemes, LearningScore.Plain).Build();
     }
 }

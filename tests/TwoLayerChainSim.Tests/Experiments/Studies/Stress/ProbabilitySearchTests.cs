@@ -51,7 +51,7 @@ public class ProbabilitySearchTests
             (percent, replication) => percent >= 40 || (percent == 20 && replication * 5 % 12 < brokenOfTwelve));
 
         var decision = SuiteDecision.Create(Poisoning, [.. points], _ => DesignStatus.Worked);
-        var report = new SuiteReport(Poisoning, decision, Legend.OfSchemes).Build();
+        var report = new SuiteReport(Poisoning, decision, Legend.OfSchemes, LearningScore.Plain).Build();
 
         Assert.Contains($"20: {brokenOfTwelve} of 12", Describe(points[0]));
         Assert.Equal(
@@ -79,7 +79,7 @@ public class ProbabilitySearchTests
         var points = Search(suite, key => Simulate(key, (percent, _) =>
             percent >= breaksAt[key.GetSweptValue(SuitePlan.AttackColumn)]));
         var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
-        var answer = new SuiteReport(suite, decision, Legend.OfSchemes).Build().Answer;
+        var answer = new SuiteReport(suite, decision, Legend.OfSchemes, LearningScore.Plain).Build().Answer;
 
         Assert.EndsWith(" at 20 % attackers (Voters, placed).", answer.Verdict, StringComparison.Ordinal);
         Assert.Contains("FLchain,40,60 / 20,", answer.Table!.ToCsv(), StringComparison.Ordinal);
@@ -95,7 +95,7 @@ public class ProbabilitySearchTests
         var points = Search(suite, (percent, _) => percent >= breaksAt);
 
         var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
-        var answer = new SuiteReport(suite, decision, Legend.OfSchemes).Build().Answer;
+        var answer = new SuiteReport(suite, decision, Legend.OfSchemes, LearningScore.Plain).Build().Answer;
         Assert.Equal(hasCaveat, answer.Caveats.Any(caveat => caveat.Id == "untouched-chains"));
     }
 
