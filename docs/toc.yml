@@ -58,6 +58,7 @@ items:
   - name: Evidence
     items:
       - href: evidence/findings/compare.md
+      - href: evidence/findings/incentives.md
       - href: evidence/findings/plan.md
       - href: evidence/findings/stress.md
       - href: evidence/validation.md

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# The same phones train a second model after the first. See docs/model/incentives.md.
+# The same phones train a second model after the first. See docs/evidence/findings/incentives.md.
 #   twolayerchain compare second-task
 name: second-task
 description: What do the reputations from one task buy the next?

@@ -12,7 +12,10 @@ backbone:
 movement:
   model: random-waypoint
   speed-spread: 0.2
-learning: {mode: timing-only}
+learning:
+  mode: timing-only
+  parameters: 500000          # a dense model of 2 MB trains in seconds, so the radio decides the delay
+  operations: 500000
 attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
 
 sweep:

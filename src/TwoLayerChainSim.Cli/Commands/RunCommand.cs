@@ -14,7 +14,7 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
     public override Command Create() => Create(
         name: "run",
         description: "Runs one design and shows each episode, with means over the replications",
-        example: "run --scheme flchain",
+        example: "run --designs flchain",
         [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel]);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)

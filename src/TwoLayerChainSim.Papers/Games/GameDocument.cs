@@ -40,13 +40,15 @@ public static class GameDocument
 
     private static void Append(StringBuilder text, IEnumerable<ScenarioKey> keys)
     {
-        text.Append("| key | default | allowed | meaning | source |\n|---|---|---|---|---|\n");
+        var usualSource = keys.CountBy(key => key.Source).MaxBy(source => source.Value).Key;
+        text.Append($"| key | default | allowed | meaning (source: {usualSource}) |\n|---|---|---|---|\n");
         foreach (var key in keys)
         {
-            // The first common key is "kind". It is required, so it has no default.
-            var defaultValue = key == GameCatalog.Common[0] ? "" : $"`{key.Default}`";
-            text.Append($"| `{key.Path}` | {defaultValue} | {key.Allowed} | {Describe(key)} | ")
-                .Append($"{key.Source} |\n");
+            // The key "kind" is required, so it has no default. Each of its choices has a section.
+            var isKind = key == GameCatalog.Common[0];
+            var (defaultValue, meaning) = isKind ? ("", key.Description) : ($"`{key.Default}`", Describe(key));
+            var source = key.Source == usualSource ? "" : $". *{key.Source}*";
+            text.Append($"| `{key.Path}` | {defaultValue} | {key.Allowed} | {meaning}{source} |\n");
         }
     }
 

@@ -49,6 +49,24 @@ public class DocumentationTests
         Assert.True(!unknown.Any(), string.Join('\n', unknown));
     }
 
+    /// <remarks>PowerShell reads braces as code, splits -p:x, and continues no line after a backslash.</remarks>
+    [Theory]
+    [InlineData("README.md")]
+    [InlineData("docs/recipes.md")]
+    [InlineData("docs/install.md")]
+    [InlineData("docs/tutorial.md")]
+    public void Commands_have_only_words_that_Bash_and_PowerShell_read_alike(string document)
+    {
+        const string Plain = @"(?!-\w+[:.]|,)[\w.,/=%+-]+(?<!,)";
+        const string Quoted = """ "[^"$`\\!]+" | '[^'"]+' """;
+        var portable = new Regex($@"^\w+ (\ ({Plain}|{Quoted}))* (\ +\#.*)? $", RegexOptions.IgnorePatternWhitespace);
+
+        var commands = Regex.Matches(Read(document), @"(?m)(?<=^|^\$ |`)(twolayerchain|dotnet|pip) [^`\n]+");
+
+        Assert.NotEmpty(commands);
+        Assert.All(commands, command => Assert.Matches(portable, command.Value));
+    }
+
     [Fact]
     public void Each_documented_step_of_a_run_is_in_the_linked_file()
     {

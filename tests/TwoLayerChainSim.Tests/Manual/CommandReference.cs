@@ -23,9 +23,8 @@ internal static class CommandReference
                 .OrderBy(option => option.Name, StringComparer.Ordinal),
         ];
 
-        var text = new StringBuilder(FormatTable(
-            ["command", "purpose"],
-            commands.Select(command => new[] { $"[`{command.Name}`](#{command.Name})", Escape(command.Description) })));
+        var text = new StringBuilder(FormatParagraph(
+            string.Join(", ", commands.Select(command => $"[`{command.Name}`](#{command.Name})"))));
         text.Append("## Shared options\n\n");
         text.Append(FormatTable(["option", "meaning"], shared.Select(DescribeOption)));
         return text.AppendJoin("", commands.Select(command => DescribeCommand(command.Name, command, shared)))
@@ -49,8 +48,11 @@ internal static class CommandReference
             command.Arguments.Select(DescribeArgument).Concat(options[false].Select(DescribeOption))));
         if (options[true].Any())
         {
-            var names = options[true].Select(option => option.Name).Order(StringComparer.Ordinal);
-            text.Append(FormatParagraph($"[Shared options](#shared-options): {FormatCode(names)}."));
+            var names = shared.ToLookup(options[true].Contains, option => option.Name);
+            var list = names[false].Count() >= names[true].Count() ? FormatCode(names[true])
+                : names[false].Any() ? $"all but {FormatCode(names[false])}"
+                : "all";
+            text.Append(FormatParagraph($"[Shared options](#shared-options): {list}."));
         }
 
         var subcommands = command.Subcommands.Select(inner => DescribeCommand($"{path} {inner.Name}", inner, shared));

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Tests.Manual.ReferencePage;
@@ -31,13 +32,21 @@ internal static class MetricReference
         var text = new StringBuilder();
         foreach (var (heading, metrics) in groups)
         {
-            var rows = metrics.Where(metric => listed.Add(metric.Name)).Select(metric =>
-                new[] { FormatCode(metric.Name), metric.Unit, DescribeSummary(metric), Escape(metric.Meaning) });
+            var rows = metrics.Where(metric => listed.Add(metric.Name))
+                .GroupBy(metric => Regex.Replace(metric.Name, "_[0-9]+$", "_N")).Select(DescribeFamily);
             var table = FormatTable(["metric", "unit", "summary", "meaning"], rows);
             text.Append(table.Length == 0 ? "" : $"## {heading}\n\n{table}");
         }
 
         return text.ToString();
+    }
+
+    /// <summary>Returns one row for metrics that differ only in the number at the end of their names.</summary>
+    private static string[] DescribeFamily(IEnumerable<Metric> family)
+    {
+        var first = family.First();
+        var meaning = Escape(first.Meaning) + (family.Count() > 1 ? " The other numbers work alike." : "");
+        return [FormatCode(family.Select(metric => metric.Name)), first.Unit, DescribeSummary(first), meaning];
     }
 
     private static string DescribeSummary(Metric metric) => metric switch

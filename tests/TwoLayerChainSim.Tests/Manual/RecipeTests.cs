@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Tests.Manual;
 [Trait("Category", "Soak")]
 public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
-    private static readonly string[] Recipes = Read("docs/recipes.md").Replace("\\\n", " ").Split("\n## ")[1..];
+    private static readonly string[] Recipes = Read("docs/recipes.md").Split("\n## ")[1..];
 
     /// <summary>The values that replace those of the recipes, so that each takes seconds.</summary>
     private static readonly Dictionary<string, string> SmallValues = new()
@@ -24,8 +24,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("How many malicious phones", "fall to")]
-    [InlineData("How many shards do I need", "^An episode of Two-layer takes .* It would take")]
-    [InlineData("How many shards are safe", "Sites to break one")]
+    [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
@@ -33,9 +32,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
     [PythonTheory]
-    [InlineData("Do the Stackelberg game", "Mine")]
     [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
-    [InlineData("Is my reputation formula", "Mine .*Built-in")]
+    [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Mine")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
 
@@ -44,7 +42,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(13, Recipes.Length);
+        Assert.Equal(11, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
@@ -64,7 +62,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, Assert.Single(results).ExitCode);
         var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(4, others.Count);
+        Assert.Equal(5, others.Count);
         Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
     }
 
@@ -85,7 +83,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             [.. ListCommands(heading).Select(command => CommandPage.RunInFolder(cli, Shrink(command)))];
 
         Assert.All(results, result => Assert.True(result.ExitCode == 0, result.Error));
-        Assert.Matches(expected, Regex.Replace(results[^1].Out, @"\s+", " "));
+        var answers = string.Concat(results.Select(result => result.Out));
+        Assert.Matches(expected, Regex.Replace(answers, @"\s+", " "));
         var figures = Directory.GetFiles(cli.Folder, "*.png", SearchOption.AllDirectories).Select(Path.GetFileName);
         Assert.All(
             Regex.Matches(Recipes.Single(text => text.StartsWith(heading)), @"figures/([\w.]+)"),

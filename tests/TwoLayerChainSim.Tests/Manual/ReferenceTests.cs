@@ -27,7 +27,7 @@ public class ReferenceTests
         ReferencePage.AssertIsCurrent("metrics.md", MetricReference.Write());
 
         var page = Read("metrics.md");
-        Assert.All(MetricCatalog.RunMetrics, metric => Assert.Contains($"| `{metric.Name}` |", page));
+        Assert.All(MetricCatalog.RunMetrics, metric => Assert.Matches($@"(?m)^\|[^|]*`{metric.Name}`", page));
     }
 
     [Fact]

@@ -94,6 +94,7 @@ internal static class ResultFileReference
             file.Name == "rules.log" ? "studies with rules in Python"
                 : FormatCommands(writers[file.Name == "variants.csv" ? "metrics.csv" : file.Name], commands),
         })));
+        var firstFiles = new Dictionary<Column, string>();
         foreach (var file in tables)
         {
             text.Append("## ").Append(file.Key).Append("\n\n");
@@ -101,7 +102,8 @@ internal static class ResultFileReference
             {
                 var ofCommands = FormatCommands(kind.Select(table => table.Command), commands);
                 text.Append(file.Count() > 1 ? FormatParagraph($"As written by {ofCommands}:") : "");
-                text.Append(FormatTable(["column", "type", "meaning"], MergeColumns(kind)));
+                var rows = MergeColumns(kind).Select(column => DescribeOnce(column, file.Key, firstFiles));
+                text.Append(FormatTable(["column", "type", "meaning"], rows));
             }
         }
 
@@ -132,7 +134,7 @@ internal static class ResultFileReference
     }
 
     /// <summary>Lists the columns that any of the tables has, each after the column that precedes it there.</summary>
-    private static IEnumerable<string[]> MergeColumns(IEnumerable<SampleTable> tables)
+    private static List<Column> MergeColumns(IEnumerable<SampleTable> tables)
     {
         List<Column> merged = [];
         foreach (var table in tables)
@@ -149,7 +151,18 @@ internal static class ResultFileReference
             }
         }
 
-        return merged.Select(column => new[] { FormatCode(column.Name), column.Type, Escape(column.Description) });
+        return merged;
+    }
+
+    /// <summary>Returns a column's row, with a link in place of a long meaning that an earlier file has.</summary>
+    private static string[] DescribeOnce(Column column, string file, Dictionary<Column, string> firstFiles)
+    {
+        const int LongMeaning = 40;
+        var isRepeated = column.Description.Length > LongMeaning && !firstFiles.TryAdd(column, file);
+        var meaning = isRepeated
+            ? $"see [`{firstFiles[column]}`](#{ToAnchor(firstFiles[column])})"
+            : Escape(column.Description);
+        return [FormatCode(column.Name), column.Type, meaning];
     }
 
     private static Column Generalize(Column column)
