@@ -23,6 +23,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     };
 
     [Theory]
+    [InlineData("How does the delay grow", @"Consensus .* Two-layer \(5 shards\)")]
+    [InlineData("What can others learn", "DP-SGD")]
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
@@ -42,7 +44,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(11, Recipes.Length);
+        Assert.Equal(13, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
