@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -17,12 +19,17 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
 
     public override StudyAnalysis Analyse(StudyResults results) => new((table, _) => BuildContent(table))
     {
-        // The tables for programs keep the units of the result files.
+        // The tables for programs keep the units of the result files, and only the metrics that were named.
         BuildTables = content => content.Tables.With(OutcomeTables.FromFigures(content.Figures) with
         {
-            Exact = OutcomeTables.FromFigures([.. content.Figures.Select(figure => figure.Companion ?? figure)]).Exact,
+            Exact = OutcomeTables.FromFigures([.. ListNamedFigures(content)]).Exact,
         }),
     };
+
+    private IEnumerable<Figure> ListNamedFigures(ReportContent content) => content.Figures
+        .Select(figure => figure.Companion ?? figure)
+        .Where(figure => study.DrawnMetrics.Contains(Metrics.TotalEnergy)
+            || !figure.Id.StartsWith(CurveChart.ToSlug(Metrics.TotalEnergy.Name), StringComparison.Ordinal));
 
     private ReportContent BuildContent(MetricTable table)
     {

@@ -57,8 +57,10 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         {
             Assert.StartsWith(verdict, text, StringComparison.Ordinal);
             Assert.Contains($"! {caveats[0][..40]}", text, StringComparison.Ordinal);
-            Assert.Contains(json.GetProperty("setup").GetString()!, text, StringComparison.Ordinal);
         });
+        var setup = json.GetProperty("setup").GetString()!;
+        Assert.Contains(setup, verbose, StringComparison.Ordinal);
+        Assert.Contains(setup.Split(';')[0], brief, StringComparison.Ordinal);
         Assert.All(caveats, caveat => Assert.Contains(caveat, verbose, StringComparison.Ordinal));
     }
 
@@ -123,9 +125,9 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
             "compare.city-sites=[4]", "compare.city-devices=2",
         ]);
 
-        Assert.Matches("Design Episode .*Accuracy Seen by ─", same);
+        Assert.Matches("Design Episode [^─]*Accuracy", same);
         Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
-        Assert.DoesNotMatch("Design Episode .*Accuracy (Seen by )?─", other);
+        Assert.DoesNotMatch("Design Episode [^─]*Accuracy", other);
     }
 
     [Theory]

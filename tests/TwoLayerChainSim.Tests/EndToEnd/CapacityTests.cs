@@ -52,7 +52,8 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(Lte, 2, "or a deadline for which it finds the most")]
     [InlineData($"{Lte} --devices 80", 0, "Bottleneck: the downlink")]
     [InlineData($"{Eight} --backhaul 1Mbit/s", 0, "Bottleneck: the links .* With 10 Mbit/s between sites, 1 shard")]
-    [InlineData($"{Eight} --set consensus.store=5s", 0, "Bottleneck: the storing of blocks.* all devices vote")]
+    [InlineData($"{Eight} --set consensus.store=5s --verbose", 0,
+        "Bottleneck: the storing of blocks.* all devices vote")]
     [InlineData("plan --sites 4 --devices 1600 --deadline 1h --set plan.runs=8", 0, "confidence rests on 5 runs")]
     public void The_answer_names_the_limit(string command, int exitCode, string expected)
     {

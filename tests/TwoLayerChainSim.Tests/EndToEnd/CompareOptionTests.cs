@@ -48,6 +48,15 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.True(ofSites > shown / 10);
     }
 
+    [Fact]
+    public void A_sweep_of_energy_answers_with_the_total_and_keeps_its_table_for_programs()
+    {
+        const string Sweep = $"sweep {Small} --designs blockfl --axis network.cell-radius=100m,200m --metric energy";
+
+        Assert.Contains("total energy", Ask(Sweep).Text.Split('─')[0], StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotContain("total", Ask($"{Sweep} --format csv").Text);
+    }
+
     [Theory]
     [InlineData("run --shards 1,2", "compare takes a list")]
     [InlineData("compare --shards 1,2 --designs central", "applies to none")]

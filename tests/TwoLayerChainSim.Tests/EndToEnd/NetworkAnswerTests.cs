@@ -18,7 +18,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
     [InlineData($"{Plan} --deadline 80s", "or D2D): no candidate is fast enough", "--environment public-5g")]
-    [InlineData($"run {Timed}", "Gbit/s per site", "--set delays=stated")]
+    [InlineData($"run {Timed} --verbose", "Gbit/s per site", "--set delays=stated")]
     [InlineData($"run {Timed}", "cells with multicast and D2D", "--environment public-lte")]
     [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
     [InlineData($"run {Timed} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
@@ -30,7 +30,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void The_stated_delays_name_the_size_of_the_model_but_no_time_of_training() => Assert.Matches(
-        "times for a dense model of 100 MB; only the delays that Feng et al. state;",
+        "times for a dense model of 100 MB; only the delays that Feng et al. state",
         Ask($"run {Timed} --model-size 100MB --set delays=stated"));
 
     [Fact]

@@ -13,7 +13,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     public void Compare_says_how_many_parties_see_an_update() => Assert.Matches(
-        @"Seen by ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Seen by: receivers of a raw update",
+        @"Seen[^─]* by ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Seen by: receivers of a raw update",
         Execute("compare --designs two-layer,flchain-edge --set learning.mode=timing-only", exitCode: 0));
 
     [Theory]

@@ -14,7 +14,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (_, folder) = Sweep("--axis", "gmuc.shards=1,2", "--set", Sound, "--metric", "energy", "--metric", "delay");
 
         Assert.Equal(
-            ["delay-by-shards.svg", "energy-by-shards.svg"],
+            ["delay-by-shards.svg", "energy-by-shards.svg", "energy-total-by-shards.svg"],
             Directory.GetFiles(Path.Combine(folder, "figures"), "*.svg").Select(Path.GetFileName).Order());
     }
 

@@ -155,8 +155,8 @@ internal sealed class DelayVerdict
         var best = Ranking.Designs[0];
         var slowest = Ranking.Designs.Last(design => Name(design) == Name(best));
         var rival = Ranking.Designs.FirstOrDefault(design => Name(design) != Name(best));
-        if (Ranking.Winner is not null || rival is null || Ranking.Tiers[0].Contains(rival)
-            || !Ranking.IsBetter(slowest.Id, rival.Id))
+        if (Ranking.Winner is not null || slowest == best || rival is null
+            || Ranking.Tiers[0].Contains(rival) || !Ranking.IsBetter(slowest.Id, rival.Id))
         {
             return null;
         }

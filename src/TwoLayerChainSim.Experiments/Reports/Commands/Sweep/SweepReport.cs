@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
@@ -48,12 +49,14 @@ internal sealed class SweepReport(
     /// <param name="metrics">The metrics to show. Those without a measurement are skipped.</param>
     public ReportContent Build(IEnumerable<Metric> metrics)
     {
-        var measured = metrics.Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
+        var measured = metrics.SelectMany(metric => new[] { SweepStudy.GetReported(metric), metric }).Distinct()
+            .Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(item => item.Curves.Length > 0)
             .ToArray();
+        var leading = measured.IntersectBy(metrics.Select(SweepStudy.GetReported), item => item.Metric).ToArray();
         string[] verdicts =
         [
-            .. from item in measured.Take(MaxVerdictMetrics)
+            .. from item in leading.Take(MaxVerdictMetrics)
                let runs = item.Curves.SelectMany(curve => curve).Where(run => run.Value is not null)
                let text = new SweepVerdict(item.Metric, [.. runs], axes, labels).Describe()
                where text.Length > 0
@@ -65,7 +68,7 @@ internal sealed class SweepReport(
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
-        var answer = Summarise(opening, [.. measured.Select(item => item.Metric)])
+        var answer = Summarise(opening, [.. leading.Select(item => item.Metric)])
             .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
         var sections =
             from item in measured
