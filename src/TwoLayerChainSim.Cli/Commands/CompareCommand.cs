@@ -25,8 +25,9 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
     {
         if (_metric.GetNames(parsed) is [_, ..] metrics)
         {
-            if (parsed.GetValue(Assumptions) || scenario.Settings.Compare is { Incentives.Length: > 1 }
-                or { TradeOff.IsEmpty: false })
+            var hasFixedMetrics = parsed.GetValue(Assumptions) || scenario.Settings.World.Privacy.Probe
+                || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false };
+            if (hasFixedMetrics)
             {
                 throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
             }

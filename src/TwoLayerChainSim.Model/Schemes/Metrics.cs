@@ -197,7 +197,7 @@ public static class Metrics
         DefineMean("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0),
         BytesTotal,
         LedgerBytes,
-        new("energy_mec", "J", "Energy that MEC nodes spend on consensus and mining.", report =>
+        new("energy_mec", "J", "Energy that MEC nodes spend on update checks, consensus and mining.", report =>
             report.Effort.MecEnergyJoules)
         {
             HasMean = true,

@@ -31,7 +31,7 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void A_quick_answer_takes_few_runs_is_not_confirmed_and_repeats_from_its_config()
     {
         var (result, answer, folder) =
-            Plan([.. Small, "--deadline", "10s", "--tasks", "3", "--quick", "--threads", "3"]);
+            Plan([.. Small, "--deadline", "10s", "--tasks", "3", "--quick", "--threads", "3", "--verbose"]);
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(

@@ -10,6 +10,7 @@ internal static class MetricRanking
     [
         "messages_", "setup_messages", "gas", "view_changes", "forks", "lost", "capture", "transactions_dropped",
         "loss", "backdoor_success", "mined_by_malicious", "malicious_share", "excluded_honest", "epsilon", "seen_by_",
+        "label_leak",
     ];
 
     /// <summary>The beginnings of the names of benefits, besides the scores that judge learning.</summary>

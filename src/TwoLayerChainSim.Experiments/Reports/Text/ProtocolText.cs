@@ -4,11 +4,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The caveats that the times of consensus protocols need: what each tolerates, and its timeout.</summary>
+/// <summary>The sentences that the times of consensus protocols need: what each tolerates, and its timeout.</summary>
 internal static class ProtocolText
 {
-    public const string ToleranceId = "protocols";
-
     public const string TimeoutId = "leader-timeout";
 
     private const string LeaderKey = "consensus.leader";

@@ -34,7 +34,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
-        ProtocolText.TimeoutId, ProtocolText.ToleranceId, // What the time of a protocol leaves out.
+        ProtocolText.TimeoutId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
@@ -153,6 +153,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points) => points.IsEmpty ? this : this with
     {
         Verdict = $"{StatusText.Describe(points)} {Verdict}".Trim(),
+        Explanation = [.. Explanation, .. ProtocolText.DescribeTolerances(points)],
         Findings =
         [
             .. Findings.Any(one => one.Id == SetupId) ? [] : new[] { SetupText.Describe(points, table: Table) },
@@ -161,7 +162,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. DpSgdText.List(points),
             .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
             .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
-            .. StudyFinding.From(ProtocolText.ToleranceId, Importance.Caveat, ProtocolText.DescribeTolerances(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),

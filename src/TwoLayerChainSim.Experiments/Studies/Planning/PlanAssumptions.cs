@@ -60,8 +60,8 @@ internal static class PlanAssumptions
     }
 
     /// <summary>Lists the words of the assumptions with which <c>run</c> would not answer the same question.</summary>
-    /// <param name="onlyNetwork">True to omit the method, and what the answer says in other places.</param>
-    public static IEnumerable<string> ListDifferences(ResolvedScenario scenario, bool onlyNetwork)
+    /// <param name="isBrief">True to omit the method, and what the answer says in other places.</param>
+    public static IEnumerable<string> ListDifferences(ResolvedScenario scenario, bool isBrief)
     {
         var assumed = All.Where(one => IsAssumed(scenario, one.Key) && scenario[one.Key].Value.Yaml == one.Value)
             .Where(one => one.Key != Flag.Episodes.Key || (one.Words == Settled) == Settles(scenario))
@@ -76,7 +76,8 @@ internal static class PlanAssumptions
             where draft[one.Key].Value.Yaml != one.Value && new PlanDesign(scenario).Reads(one.Key)
                 && ScenarioKeys.Get(one.Key).When.HoldsIn(scenario) && !PlanStudy.IsVaried(scenario, one.Key)
                 && (one.Key != Flag.Voters.Key || limitsVoters)
-            where !onlyNetwork || ScenarioKeys.Get(one.Key).Section is "network" or "d2d" or "radio" or "backbone"
+            where !isBrief || ScenarioKeys.Get(one.Key).Section is "network" or "d2d" or "radio" or "backbone"
+                || (one.Key == Flag.Voters.Key && PlanVariation.FindFewerVoters(scenario) is null)
             group one by one.Words into same
             select same.Key;
     }

@@ -131,7 +131,7 @@ public sealed record DelayParts(
 /// <param name="DeviceEnergyJoules">
 /// Energy of all devices for training, validation, consensus, mining and radio.
 /// </param>
-/// <param name="MecEnergyJoules">Energy that consensus and mining take at the MEC nodes.</param>
+/// <param name="MecEnergyJoules">Energy that update checks, consensus and mining take at the MEC nodes.</param>
 public sealed record Effort(
     long UplinkBits,
     long DownlinkBits,

@@ -12,10 +12,6 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
         ? SweepStudy.ResolveMetrics(results.Plan.Scenario).Select(SweepStudy.GetReported).Except([Metrics.Delay])
         : [];
 
-    private string Among => results.SelectRivals(point).Length < point.Designs.Length - point.Baselines.Length
-        ? " of the blockchains"
-        : string.Empty;
-
     public IEnumerable<(string, Func<string, string?>)> ListColumns()
     {
         foreach (var metric in Chosen)
@@ -32,22 +28,33 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
     private string Describe(Metric metric)
     {
         var name = PlainNames.NameMetric(metric) + (PlainNames.IsPerEpisode(metric) ? " per episode" : "");
-        var working = point.Rank(Metrics.Delay, results.SelectRivals(point)).Contenders.Select(design => design.Id);
+        var working = point.Rank(Metrics.Delay).Contenders.Select(design => design.Id).Except(point.Baselines);
         var ranking = point.Rank(metric, [.. working]);
         var values = ranking.Designs.Take(2)
             .Select(design => $"{ComparisonTable.Format(design.Mean, metric.Unit)} with {Label(design)}");
         var extreme = MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest";
         var statement = $"{Phrases.Capitalise(name)}: {Phrases.Join(values)}";
-        return ranking.Designs switch
+        var verdict = ranking.Designs switch
         {
             [] => $"No working design measured the {name}.",
             [_] => $"{statement}.",
             [var best, var next, ..] when ranking.Winner is not null =>
-                $"{Label(best)} has the {extreme} {name}{Among}: {ComparisonTable.Format(best.Mean, metric.Unit)}, "
+                $"{Label(best)} has the {extreme} {name}: {ComparisonTable.Format(best.Mean, metric.Unit)}, "
                     + $"against {ComparisonTable.Format(next.Mean, metric.Unit)} for {Label(next)}.",
             _ when ranking.AreSame(ranking.Tiers[0]) => $"{statement}, which is about the same.",
             _ => $"{statement}; {Phrases.DescribeDoubt(ranking.Replications, $"the {extreme}")}.",
         };
+        return metric == Metrics.TotalEnergy && ranking.Designs is [{ Mean: > 0 } lowest, ..]
+            ? $"{verdict} {DescribeShareOfSites(lowest)}"
+            : verdict;
+    }
+
+    /// <summary>An added update check can take most of the energy, and hide the differences between designs.</summary>
+    private string DescribeShareOfSites(DesignResult total)
+    {
+        var share = 1 - (point.FindMean(total.Id, Metrics.Energy)!.Value / total.Mean);
+        return $"With {Label(total)}, the sites spend {EstimateText.Percent(share)} of it, on checking updates and any "
+            + "consensus.";
     }
 
     private string Label(DesignResult design) => results.Legend.Label(design.Id);

@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The answer to what a receiver learns from updates, and what each protection buys and costs.</summary>
 internal sealed class LeakageAnswer(PointResult point, LearningScore score, Legend legend)
 {
+    private const string MaskingCondition = " Masks (privacy.group) need a central server or edge averaging.";
+
     private static readonly Metric Epsilon = MetricCatalog.Find("epsilon");
 
     private static readonly CurveLabels Labels = ComparisonFigures.Accuracy with
@@ -79,7 +81,8 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
     {
         { Leaks: false } or { Protections: [] } => string.Empty,
         { Hiding: { } best } =>
-            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)} guessed, {DescribeCost(best.Id)}.",
+            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)} guessed, {DescribeCost(best.Id)}."
+                + (_decision.GetPrivacy(best.Id).Group > 0 ? MaskingCondition : ""),
         _ => "No protection that keeps learning is confirmed to halve this lead.",
     };
 
@@ -92,7 +95,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
 
         var unit = _decision.GetPrivacy(design.Id).Noise == PrivacyNoise.DpSgd ? "sample" : "device";
         var beatsBlind = !_decision.HasIidData && design.Mean > _decision.Blind.Mean;
-        var rest = beatsBlind ? $" The class is then guessed for {Percent(design.Mean)}." : "";
+        var rest = beatsBlind ? $" That does not hide the class, which is guessed for {Percent(design.Mean)}." : "";
         return
         [
             $"{legend.Label(design.Id)} bounds what one {unit} gives away (epsilon {FormatEpsilon(design.Id)}), "
@@ -107,7 +110,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
 
     private ResultTable BuildTable() => ResultTable.Of<string>(
         "answer",
-        $"After episode {point.Settings.Episodes} with {point.Size} and "
+        $"{NameCommonScheme()}After episode {point.Settings.Episodes} with {point.Size} and "
             + $"{Percent(point.Settings.World.Attacks.MaliciousFraction)} attackers",
         [
             new("Design", id => legend.Label(id)),
@@ -118,6 +121,11 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             new("Guessed", id => point.FindMean(id, PrivacyMetrics.LabelLeak) is { } share ? Percent(share) : ""),
         ],
         point.Designs.Select(run => run.Key.Scheme));
+
+    private string NameCommonScheme() =>
+        legend.HasVariants && point.Designs.All(run => run.Scenario.Settings.Scheme == point.Settings.Scheme)
+            ? $"{Legend.OfSchemes.Label(point.Settings.Scheme)}. "
+            : string.Empty;
 
     /// <summary>The verdict names failures. Naming them here would push the last column off a terminal.</summary>
     private static string FormatDelay(DesignResult delay) =>

@@ -73,7 +73,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanState state)
         var protocol = design.ConsensusKey is { } key && !PlanStudy.IsVaried(_scenario, key) && !isBrief
             ? $" with {_scenario[key].Value.Text} among the sites"
             : string.Empty;
-        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario, onlyNetwork: isBrief));
+        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario, isBrief));
         var opening = isBrief ? "Assumed:" : "Unlike run, plan assumes";
         return (PlanStudy.IsVaried(_scenario, DesignNames.Key) ? "" : $"Design: {design.Name}{protocol}. ")
             + (differences is "" ? "" : $"{opening} {differences}. ");

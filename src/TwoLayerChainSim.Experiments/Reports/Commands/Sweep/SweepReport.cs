@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
@@ -47,13 +46,15 @@ internal sealed class SweepReport(
 
     /// <summary>Builds the figures, and findings on the change between the ends of the first axis.</summary>
     /// <param name="metrics">The metrics to show. Those without a measurement are skipped.</param>
-    public ReportContent Build(IEnumerable<Metric> metrics)
+    /// <param name="getReported">Gives the metric that answers for one, and is drawn too; by default itself.</param>
+    public ReportContent Build(IEnumerable<Metric> metrics, Func<Metric, Metric>? getReported = null)
     {
-        var measured = metrics.SelectMany(metric => new[] { SweepStudy.GetReported(metric), metric }).Distinct()
+        getReported ??= metric => metric;
+        var measured = metrics.SelectMany(metric => new[] { getReported(metric), metric }).Distinct()
             .Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(item => item.Curves.Length > 0)
             .ToArray();
-        var leading = measured.IntersectBy(metrics.Select(SweepStudy.GetReported), item => item.Metric).ToArray();
+        var leading = measured.IntersectBy(metrics.Select(getReported), item => item.Metric).ToArray();
         string[] verdicts =
         [
             .. from item in leading.Take(MaxVerdictMetrics)
