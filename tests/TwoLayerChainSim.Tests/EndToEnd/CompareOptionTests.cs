@@ -58,6 +58,19 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("sweep --axis network.cell-radius=100m,200m --metric energy", "^Energy per episode is")]
+    [InlineData("compare --designs two-layer,flchain", "Design Episode Between")]
+    public void A_journal_without_the_newer_metrics_answers_with_those_that_it_has(string command, string pattern)
+    {
+        const string Newer = @",\{[^{}]*""(energy_total|delay_to_voters)""[^{}]*\}";
+        var parts = Ask($"{command} {Small} --part 1/1").Folder;
+        var journal = Path.Combine(parts, "part-1-of-1", "journal.ndjson");
+        File.WriteAllText(journal, Regex.Replace(File.ReadAllText(journal), Newer, ""));
+
+        Assert.Matches(pattern, Ask("collect", parts).Text);
+    }
+
+    [Theory]
     [InlineData("run --shards 1,2", "compare takes a list")]
     [InlineData("compare --shards 1,2 --designs central", "applies to none")]
     [InlineData("compare --shards 1,9", "found 9")]

@@ -93,7 +93,13 @@ internal sealed class SweepStudy
     }
 
     /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
-    public static Metric GetReported(Metric metric) => metric == Metrics.Energy ? Metrics.TotalEnergy : metric;
+    /// <remarks>Runs of earlier releases lack the total, and a resumed study may have both kinds.</remarks>
+    public static Metric GetReported(Metric metric, MetricTable table)
+    {
+        int CountRows(Metric counted) => table.Rows.Count(row => row.Measurement.Metric == counted);
+        var hasTotal = metric == Metrics.Energy && CountRows(Metrics.TotalEnergy) == CountRows(metric);
+        return hasTotal ? Metrics.TotalEnergy : metric;
+    }
 
     /// <summary>Stores the names of <c>--metric</c>, so that the result's config.yaml repeats them.</summary>
     public static ResolvedScenario StoreMetrics(ResolvedScenario scenario, string[] names) =>

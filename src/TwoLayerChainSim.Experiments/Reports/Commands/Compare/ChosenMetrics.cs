@@ -9,7 +9,8 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
 {
     /// <remarks>The metrics of a scenario with axes belong to its sweep. Every comparison judges the delay.</remarks>
     private IEnumerable<Metric> Chosen => results.Plan.Scenario.Settings.Sweep is { Axes: [], Metrics: [_, ..] }
-        ? SweepStudy.ResolveMetrics(results.Plan.Scenario).Select(SweepStudy.GetReported).Except([Metrics.Delay])
+        ? SweepStudy.ResolveMetrics(results.Plan.Scenario).Except([Metrics.Delay])
+            .Select(metric => SweepStudy.GetReported(metric, results.Studies[0].Table)).Distinct()
         : [];
 
     public IEnumerable<(string, Func<string, string?>)> ListColumns()

@@ -139,6 +139,12 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             return null;
         }
 
+        // Earlier releases did not record the copying to voters, which can be most of the consensus.
+        if (point.Find(id, Metrics.ToVoters)?.Values.Count != episode.Values.Count)
+        {
+            return null;
+        }
+
         var seconds = DelayStage.OfConsensus.Sum(stage => stage.Measure(metric => point.FindMean(id, metric)));
         var percent = 100 * seconds / episode.Mean;
         return percent < 10 ? $"{percent:0.0} %" : $"{percent:0} %";
