@@ -61,6 +61,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var setup = json.GetProperty("setup").GetString()!;
         Assert.Contains(setup, verbose, StringComparison.Ordinal);
         Assert.Contains(setup.Split(';')[0], brief, StringComparison.Ordinal);
+        var briefSetup = brief[brief.IndexOf("Simulated:", StringComparison.Ordinal)..].Split(". ")[0];
+        Assert.All(briefSetup.Split("; "), clause => Assert.Contains(clause, setup, StringComparison.Ordinal));
         Assert.All(caveats, caveat => Assert.Contains(caveat, verbose, StringComparison.Ordinal));
     }
 
@@ -125,7 +127,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
             "compare.city-sites=[4]", "compare.city-devices=2",
         ]);
 
-        Assert.Matches("Design Episode [^─]*Accuracy", same);
+        Assert.Matches("Design Episode [^─]*Accuracy Consensus Seen[^─]* by[^─]*─", same);
         Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
         Assert.DoesNotMatch("Design Episode [^─]*Accuracy", other);
     }

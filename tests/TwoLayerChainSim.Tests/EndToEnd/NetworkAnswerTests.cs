@@ -30,8 +30,8 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void The_stated_delays_name_the_size_of_the_model_but_no_time_of_training() => Assert.Matches(
-        "times for a dense model of 100 MB; only the delays that Feng et al. state",
-        Ask($"run {Timed} --model-size 100MB --set delays=stated"));
+        "times for a dense model of 100 MB; only the delays that Feng et al. state;",
+        Ask($"run {Timed} --model-size 100MB --set delays=stated --verbose"));
 
     [Fact]
     public void A_lead_at_the_margin_does_not_count_as_a_changed_answer()

@@ -11,7 +11,8 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("^a takes .*; none is faster by more than 1 %", "compare", "--variant", "a:", "--variant", "b:")]
     [InlineData("^In Two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
-    [InlineData("^Delay per episode is", "sweep", "--axis", "network.devices-per-mec=2,3")]
+    [InlineData(@"^Delay per episode is (best with \d+ devices: )?[\d.]+ s",
+        "sweep", "--axis", "network.devices-per-mec=2,3")]
     [InlineData(@"holds up to \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
     [InlineData(
         "^Use ", "plan", "--set", "plan.vary=['network.devices-per-mec=2,3']",

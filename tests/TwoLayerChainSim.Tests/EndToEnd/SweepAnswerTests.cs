@@ -105,7 +105,7 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void Devices_stay_per_node_if_another_axis_changes_their_total() => Assert.Matches(
-        "[Ff]or (1 and )?8 devices per site",
+        "[Ff]or (1 and )?8 devices per site.* with [34] sites.* with [34] sites",
         Sweep("--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
     [Theory]
