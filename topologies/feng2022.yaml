@@ -42,11 +42,11 @@ compare:
   trade-off:                  # the rows of the answer's table; the verdict compares the first two pairs
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
-    Two-layer tuned: {scheme: two-layer-tuned, replications: 1}
-    FLchain tuned: {scheme: flchain-tuned, replications: 1}
+    Two-layer tuned: {scheme: two-layer-tuned, replications: 3}
+    FLchain tuned: {scheme: flchain-tuned, replications: 3}
     BlockFL (PoW): {scheme: blockfl-pow}
     Central server: {scheme: vanilla-plain}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
-    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these two replace the tuned rows, which run once
+    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these two replace the tuned rows
     FLchain robust: {scheme: flchain-robust}
 
   studies:                    # its columns: the largest city in two networks, and a small attack

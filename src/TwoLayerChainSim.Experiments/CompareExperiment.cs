@@ -67,8 +67,12 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         };
         var tolerance = new ToleranceAnswer(table, Runs, result.Settings.MaliciousValidators).Describe();
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
-        var content = new ComparisonReport(result, rankings => results.CanReplay ? delays.Explain(rankings) : [])
-            .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance);
+
+        // The content for the other score gives only tables, so it needs no simulation for its sentences.
+        var explains = results.CanReplay && table.Score == results.Statuses.Score;
+        var content = new ComparisonReport(result, rankings => explains ? delays.Explain(rankings) : [])
+            .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance)
+            .With(UnusedMechanisms.ListWarnings(Scenario, points, [.. result.ObserveStudies()]));
         if (!DrawsDeployment)
         {
             return content;

@@ -27,8 +27,6 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     private string Design => DesignNames.Identify(Scenario);
 
-    private string Label => Legend.OfSchemes.Label(Design);
-
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         if (!SavesModel || runner.Part.Count > 1)
@@ -66,13 +64,15 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         var legend = new Legend([]) { SoleDesign = Design };
         ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
-            var own = new DeploymentAnswer(results.Observe(results.Runs, Legend), results.Results, table, Legend);
+            var points = results.Observe(results.Runs, Legend);
+            var point = points.FirstOrDefault();
+            var own = new DeploymentAnswer(points, results.Results, table, Legend);
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
             var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
-                own.Build(RunAnswer.Build(table, Scenario, means, Label)), probed, summary, table.Score, legend));
+                own.Build(RunAnswer.Build(table, point, means, legend)), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
             return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
-                .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table)));
+                .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table, point)));
         }
 
         return new StudyAnalysis(Build)
@@ -112,11 +112,17 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         }
     }
 
-    private string DescribeModel(MetricTable table)
+    private string DescribeModel(MetricTable table, ObservedPoint? point)
     {
+        if (_model is null)
+        {
+            return string.Empty;
+        }
+
         var score = table.GetRows(table.Score.Metric)
             .LastOrDefault(row => row is { Run.Replication: 0, Measurement.Task: "0" })?.Measurement.Value;
-        return _model is null ? "" : $"{SavedModel.FileName} has the final model of replication 0"
-            + (score is null ? "." : $", with {table.Score.WithArticle} of {score:0.000}.");
+        var quality = score is null ? "" : $", with {table.Score.WithArticle} of {score:0.000}";
+        var privacy = point is { LacksAskedNoise: true } ? " It was trained without noise, and is not private." : "";
+        return $"{SavedModel.FileName} has the final model of replication 0{quality}.{privacy}";
     }
 }

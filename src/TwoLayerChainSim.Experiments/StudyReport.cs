@@ -93,6 +93,11 @@ internal sealed class StudyReport(
             : optional.TryBuild("the map of the scenario", () => WorldMap.Create(scenario), fallback: null);
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
         var content = BuildContent(results, analysis, publication.Table, publication.SummaryRows);
+        if (results.Statuses.Score != LearningScore.Plain)
+        {
+            content = content.AddPlainAccuracy(BuildPlainContent(results, analysis, publication));
+        }
+
         var player = analysis.HasPlayer && canReplay
             ? optional.TryBuild("the episode player", () => RecordEpisodes(content.TimedDesigns), fallback: null)
             : null;
@@ -126,6 +131,13 @@ internal sealed class StudyReport(
             analysis.BuildContent(results.Statuses.Mark(table), results.Statuses.Mark(summary))
                 .WithLegend(experiment.Legend),
             analysis.CoversBackdoors ? ReportContent.Empty : new BackdoorReport(summary, experiment.Legend).Build()));
+
+    private static ReportContent BuildPlainContent(StudyResults results, StudyAnalysis analysis, Publication written)
+    {
+        var table = new MetricTable(written.Table.SweptKeys, results.Statuses.Mark(written.Table.Rows));
+        var summary = results.Statuses.Mark(written.SummaryRows).Select(row => row with { Score = table.Score });
+        return ReportContent.TryBuild("the plain accuracies", () => analysis.BuildContent(table, [.. summary]));
+    }
 
     private StudyAnswer CompleteAnswer(
         ReportContent content, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points,
@@ -170,6 +182,7 @@ internal sealed class StudyReport(
         return
         [
             .. UnusedMechanisms.ListWarnings(points),
+            .. ReplacedValues.ListOfDesigns(scenario, _runs, legend),
             .. StudyFinding.From("program", Importance.Caveat, LearningPrograms.ListWarnings(_runs)),
             .. StudyFinding.From("leaked-state", Importance.Warning, FailedRuns.DescribeLeakedState(_ended)),
             .. StudyFinding.From("other-build", Importance.Caveat, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),

@@ -69,7 +69,8 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         var subjects = GetSubjects(scenario, question, parsed);
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
         ScenarioSource.PrintCorrections(scenario, points);
-        ScenarioSource.PrintDiagnostics([.. new IgnoredKeys(scenario, points).ListUnread()]);
+        var ignored = new IgnoredKeys(scenario, points);
+        ScenarioSource.PrintDiagnostics([.. ignored.ListUnread(), .. ignored.ListInactive()]);
         var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
 
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
@@ -86,10 +87,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             var explanation = explainer.Explain(
                 episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token,
                 task: (int?)parsed.GetValue(TaskNumber));
-            var (mean, status) = explainer.Measure(
+            var (mean, status, counts) = explainer.Measure(
                 isOneRun: episodeNumber is not null, explanation.Episode.Task, SharedOptions.GetThreadCount(parsed),
                 interruption.Token);
-            explanation = explanation with { Scheme = subject.Name, Status = status };
+            explanation = explanation with { Scheme = subject.Name, Status = status, Counts = counts };
             explanations.Add(episodeNumber is null ? explanation with { Mean = mean } : explanation);
         }
 

@@ -70,7 +70,7 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     /// <summary>The kind of text that a string setting without choices accepts.</summary>
     public TextForm Form { get; init; }
 
-    /// <summary>True for a list of numbers that may repeat and need not increase.</summary>
+    /// <summary>True for a list of numbers that keeps its order and repetitions. Others become sorted sets.</summary>
     public bool AllowsAnyOrder { get; init; }
 
     /// <summary>The allowed words. An enum setting takes them from its members instead.</summary>

@@ -53,6 +53,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool PlanTriesFewLayouts => ResumedRevision < 6;
 
+    public bool TradeOffIgnoresReplications => ResumedRevision < 7;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -16,7 +16,9 @@ internal static class KeyDocument
         A scenario is a YAML file (UTF-8) with the keys below; omitted keys take their defaults. A value with a
         dimension needs a unit (`0.1 s` and `100 ms` are the same value); delays may also be written in `t`, whose length is the
         key `time-unit`. Numbers are decimal (`010`, `1_000` and `.nan` are refused), booleans are `true` and `false`, lists are
-        `[a, b]`. Paths are relative to the file. Aliases, tags and several documents in a file are refused.
+        `[a, b]`. A list counts a repeated item once and sorts its numbers, unless devices or tasks take them in turn. A
+        value between 0 and 1 may be a percentage. Paths are relative to the file.
+        Aliases, tags and several documents in a file are refused.
         To list all errors in a file:
 
         ```bash

@@ -100,6 +100,9 @@ internal static class ModelRevision
             "learning.data!=generated and attacks.malicious-fraction!=0 or learning.partition=dirichlet"),
         new(6, "the rank of a design with a backdoor",
             "attacks.label-attack=backdoor and attacks.malicious-fraction!=0"),
+        new(7, "the noise of DP-SGD on pooled data", "scheme=pooled and privacy.noise=dp-sgd"),
+        new(7, "targets of accuracy for a model that guesses or has a backdoor",
+            "plan.targets!=none and learning.mode=real"),
     ];
 
     /// <summary>

@@ -58,6 +58,10 @@ internal static partial class NumberText
         return string.Create(CultureInfo.InvariantCulture, $"{Mantissa(number)}e{exponent + power}");
     }
 
+    /// <summary>Converts a percentage to the share that its decimal digits denote, such as 0.57 for 57.</summary>
+    public static double ConvertPercent(double percent) =>
+        double.Parse(ShiftExponent(FormatShortest(percent), power: -2), CultureInfo.InvariantCulture);
+
     /// <summary>Returns the shortest text that parses back to <paramref name="value"/>.</summary>
     public static string FormatShortest(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 

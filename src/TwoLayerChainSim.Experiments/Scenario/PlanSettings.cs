@@ -5,6 +5,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// </summary>
 internal sealed record PlanSettings
 {
+    /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
+    public const int MinSites = 4;
+
     // This key and the next four form an operator's question. The planner then tries several numbers of shards and
     // assumes values for keys that the user has not set. Without such a question, plan.vary lists what to try.
     [Setting(

@@ -102,11 +102,10 @@ internal sealed record ScenarioKey
         KeyKind.WholeOrWord => $"{Unset}, or a whole number from {Minimum} to {Maximum}",
         KeyKind.Boolean => "true or false",
         KeyKind.Choice => ChoiceNames,
-        KeyKind.ChoiceList => $"a list [a, b] without repetition of: {ChoiceNames}",
-        KeyKind.TextList => "a list [a, b] of distinct texts, or []",
-        KeyKind.WholeList when AllowsAnyOrder => $"a list [a, b] of whole numbers from {Minimum} to {Maximum}, or []",
-        KeyKind.WholeList => $"a list [a, b] of increasing whole numbers from {Minimum} to {Maximum}",
-        KeyKind.NumberList => $"a list [a, b] of increasing numbers from {Minimum} to {Maximum}",
+        KeyKind.ChoiceList => $"a list [a, b] of: {ChoiceNames}",
+        KeyKind.TextList => "a list [a, b] of texts, or []",
+        KeyKind.WholeList => $"a list [a, b] of whole numbers from {Minimum} to {Maximum}",
+        KeyKind.NumberList => $"a list [a, b] of numbers from {Minimum} to {Maximum}",
         KeyKind.Name when !Choices.IsEmpty => $"{ChoiceNames}, or a name",
         KeyKind.Name => "1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit",
         // A spreadsheet would read a text that starts with one of these four characters as a formula.
@@ -117,6 +116,9 @@ internal sealed record ScenarioKey
         KeyKind.FaultList => "a list of faults such as {kind: crash, count: 1}, or []",
         _ => "none, or an existing folder or file",
     };
+
+    /// <summary>True if the numbers lie between 0 and 1, and so may be written as percentages.</summary>
+    public bool IsShare => Kind is KeyKind.Number or KeyKind.NumberList && Maximum == "1" && !Minimum.StartsWith('-');
 
     /// <summary>Whether a value is a list in brackets.</summary>
     public bool IsList =>

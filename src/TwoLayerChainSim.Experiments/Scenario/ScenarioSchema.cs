@@ -61,17 +61,15 @@ internal static class ScenarioSchema
             ["pattern"] = $"^{NumberPattern} *({DescribeUnits(key.Dimension!)})$",
             ["patternErrorMessage"] = $"Allowed: {key.Allowed}", // Editors show it instead of the pattern.
         },
-        KeyKind.Number => DescribeRange("number", key),
+        KeyKind.Number => DescribeNumber(key),
         KeyKind.Whole => DescribeRange("integer", key),
-        KeyKind.WholeOrWord => new()
-        {
-            ["anyOf"] = new JsonArray(DescribeRange("integer", key), new JsonObject { ["const"] = key.Unset }),
-        },
+        KeyKind.WholeOrWord => DescribeEither(DescribeRange("integer", key), new() { ["const"] = key.Unset }),
         KeyKind.Boolean => new() { ["type"] = "boolean" },
         KeyKind.Choice => DescribeChoices(key),
         KeyKind.ChoiceList => DescribeList(DescribeChoices(key)),
-        KeyKind.WholeList => DescribeList(DescribeRange("integer", key)),
-        KeyKind.NumberList => DescribeList(DescribeRange("number", key)),
+        KeyKind.WholeList =>
+            DescribeEither(DescribeList(DescribeRange("integer", key)), DescribeRange("integer", key)),
+        KeyKind.NumberList => DescribeEither(DescribeList(DescribeNumber(key)), DescribeNumber(key)),
         KeyKind.TextList or KeyKind.Command => DescribeList(new() { ["type"] = "string" }),
 
         // The keys that a variant changes are not checked here.
@@ -88,6 +86,22 @@ internal static class ScenarioSchema
         : string.Join('|', dimension.Units.Select(unit => unit.Symbol));
 
     private static JsonObject DescribeList(JsonObject item) => new() { ["type"] = "array", ["items"] = item };
+
+    private static JsonObject DescribeEither(JsonObject one, JsonObject other) =>
+        new() { ["anyOf"] = new JsonArray(one, other) };
+
+    private static JsonObject DescribeNumber(ScenarioKey key)
+    {
+        var number = DescribeRange("number", key);
+        if (key.IsShare)
+        {
+            // The range applies only to numbers, and the pattern only to strings.
+            number["type"] = new JsonArray("number", "string");
+            number["pattern"] = $"^{NumberPattern} *%$";
+        }
+
+        return number;
+    }
 
     private static JsonObject DescribeChoices(ScenarioKey key)
     {

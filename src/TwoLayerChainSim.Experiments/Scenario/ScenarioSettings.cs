@@ -3,8 +3,10 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Baselines;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -232,8 +234,17 @@ internal sealed record ScenarioSettings
         world = TargetedClasses.FitDefaults(DataFiles.AddTo(world, GetValue), GetValue);
         return settings with
         {
-            World = settings.IsBaseline ? world with { Aggregation = new(), Privacy = new() } : world,
+            World = settings.IsBaseline ? RemoveProtections(world, settings.Scheme) : world,
             Schemes = settings.Schemes with { CappedCommittee = settings.Compare.CappedCommittee },
         };
+    }
+
+    /// <summary>Removes from a baseline what protects shared updates. Only DP-SGD also protects a model.</summary>
+    private static WorldOptions RemoveProtections(WorldOptions world, string scheme)
+    {
+        var keepsNoise = scheme == PooledData.Entry.Name
+            && world is { Privacy.Noise: PrivacyNoise.DpSgd, Learning.ProgramModel: null };
+        var privacy = keepsNoise ? world.Privacy with { Group = 0, Probe = false } : new();
+        return world with { Aggregation = new(), Privacy = privacy };
     }
 }

@@ -38,6 +38,7 @@ internal sealed record CompareSettings
     public const string OverridesKey = "compare.overrides";
     public const string SizesKey = "compare.delay-devices";
     public const string SharesKey = "compare.malicious-fractions";
+    public const string TargetsKey = "compare.target-accuracy";
     public const string StudiesKey = "compare.studies";
     public const string TradeOffKey = "compare.trade-off";
     public const int MaxDelayEpisodes = 10_000;
@@ -67,7 +68,9 @@ internal sealed record CompareSettings
     [Setting("How the compared schemes check updates before using them", "[P]", Before = "own")]
     public CompareDefence Defence { get; init; } = CompareDefence.Same;
 
-    [Setting("Accuracies for which each training run reports time_to_accuracy", "[P]", 0, 1, Before = "[0.85]")]
+    [Setting(
+        "Accuracies such as 80% for which each training run reports time_to_accuracy; if set, so does the answer",
+        "[P]", 0, 1, When = "learning.mode=real", Before = "[0.85]")]
     public ImmutableArray<double> TargetAccuracy { get; init; } = [0.85];
 
     [Setting("Size of the local (LMUC) committee in two-layer-capped", "[P]", 1, 10_000)]
@@ -156,7 +159,7 @@ internal sealed record CompareSettings
 
     [Setting(
         "Keys that keep the scenario's value in a named design such as two-layer-robust, and in the columns of "
-            + "compare.trade-off; --voters adds its key",
+            + "compare.trade-off; --voters and --replications add their keys",
         "[P]", Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Overrides { get; init; } = [];
 

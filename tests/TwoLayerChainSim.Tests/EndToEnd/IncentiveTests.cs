@@ -120,7 +120,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("gold", "compare.incentives", "found 'gold'; allowed")]
-    [InlineData("none,none", "compare.incentives", "named twice")]
+    [InlineData("none,gold", "compare.incentives", "found 'gold'; allowed")]
     public void An_unknown_incentive_is_refused_with_the_known_ones(string words, string key, string problem)
     {
         var result =

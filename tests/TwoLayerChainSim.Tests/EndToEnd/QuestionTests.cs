@@ -48,7 +48,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--devices 100,200", 0, "this is a list of sizes")]
     [InlineData("--attackers 12,5%", 2, "--attackers: found '12,5%'")]
     [InlineData("--attackers 0,2", 2, "--attackers: found '0,2'")]
-    [InlineData("--designs flchain --variant A:", 2, "keep one")]
+    [InlineData("--designs flchain --variant A:", 0, "names no scheme")]
     [InlineData("--sites 5 --set network.mec-nodes=6", 2, "keep one")]
     [InlineData($"--sites 4 --devices 10 {Timed}", 0, "rounded up to 12")]
     [InlineData($"--sites 8 --set compare.delay-mec-nodes=4 {Timed}", 0, "compare.delay-mec-nodes: has no effect")]

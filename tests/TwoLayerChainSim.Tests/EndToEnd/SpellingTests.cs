@@ -28,6 +28,12 @@ public class SpellingTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("sweep --axis gmuc.consensus=", "PBFT,Raft", "pbft,raft")]
     [InlineData("sweep --axis voters=2,All --metric ", "Delay,FORKS", "delay,forks")]
     [InlineData("plan --deadline 1h --backhaul ", "LEAST", "least")]
+    [InlineData("run --set attacks.malicious-fraction=", "25%", "0.25")]
+    [InlineData("sweep --axis attacks.malicious-fraction=", "1,25%", "0.01,0.25")]
+    [InlineData("run --set faults=", "[{kind:\tcrash,nodes:\t[9,1,9]}]", "[{kind:\tcrash,nodes:\t[1,9]}]")]
+    [InlineData("compare --designs central --set compare.delay-devices=", "[3,2,3]", "[2,3]")]
+    [InlineData("compare --designs central --set compare.delay-devices=", "2", "[2]")]
+    [InlineData("compare --set compare.designs=", "[central,flchain,central]", "[central,flchain]")]
     public void Both_spellings_give_the_same_runs(string command, string typed, string documented) =>
         Assert.Equal(ReadMetrics(command + documented), ReadMetrics(command + typed));
 

@@ -37,6 +37,9 @@ internal sealed record RandomQuestion(ImmutableArray<string> Options)
 
     public RandomQuestion Trained => Without(TimingOnly).With(BriefTraining);
 
+    public RandomQuestion OnTable => Trained.Without("--set learning.train-samples", "--set learning.test-samples")
+        .With($"--data {RandomData.Table}", "--label fault");
+
     public static T Pick<T>(RandomStream random, params T[] choices) =>
         choices[(int)(random.NextDouble() * choices.Length)];
 

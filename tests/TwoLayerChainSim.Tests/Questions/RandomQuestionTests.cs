@@ -33,8 +33,10 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private readonly Dictionary<string, CommandReply> _runs = [];
 
     /// <summary>TLC_QUESTIONS=1000 asks more than the soak tests do.</summary>
-    public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_QUESTIONS") ?? "25"))];
+    public static TheoryData<int> Seeds => ListSeeds(usual: 25);
+
+    public static TheoryData<int> ListSeeds(int usual) =>
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_QUESTIONS") ?? $"{usual}"))];
 
     /// <summary>A new design or option changes what the seeds draw, but not this question.</summary>
     [Fact]
@@ -358,6 +360,10 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = CommandReply.Ask(command, scratch.NewFolder(), file);
         var isJson = command.Contains("--format json");
         var text = isJson ? Regex.Match(reply.Result.Out, "\"verdict\".*").Value : reply.Result.Out;
+
+        // The template of a question without a file has the origin "built-in".
+        Assert.False(
+            Regex.IsMatch(reply.Result.Error, @"(?m)^(built-in|derived)\b"), $"blames its own value: {reply}");
         Assert.False(Regex.IsMatch(text, @"([1-9]\.|\.0*[1-9])[0-9]{5}"), $"unrounded: {command}\n{text}");
         return reply;
     }

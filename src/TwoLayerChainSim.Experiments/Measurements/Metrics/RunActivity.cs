@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
@@ -40,6 +41,15 @@ internal sealed record RunActivity(
     /// <inheritdoc cref="ActivityCounter.HasRuleScored"/>
     public bool HasRuleScored { get; init; }
 
+    /// <summary>Whether privacy noise was added; null if an earlier release made the run.</summary>
+    public bool? HasAddedNoise { get; init; }
+
+    /// <summary>What each fault hit; null without faults, or if an earlier release made the run.</summary>
+    public IReadOnlyList<FaultHits>? Faults { get; init; }
+
+    /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
+    public double? EndSeconds { get; init; }
+
     /// <summary>The training samples of all physical devices; 0 if an earlier release made the run.</summary>
     public long Samples { get; init; }
 
@@ -49,7 +59,7 @@ internal sealed record RunActivity(
     internal LearningScore Score => IsJudgedBalanced ? LearningScore.Balanced : LearningScore.Plain;
 
     /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
-    public static RunActivity Count(SchemeRun run)
+    public static RunActivity Count(SchemeRun run, IEnumerable<EpisodeReport> reports)
     {
         // Both real and timing-only learning tasks count activity. Tasks may share one counter, and Distinct keeps it
         // from being counted twice.
@@ -62,6 +72,7 @@ internal sealed record RunActivity(
         var checks = counters.SelectMany(counter => counter.Checks).Distinct().Order();
 
         var readsLabels = run.World.Options.Learning.ProgramFacts is not { UsesLabels: false };
+        var hasFaults = !run.World.Options.Faults.Faults.IsEmpty;
         return new RunActivity(
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
@@ -78,6 +89,9 @@ internal sealed record RunActivity(
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
+            HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
+            Faults = hasFaults ? [.. run.World.Faults.Hits] : null,
+            EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),
         };

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -10,11 +10,10 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class RunAnswer
 {
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(MetricTable table, ResolvedScenario scenario, RunMeans means, string label)
+    public static StudyAnswer? Build(MetricTable table, ObservedPoint? point, RunMeans means, Legend legend)
     {
-        var settings = scenario.Settings;
         var delays = GetValues(table, Metrics.Delay);
-        if (delays.Length == 0)
+        if (point is null || delays.Length == 0)
         {
             return null;
         }
@@ -29,6 +28,7 @@ internal static class RunAnswer
         ];
         string FormatShare(double seconds) => EstimateText.Percent(seconds / total);
 
+        var label = legend.Label(point.Run.Key.Scheme);
         var verdict = $"An episode of {label} takes {EstimateText.WithUnit(total, "s")} on average";
         if (stages.Length > 0)
         {
@@ -44,7 +44,7 @@ internal static class RunAnswer
 
         // The accuracy does not reveal a backdoor, so a successful one comes first.
         var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
-        if (success > settings.Stress.MaxBackdoorSuccess)
+        if (success > point.Settings.Stress.MaxBackdoorSuccess)
         {
             verdict = $"The backdoor succeeds on {EstimateText.Percent(success)} of the marked images. {verdict}";
         }
@@ -58,13 +58,12 @@ internal static class RunAnswer
                 new("Share", stage => FormatShare(stage.Seconds)),
             ],
             stages);
-        var (episodeTable, stalls) = settings.World.Faults.Faults is [_, ..] faults
-            && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
-            ? FaultTimeline.Build(faults, means)
-            : (null, string.Empty);
-        return new StudyAnswer(verdict, episodeTable ?? (stages.Length > 0 ? stageTable : null))
+        var timeline = FaultTimeline.Build(point, means);
+        var stalls = timeline?.Stalls ?? string.Empty;
+        var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
+        return new StudyAnswer(verdict, timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = episodeTable is null ? [] : [stalls],
+            Explanation = [.. targets.Append(stalls).Where(sentence => sentence.Length > 0)],
             Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
     }

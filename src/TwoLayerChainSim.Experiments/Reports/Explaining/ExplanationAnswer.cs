@@ -60,11 +60,12 @@ internal static class ExplanationAnswer
             "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         var points = explanations.Zip(scenarios, (explanation, scenario) =>
-            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), Counts: [])
+            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), explanation.Counts)
             {
                 Status = explanation.Status,
-            });
-        return new StudyAnswer(verdict, table).With(caveat).Complete([.. points], tables: []);
+            }).ToImmutableArray();
+        return new StudyAnswer(verdict, table).With([caveat, .. UnusedMechanisms.ListWarnings(points)])
+            .Complete(points, tables: []);
     }
 
     /// <summary>Names the kind of step that takes the most time, or the longest step if it is most of that.</summary>

@@ -9,7 +9,8 @@ internal static class DpSgdText
 
     public static IEnumerable<StudyFinding> List(IEnumerable<ObservedPoint> points)
     {
-        var all = points.Select(point => point.Settings).Where(one => one.World.Privacy.Noise == PrivacyNoise.DpSgd);
+        var all = points.Where(point => !point.LacksAskedNoise).Select(point => point.Settings)
+            .Where(one => one.World.Privacy.Noise == PrivacyNoise.DpSgd);
         if (all.Max(one => (double?)one.World.Privacy.Delta) is not { } delta)
         {
             yield break;

@@ -13,31 +13,64 @@ internal static class FaultTimeline
     public static bool Includes(this FaultSpec fault, int episode) =>
         fault.FirstEpisode <= episode && episode <= fault.LastEpisode;
 
-    /// <summary>Returns the sentence "Faults: ..."; empty if no point has any.</summary>
+    /// <summary>Returns the sentence "Faults: ..." on those that hit something; empty if there are none.</summary>
     public static string Describe(IEnumerable<ObservedPoint> points)
     {
         var periods =
             from point in points
-            where !point.Scheme.IgnoresAttacks
-            from fault in point.Settings.World.Faults.Faults
+            from fault in point.Faults
+            where !point.IsMissedBy(fault)
             orderby fault.FirstEpisode, fault.Window.Start
-            group fault.Kind.Name by DescribePeriod(fault, point.Settings.Episodes) into period
-            select $"{Phrases.Join(period.Distinct())} {period.Key}";
+            group (Point: point, Fault: fault) by DescribePeriod(fault, point.Settings.Episodes) into period
+            let kinds = period.GroupBy(one => one.Fault.Kind.Name, one => one.Point.ListHits(one.Fault))
+            select $"{Phrases.Join(kinds.Select(DescribeKind))} {period.Key}";
         return string.Join("; ", periods) is { Length: > 0 } list ? $"Faults: {list}." : string.Empty;
     }
 
-    /// <summary>Builds a table of the episodes. Neighbours with the same faults and stalls share a row.</summary>
-    /// <returns>The table, and the sentence that names the stalled episodes.</returns>
-    public static (ResultTable Table, string Stalls) Build(ImmutableArray<FaultSpec> faults, RunMeans means)
+    /// <summary>Says why a fault hit nothing in the runs of a point.</summary>
+    public static string ExplainMiss(ObservedPoint point, FaultSpec fault)
     {
+        if (!point.ListHits(fault).Any(run => run.HasVictims))
+        {
+            return "its fraction rounds to no victim";
+        }
+
+        if (fault.FirstEpisode > point.Settings.Episodes)
+        {
+            return $"it begins in episode {fault.FirstEpisode}, after the last one; add episodes";
+        }
+
+        if (point.Counts.All(run => run.EndSeconds <= ToSeconds(fault.Window.Start)))
+        {
+            return "it begins after the last episode has ended; add episodes, or start it earlier";
+        }
+
+        if (!fault.Kind.LastsEpisodes)
+        {
+            return "it acts on votes, and met no voter or message to disturb";
+        }
+
+        return fault.Window == FaultWindow.Always
+            ? "none of its victims takes part"
+            : "it lasts whole episodes, and none of a victim begins in its period; use from-episode and to-episode";
+    }
+
+    /// <summary>Builds a table of the episodes. Neighbours with the same faults and stalls share a row.</summary>
+    /// <returns>The table, and the sentence that names the stalled episodes; null if no fault hit anything.</returns>
+    public static (ResultTable Table, string Stalls)? Build(ObservedPoint point, RunMeans means)
+    {
+        FaultSpec[] faults = [.. point.Faults.Where(fault => !point.IsMissedBy(fault))];
+        if (faults.Length == 0)
+        {
+            return null;
+        }
+
         var phases = new List<List<Episode>>();
         var start = 0.0;
         foreach (var tasks in means.Episodes.GroupBy(entry => entry.Episode, entry => entry.Task).OrderBy(e => e.Key))
         {
-            // A fault that is given by times is assigned to episodes by their mean durations.
             var seconds = tasks.Average(task => means.GetMean(task, tasks.Key, Metrics.Delay)) ?? 0;
-            var active = faults.Where(fault => fault.Includes(tasks.Key)
-                && ToSeconds(fault.Window.Start) < start + seconds && start < ToSeconds(fault.Window.End));
+            var active = faults.Where(fault => HasHit(point, fault, tasks.Key, start, start + seconds));
             var episode = new Episode(
                 tasks.Key, string.Join(", ", active.Select(fault => fault.Kind.Name).Distinct()), seconds,
                 HasStalled: tasks.Any(task => means.GetMean(task, tasks.Key, Lost) > 0));
@@ -65,9 +98,27 @@ internal static class FaultTimeline
         var episodes = stalled is [[_]] ? "episode" : "episodes";
         var runs = means.Finished > 1 ? " of at least one replication" : "";
         var recovery = phases[^1][0].HasStalled ? "" : ", and recovers";
+        var acting = faults.Length < point.Faults.Count() ? "the faults that acted" : "the faults";
         return (table, stalled.Length == 0
-            ? "No episode stalls under the faults."
+            ? $"No episode stalls under {acting}."
             : $"A chain stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
+    }
+
+    /// <summary>Names a kind of fault, and its share of the runs if it missed some.</summary>
+    private static string DescribeKind(IGrouping<string, FaultHits[]> kind)
+    {
+        FaultHits[] runs = [.. kind.SelectMany(hits => hits)];
+        var missed = runs.Count(run => run.FirstEpisode == 0);
+        return missed == 0 ? kind.Key : $"{kind.Key} (in {runs.Length - missed} of {runs.Length} runs)";
+    }
+
+    /// <remarks>Earlier releases counted no hits. For their runs, the mean times of the episode decide.</remarks>
+    private static bool HasHit(ObservedPoint point, FaultSpec fault, int episode, double start, double end)
+    {
+        var runs = point.ListHits(fault);
+        return runs.Length > 0
+            ? runs.Any(run => run.Includes(episode))
+            : fault.Includes(episode) && ToSeconds(fault.Window.Start) < end && start < ToSeconds(fault.Window.End);
     }
 
     private static string FormatNumbers(List<Episode> phase) =>

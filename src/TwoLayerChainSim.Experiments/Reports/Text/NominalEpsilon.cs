@@ -9,7 +9,7 @@ internal static class NominalEpsilon
 
     /// <summary>Returns the caveat with its remedy; empty if no point has such an epsilon.</summary>
     public static string Describe(IEnumerable<ObservedPoint> points) =>
-        points.Any(point => point.Settings.World.Privacy.IsNominal)
+        points.Any(point => point.Settings.World.Privacy.IsNominal && !point.LacksAskedNoise)
             ? $"{Caveat} For a guarantee, set privacy.noise=dp-sgd or privacy.protects=device."
             : "";
 }

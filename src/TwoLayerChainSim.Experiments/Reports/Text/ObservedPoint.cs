@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>One point of a study, with the attacks and defences that were counted in its finished runs.</summary>
 /// <param name="Label">The display name of the scheme or variant.</param>
 /// <param name="Run">Any run of the point.</param>
-/// <param name="Counts">What acted in each finished run; empty for <c>why</c> and for runs of release 0.2.0.</param>
+/// <param name="Counts">What acted in each finished run; empty for runs of release 0.2.0.</param>
 internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArray<RunActivity> Counts)
 {
     public ScenarioSettings Settings => Run.Scenario.Settings;
@@ -100,6 +100,17 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         }
     }
 
+    /// <summary>The word of <c>privacy.noise</c>, which the settings of a baseline may have dropped.</summary>
+    public string AskedNoise => Run.Scenario["privacy.noise"].Value.Text;
+
+    /// <summary>True if the scenario asks for privacy noise, but the runs trained without it.</summary>
+    public bool LacksAskedNoise => Run.Trains && AskedNoise != "none" && !Counts.IsEmpty
+        && !Counts.Any(run => run.HasAddedNoise ?? !Scheme.IsBaseline);
+
+    /// <summary>The faults that should act in the runs.</summary>
+    public IEnumerable<FaultSpec> Faults =>
+        Scheme.IgnoresAttacks ? [] : Settings.World.Faults.Faults.Where(fault => !fault.IsNothing);
+
     private int Devices => Settings.World.DeviceCount;
 
     /// <summary>Returns the points from which the study's conclusions are drawn and that have a finished run.</summary>
@@ -126,6 +137,17 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
                    HasStalled = runs.All(result => result.Ledgers.Any(ledger => ledger.Problem is not null)),
                },
         ];
+    }
+
+    /// <summary>Returns what a fault hit in each run; empty if the runs did not count that.</summary>
+    public FaultHits[] ListHits(FaultSpec fault) =>
+        [.. Counts.SelectMany(run => run.Faults?.Where(hits => hits.Name == fault.Name).Take(1) ?? [])];
+
+    /// <summary>Returns whether the runs counted a fault's hits, and found none.</summary>
+    public bool IsMissedBy(FaultSpec fault)
+    {
+        var runs = ListHits(fault);
+        return runs.Length > 0 && runs.All(run => run.FirstEpisode == 0);
     }
 
     public ConsensusEntry GetProtocol(CommitteeOf committee) =>

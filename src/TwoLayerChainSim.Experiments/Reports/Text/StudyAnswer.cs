@@ -32,7 +32,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         DpSgdText.UncoveredId, // The limits of a guarantee.
-        "overload", "program", "leaked-state", "inactive-setting", "diverged", // Runs that did not go as configured.
+        "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
         ProtocolText.TimeoutId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.

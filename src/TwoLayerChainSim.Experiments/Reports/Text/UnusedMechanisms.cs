@@ -1,45 +1,127 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes.Baselines;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>Warnings about attacks and defences that a scenario configures but that never took effect.</summary>
+/// <summary>Warnings about attacks, faults and defences that a scenario configures but that never acted.</summary>
 /// <remarks>A mechanism is unused at a point if its count is 0 in all runs of that point.</remarks>
 internal static class UnusedMechanisms
 {
+    public const string FindingId = "inactive-setting";
+
     private static readonly string DefaultRule = new AggregationOptions().Rule;
+
+    private static readonly (string Key, string Name)[] DroppedByBaselines =
+    [
+        ("privacy.group", "secure aggregation"), ("privacy.probe", "privacy probe"),
+        ("aggregation.rule", "aggregation rule"), ("aggregation.cell-rule", "sites' aggregation rule"),
+    ];
 
     /// <summary>
     /// Returns one warning for each inactive setting and cause. Points whose runs stored no counts are skipped.
     /// </summary>
     public static IEnumerable<StudyFinding> ListWarnings(ImmutableArray<ObservedPoint> points)
     {
-        // A scheme that ignores attacks needs no warning when it is compared with schemes that are attacked: it is then
-        // the attack-free baseline.
         var hasAttackedScheme = points.Any(point => !point.Scheme.IgnoresAttacks);
         return
             from point in points
-            where !point.Counts.IsEmpty && !(hasAttackedScheme && point.Scheme.IgnoresAttacks)
-            from inactive in FindInactiveAttacks(point).Concat(FindInactiveDefences(point))
+            where !point.Counts.IsEmpty
+            from inactive in FindInactive(point, hasAttackedScheme)
             group point by inactive into affected
-            let names = ListNames([.. affected], points)
-            let text = $"The {affected.Key.Setting} never acted in {names}: {affected.Key.Cause}."
-            select new StudyFinding("inactive-setting", Importance.Warning, text);
+            let finding = affected.Key.Describe(ListNames([.. affected], points))
+
+            // Beside other designs, a baseline lacks these on purpose, and the command may have added it itself.
+            let isByDesign = hasAttackedScheme && affected.All(point => point.Scheme.IsBaseline)
+            select isByDesign ? finding with { Importance = Importance.Setup } : finding;
+    }
+
+    /// <summary>Warns of the inputs that act in the user's own deployment, but not in a further study.</summary>
+    /// <param name="own">The points of that deployment.</param>
+    public static IEnumerable<StudyFinding> ListWarnings(
+        ResolvedScenario scenario, ImmutableArray<ObservedPoint> own, IReadOnlyList<ObservedStudy> studies)
+    {
+        var reported = own.SelectMany(FindMissedFaults).Select(fault => fault.Setting).ToHashSet();
+        var missed =
+            from study in studies
+            let attacked = study.Points.Where(point => point.Faults.Any()).ToArray()
+            from fault in attacked.SelectMany(FindMissedFaults).GroupBy(one => one.Setting)
+            where fault.Count() == attacked.Length && !reported.Contains(fault.Key)
+            group study.Name by fault.First() into affected
+            select affected.Key.Describe(Phrases.JoinFirst(affected));
+        return ReplacedValues.ListOfStudies(scenario, studies).Concat(missed);
+    }
+
+    private static IEnumerable<Inactive> FindInactive(ObservedPoint point, bool hasAttackedScheme)
+    {
+        var protections = FindDroppedProtections(point).Concat(FindInactiveDefences(point));
+        if (!point.Scheme.IgnoresAttacks)
+        {
+            return [.. FindMissedFaults(point), .. FindInactiveAttacks(point), .. protections];
+        }
+
+        // Beside attacked designs, the ideal server is there to show the result without attacks.
+        var isReference = hasAttackedScheme && !point.Scheme.IsBaseline;
+        return isReference ? protections : [.. protections, .. FindIgnoredAttacks(point)];
+    }
+
+    private static IEnumerable<Inactive> FindMissedFaults(ObservedPoint point) =>
+        from fault in point.Faults
+        where point.IsMissedBy(fault)
+        select new Inactive($"fault {fault.Name}", FaultTimeline.ExplainMiss(point, fault));
+
+    private static IEnumerable<Inactive> FindIgnoredAttacks(ObservedPoint point)
+    {
+        var hasAttacks = point.HasLabelAttack || point.HasUpdateAttack || point.HasTimedAttack
+            || point.HasMalfunction || point.Attacks.MaliciousMecNodes > 0;
+        var hasFaults = point.Settings.World.Faults.Faults.Any(fault => !fault.IsNothing);
+        var ignored = (hasAttacks, hasFaults) switch
+        {
+            (true, true) => "attacks and faults",
+            (true, false) => "attacks",
+            (false, true) => "faults",
+            _ => null,
+        };
+        return ignored is null ? [] : [new($"configured {ignored}", $"a baseline ignores {ignored}")];
+    }
+
+    private static IEnumerable<Inactive> FindDroppedProtections(ObservedPoint point)
+    {
+        if (point.LacksAskedNoise)
+        {
+            yield return new($"privacy noise ({point.AskedNoise})", ExplainMissingNoise(point));
+        }
+
+        // The settings of a baseline drop these keys, but its scenario keeps their values.
+        var scenario = point.Run.Scenario;
+        string[] dropped =
+        [
+            .. from one in DroppedByBaselines
+               where point.Scheme.IsBaseline && scenario.IsChosen(one.Key) && !scenario.HasDefault(one.Key)
+               select one.Name,
+        ];
+        if (dropped.Length > 0)
+        {
+            yield return new(Phrases.Join(dropped), "a baseline only trains and averages");
+        }
+    }
+
+    private static string ExplainMissingNoise(ObservedPoint point)
+    {
+        if (point.Scheme == SitesAlone.Entry)
+        {
+            return "a site shares nothing, so it needs none";
+        }
+
+        return point.Scheme == PooledData.Entry
+            ? "only dp-sgd with a built-in model can make it private"
+            : "no device trained an update";
     }
 
     private static IEnumerable<Inactive> FindInactiveAttacks(ObservedPoint point)
     {
         var attacks = point.Attacks;
-        if (point.Scheme.IgnoresAttacks)
-        {
-            if (point.HasLabelAttack || point.HasUpdateAttack || point.HasTimedAttack || point.HasMalfunction)
-            {
-                yield return new Inactive("configured attacks", "this design ignores attacks");
-            }
-
-            yield break;
-        }
-
         if (point.HasLabelAttack && point.Counts.All(run => run.LabelTamperers == 0))
         {
             var program = point.Settings.World.Learning.ProgramFacts;
@@ -121,5 +203,9 @@ internal static class UnusedMechanisms
     }
 
     /// <summary>A setting that never acted, and the cause, each as part of a sentence.</summary>
-    private sealed record Inactive(string Setting, string Cause);
+    private sealed record Inactive(string Setting, string Cause)
+    {
+        public StudyFinding Describe(string place) =>
+            new(FindingId, Importance.Warning, $"The {Setting} never acted in {place}: {Cause}.");
+    }
 }

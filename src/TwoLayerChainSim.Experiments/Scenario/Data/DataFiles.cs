@@ -97,7 +97,13 @@ internal sealed class DataFiles
         try
         {
             var split = _options.Split == "none" ? null : _options.Split;
-            return ImageFiles.Load(path, DataProfile.Digits.Classes.Length, split);
+            var images = ImageFiles.Load(path, DataProfile.Digits.Classes.Length, split);
+
+            // A stored study has the hash of its images, and so says what the file is.
+            return images.LooksLikeTable && _options.DataSha256 == "any"
+                ? throw new DataFormatException(
+                    $"{path}: neither the headings nor the values look like pixels; {TableReader.PixelAdvice}")
+                : images;
         }
         catch (DataFormatException) when (ImageCsvFiles.HasExtension(path) && TableReader.AskForLabel(path) is { } text)
         {

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The conversion of a user's CSV table into samples for the built-in model.</summary>
 internal static class TableReader
 {
+    public const string PixelAdvice = "for images, name the columns pixel0, pixel1, ...";
+
     /// <summary>The most rows times inputs, which take 4 bytes each.</summary>
     private const long MaximumValues = 100_000_000;
 
@@ -67,11 +69,12 @@ internal static class TableReader
                 let classes = cells.Where(cell => !InputColumn.IsGap(cell)).Distinct()
                     .Take(InputColumn.MaximumCategories).Count()
                 where classes is > 1 and < InputColumn.MaximumCategories
-                orderby classes
+                orderby ImageCsvReader.IsLabelHeading(text.Headings[column]) descending, classes
                 select text.Headings[column];
             var hasPixels = text.Headings.Count(ImageCsvReader.IsPixelHeading) > text.Headings.Length / 2;
             return hasPixels ? null : $"{path}: this is a table, not images; name the column to predict with --label. "
-                + $"Likely columns: {TableText.Quote(likely.DefaultIfEmpty(text.Headings[^1]), limit: 8)}";
+                + $"Likely columns: {TableText.Quote(likely.DefaultIfEmpty(text.Headings[^1]), limit: 8)}"
+                + (ImageCsvReader.IsSquare(text.Headings.Length - 1) ? $"; {PixelAdvice}" : "");
         }
         catch (DataFormatException)
         {

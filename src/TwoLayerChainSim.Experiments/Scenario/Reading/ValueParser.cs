@@ -36,6 +36,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
                 (ListNode list, KeyKind.Command) => ParseCommand(key, list, folder),
                 (ListNode list, KeyKind.FaultList) => new FaultReader(diagnostics, this).Read(key, list),
                 (ListNode list, _) => ParseList(key, list),
+                (TextNode { IsEmpty: false }, KeyKind.NumberList or KeyKind.WholeList) =>
+                    ParseList(key, new ListNode([node], node.Origin)),
                 _ => Reject(key, node),
             };
         }
@@ -120,7 +122,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseNumber(ScenarioKey key, TextNode node, bool isWhole)
     {
-        if (NumberText.FindProblem(node.Value) is { } objection)
+        var isPercentage = key.IsShare && node.Value.EndsWith('%');
+        var digits = isPercentage ? node.Value[..^1].TrimEnd() : node.Value;
+        if (NumberText.FindProblem(digits) is { } objection)
         {
             return Reject(
                 key, node, objection,
@@ -132,7 +136,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, node, "not a whole number written with digits only");
         }
 
-        var value = ClearSignOfZero(double.Parse(node.Value, CultureInfo.InvariantCulture));
+        var value = ClearSignOfZero(double.Parse(digits, CultureInfo.InvariantCulture));
+        value = isPercentage ? NumberText.ConvertPercent(value) : value;
         return value < ParseNumberBound(key.Minimum) || value > ParseNumberBound(key.Maximum)
             ? Reject(key, node, "out of range")
             : new ScenarioValue(NumberText.FormatShortest(value), NumberText.FormatShortest(value), value, Items: []);
@@ -205,22 +210,16 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
                 (TextNode text, _) => ParseNumber(key, text, isWhole: key.Kind == KeyKind.WholeList),
                 _ => Reject(key, item),
             };
-            if (value is null)
+            if (value is not null)
             {
-                continue;
+                values.Add(value);
             }
+        }
 
-            var mustIncrease = key.Kind is KeyKind.WholeList or KeyKind.NumberList;
-            if (!mustIncrease && values.Exists(earlier => earlier.Text == value.Text))
-            {
-                Reject(key, item, "named twice");
-            }
-            else if (mustIncrease && !key.AllowsAnyOrder && values.Exists(earlier => earlier.Number >= value.Number))
-            {
-                Reject(key, item, "not larger than the item before");
-            }
-
-            values.Add(value);
+        if (!key.AllowsAnyOrder)
+        {
+            // All words have the number 0, so the stable sort keeps their order.
+            values = [.. values.DistinctBy(value => value.Text).OrderBy(value => value.Number)];
         }
 
         var yaml = $"[{string.Join(", ", values.Select(value => value.Yaml))}]";

@@ -29,7 +29,7 @@ internal static class FixedSettings
             CompareSettings.SharesKey, CompareSettings.OverridesKey,
             "compare.city-devices", "compare.malicious-validators", "compare.designs", "compare.studies",
             "compare.trade-off",
-            "compare.incentives", "compare.target-accuracy", "compare.delay-replications", "compare.delay-episodes",
+            "compare.incentives", CompareSettings.TargetsKey, "compare.delay-replications", "compare.delay-episodes",
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
             "compare.edge", "compare.what-if", "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",

@@ -13,12 +13,13 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class QuestionResolver
 {
     private const string ModeKey = "learning.mode";
+    private const string ReplicationsKey = "replications";
 
     /// <summary>The largest city that <c>--quick</c> keeps.</summary>
     private const int QuickSites = 50;
 
     private static readonly (string Key, int Maximum)[] QuickLimits =
-        [("replications", 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
+        [(ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
 
     private readonly Question _question;
     private readonly CommandTerms _terms;
@@ -112,7 +113,7 @@ internal sealed class QuestionResolver
             throw new InputException("--incentive: give one name; compare takes a list");
         }
 
-        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.Variants.Length > 1)
+        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
         {
             throw new InputException("this command takes one design; compare takes several");
         }
@@ -121,7 +122,9 @@ internal sealed class QuestionResolver
     private void Derive()
     {
         RecordOverrides();
+        var given = Draft;
         ApplyDesigns();
+        WarnOfReplacedKeys(given);
         _flags.ApplyTable(_terms.Plans);
         ExpandNetworksOfVariants();
         if (_terms.Plans)
@@ -137,7 +140,7 @@ internal sealed class QuestionResolver
         }
 
         if (_terms.ReplicationsKey is { } key && !Draft.Former.StressIgnoresReplications
-            && Draft["replications"] is { Origin.Source: "--replications" } replications)
+            && Draft[ReplicationsKey] is { Origin.Source: "--replications" } replications)
         {
             _flags.Imply(replications.Origin.Source, (key, $"{Draft.Settings.Replications}"));
         }
@@ -153,20 +156,26 @@ internal sealed class QuestionResolver
     {
         if (_question.Has(Flag.Voters))
         {
-            AddOverride(Flag.Voters);
+            AddOverride(Flag.Voters.Key, Flag.Voters.Option);
         }
 
         var setsDefence = _question.Has(Flag.AsPublished) || _question.Sets(Flag.AsPublished.Key);
-        if (setsDefence && !Draft.Settings.Compare.TradeOff.IsEmpty)
+        var hasTradeOff = !Draft.Settings.Compare.TradeOff.IsEmpty;
+        if (setsDefence && hasTradeOff)
         {
-            AddOverride(Flag.AsPublished);
+            AddOverride(Flag.AsPublished.Key, Flag.AsPublished.Option);
+        }
+
+        if (_question.Sets(ReplicationsKey) && hasTradeOff && !Draft.Former.TradeOffIgnoresReplications)
+        {
+            AddOverride(ReplicationsKey, "--replications");
         }
     }
 
-    private void AddOverride(Flag flag)
+    private void AddOverride(string key, string option)
     {
-        var keys = Draft.Settings.Compare.Overrides.Union([flag.Key]);
-        _layers.Set(ScenarioOverride.OfList(CompareSettings.OverridesKey, keys, flag.Option));
+        var keys = Draft.Settings.Compare.Overrides.Union([key]);
+        _layers.Set(ScenarioOverride.OfList(CompareSettings.OverridesKey, keys, option));
     }
 
     private void ExpandNetworksOfVariants()
@@ -190,12 +199,7 @@ internal sealed class QuestionResolver
     {
         if (!_question.Variants.IsEmpty)
         {
-            VariantReader.Replace(_layers, _question.Variants);
-            if (_terms.DesignsKey == DesignNames.Key && Draft.Settings.Compare.Variants is [.., var variant])
-            {
-                _layers.Set(variant.Changes);
-                _layers.Unset(Variant.Key);
-            }
+            ApplyVariants();
         }
 
         if (_question.Designs is [_, ..] designs)
@@ -213,7 +217,60 @@ internal sealed class QuestionResolver
             var parsed = Draft[keys[0]];
             var hasValidName = parsed.Value.Yaml != "[]";
             _layers.Set(hasValidName ? keys.Skip(1).Select(key => parsed with { Key = ScenarioKeys.Get(key) }) : []);
+            WarnOfDroppedVariants();
             _flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
+        }
+    }
+
+    private void ApplyVariants()
+    {
+        var designs = _question.NamedDesigns;
+        if (designs.Length > 0 && _terms.DesignsKey == StressSettings.SchemesKey)
+        {
+            // The attack suite would otherwise add its own designs.
+            _flags.Imply(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
+        }
+
+        VariantReader.Replace(_layers, _question.AllVariants);
+        var (scheme, variants) = (Draft.Settings.Scheme, Draft.Settings.Compare.Variants);
+        if (_terms.DesignsKey == DesignNames.Key && !variants.IsEmpty)
+        {
+            _layers.Set(variants[^1].Changes);
+            _layers.Unset(Variant.Key);
+        }
+        else if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsChosen(DesignNames.Key))
+        {
+            foreach (var variant in variants.Where(variant => !variant.Sets(DesignNames.Key)))
+            {
+                _flags.Warn(Flag.Designs, $"the variant '{variant.Name}' names no scheme, so it changes {scheme}; "
+                    + $"to change another design, add scheme={designs[0]} to it");
+            }
+        }
+    }
+
+    /// <summary>Warns of each key of the command line that the only design of a command has replaced.</summary>
+    private void WarnOfReplacedKeys(ResolvedScenario given)
+    {
+        var warnings =
+            from value in given.Values
+            let key = value.Key.Path
+            where _terms.DesignsKey == DesignNames.Key && _question.Sets(key)
+            where value.Key.Kind != KeyKind.Variants && Draft[key].Value.Yaml != value.Value.Yaml
+            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; to change a key "
+                + "of a design, name the design with --set scheme=NAME"
+            select new ScenarioDiagnostic(Severity.Warning, value.Origin, key, problem);
+        warnings.ToList().ForEach(_layers.Diagnostics.Add);
+    }
+
+    /// <summary>Warns if a file's variants are settings to try in one design, which designs do not replace.</summary>
+    private void WarnOfDroppedVariants()
+    {
+        var variants = Draft.Settings.Compare.Variants;
+        var comparesVariants = _terms.DesignsKey != DesignNames.Key && !_question.Sets(Variant.Key);
+        if (comparesVariants && !variants.IsEmpty && !variants.Any(variant => variant.Sets(DesignNames.Key)))
+        {
+            _flags.Warn(Flag.Designs, $"it replaces the scenario's variants, such as '{variants[^1].Name}'; to try "
+                + $"those in another design, write --set scheme={_question.Designs[0]} instead");
         }
     }
 

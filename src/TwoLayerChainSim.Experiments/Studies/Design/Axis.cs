@@ -86,7 +86,9 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     private Axis WithSharedUnit(ValueOrigin origin)
     {
         var shared = Spelling.ShareUnit([.. Values]);
-        if (Key == Flag.ModelSize.Name || (ScenarioKeys.IsKey(Key) && ScenarioKeys.Get(Key).Kind == KeyKind.Quantity))
+        var hasUnit = ScenarioKeys.IsKey(Key)
+            && ScenarioKeys.Get(Key) is { Kind: KeyKind.Quantity } or { IsShare: true };
+        if (Key == Flag.ModelSize.Name || hasUnit)
         {
             return this with { Values = [.. shared] };
         }

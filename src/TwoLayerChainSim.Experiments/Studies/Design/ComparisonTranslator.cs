@@ -279,7 +279,11 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             ? Axis.FromList("scheme", changed, CompareSettings.DesignsKey)
             : Axis.FromDesigns(scenario, scenario.Trains ? "compare.accuracy-schemes" : "compare.delay-schemes");
         ImmutableArray<Axis> axes = [designs, .. entry.Sets(SweepStudy.AxesKey) ? Axis.FromSweep(changed) : []];
-        var grid = new Study(changed, axes, changed.Settings.Replications) { Purpose = RunPurpose.OfListed(entry.Id) };
+
+        // A study that needs many runs for a close call keeps them.
+        var fewest = _compare.Overrides.Contains("replications") ? scenario.Settings.Replications : 1;
+        var replications = Math.Max(fewest, changed.Settings.Replications);
+        var grid = new Study(changed, axes, replications) { Purpose = RunPurpose.OfListed(entry.Id) };
         return new(StudyKind.Listed, metric, grid.SkipNeedlessTraining([metric])) { Name = entry.Name };
     }
 }

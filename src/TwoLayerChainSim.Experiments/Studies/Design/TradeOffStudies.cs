@@ -59,12 +59,13 @@ internal static class TradeOffStudies
         var overrides = scenario.Settings.Compare.Overrides;
         entry = entry with { Changes = entry.Changes.RemoveAll(change => overrides.Contains(change.Key.Path)) };
 
+        var rows = Axis.FromVariants(scenario, Key)!;
         var point = translator.FindVerdictPoint(trains);
         var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));
         var grid = point with
         {
             Base = changed,
-            Axes = [Axis.FromVariants(scenario, Key)!],
+            Axes = [overrides.Contains("replications") ? rows.WithoutChangesOf("replications") : rows],
             Replications = changed.Settings.Replications,
             WarmUpEpisodes = point.Replications == 0 ? scenario.Settings.Compare.WarmUp : point.WarmUpEpisodes,
             Purpose = RunPurpose.OfListed(entry.Id),

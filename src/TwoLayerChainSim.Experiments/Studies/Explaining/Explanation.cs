@@ -17,6 +17,9 @@ internal sealed record Explanation(
 
     public DesignStatus Status { get; init; }
 
+    /// <summary>The attacks and faults that acted in each measured run.</summary>
+    public ImmutableArray<RunActivity> Counts { get; init; } = [];
+
     /// <summary>The time that other tasks cost the episode; null if there are none, or they cost little.</summary>
     public TaskWait? Wait { get; init; }
 }
@@ -65,9 +68,9 @@ internal sealed class Explainer(
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }
 
-    /// <summary>Measures the mean delay and the status as the command <c>run</c> does.</summary>
+    /// <summary>Measures the mean delay, the status and what acted, as the command <c>run</c> does.</summary>
     /// <param name="task">The task whose delay counts if the tasks are unequal.</param>
-    public (Estimate Mean, DesignStatus Status) Measure(
+    public (Estimate Mean, DesignStatus Status, ImmutableArray<RunActivity> Counts) Measure(
         bool isOneRun, int task, int threads, CancellationToken cancellation)
     {
         var study = new Study(scenario, [], isOneRun ? 1 : Math.Min(scenario.Settings.Replications, MaxReplications));
@@ -75,7 +78,8 @@ internal sealed class Explainer(
         var delays = results.Select(result => Measurement.GetFinal(
             result.Measurements.Where(one => !Load.HasUnequalTasks || one.Task == $"{task}"), Metrics.Delay));
         var status = PointStatuses.Combine(results.Select(result => PointStatuses.Judge(result)));
-        return (Estimate.OfMean([.. delays.OfType<double>()]), status);
+        var counts = results.Select(result => result.Activity).OfType<RunActivity>();
+        return (Estimate.OfMean([.. delays.OfType<double>()]), status, [.. counts]);
     }
 
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>

@@ -16,9 +16,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private const string VaryKey = "plan.vary";
     private const string DeadlineQuantity = "delay p95";
 
-    /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
-    private const int MinSites = 4;
-
+    private const int MinSites = PlanSettings.MinSites;
     private const int MaxSites = 1000;
 
     /// <summary>The search takes the first of equally priced candidates, so these rates need no price.</summary>
@@ -137,6 +135,9 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             : isAsItIs || Draft.IsWritten(Flag.Sites.Key) ? World.MecNodes
             : World.BackboneFile is null ? 0
             : BackboneFile.CountSites(Draft);
+
+        // The default number of sites is too small for a plan, so the user must give one.
+        sites = isAsItIs && Plan.Sites == 0 && sites < MinSites && !Draft.IsWritten(Flag.Sites.Key) ? 0 : sites;
         Validate(Draft, sites);
         Derive("plan.sites", Flag.Sites.Key, sites);
         if (Plan.ModelSizeBits > 0)
@@ -282,6 +283,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             && PlanStudy.ParseAxes(scenario) is [] or [{ Keys: ["gmuc.shards"] or ["gmuc.shards", "gmuc.chains"] }]
             && plan.Targets.All(PlanTarget.IsCaptureLimit);
         var listedDevices = scenario.Settings.World.DeviceList?.Devices.Length;
+        var hasNamedSites = scenario.Settings.World.Learning.Table is { Sites.IsEmpty: false };
         (bool IsWrong, string Key, string Problem)[] rules =
         [
             (sites == 0, "plan.sites", "is missing; give the number of sites, such as --sites 120, or --network FILE"),
@@ -289,7 +291,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
                 "is missing; say how long an episode may take, such as --deadline 10s. Without it, plan only "
                     + "compares numbers of shards of two-layer or FLchain"),
             (sites is > 0 and < MinSites, "plan.sites",
-                $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one"),
+                $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one; "
+                    + (hasNamedSites ? "plan without --site-column" : $"give --sites {MinSites} or more")),
             (sites > MaxSites, "plan.sites",
                 $"the file has {sites} sites, and at most {MaxSites} are allowed; choose a number, such as "
                     + $"--sites 120"),

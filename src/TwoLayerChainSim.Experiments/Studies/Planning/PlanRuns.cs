@@ -105,7 +105,7 @@ internal sealed class PlanRuns(
             var run = runner.RunInSequence(planned, following.Take(_budget.Left - 1), measure);
             _budget.Used++;
             _hasFailed[candidate] = !run.IsFinished;
-            return run.IsFinished ? _used[candidate][replication] = PlanSample.FromResult(run) : null;
+            return run.IsFinished ? _used[candidate][replication] = PlanSample.FromResult(run, planned.Scenario) : null;
         }
         catch (OperationCanceledException)
         {

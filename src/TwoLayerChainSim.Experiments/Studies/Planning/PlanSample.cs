@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -29,6 +30,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     public int Replication { get; init; }
 
     public DesignStatus Status { get; init; }
+
+    /// <summary>True if the model only guesses or obeys a backdoor, which its accuracy need not show.</summary>
+    public bool IsModelRuined { get; init; }
 
     /// <summary>The mean number of updates in a global model.</summary>
     public double Updates { get; init; }
@@ -85,8 +89,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         run.EpisodeCompleted += reports.Add;
         var ledgers = run.Execute(cancellation);
         var lastEpisodes = reports.Where(report => report.Episode == run.Episodes);
-        Measurement[] accuracy =
-            lastEpisodes.Average(report => report.Accuracy) is { } mean ? [new(Metrics.Accuracy, mean)] : [];
+        var accuracy = new[] { Metrics.Accuracy, Metrics.BalancedAccuracy, Metrics.BackdoorSuccess }
+            .Select(metric => new Measurement(metric, lastEpisodes.Average(metric.Of)))
+            .Where(measurement => measurement.Value is not null);
 
         List<EpisodeReport> timed = run.Load is { TimedEpisodes: [_, ..] inWindow }
             ? [.. inWindow.Skip(run.Load.WarmUpEpisodes)]
@@ -129,13 +134,14 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         {
             Delays = [.. delays],
             Ledgers = [.. ledgers],
-            Activity = RunActivity.Count(run),
+            Activity = RunActivity.Count(run, reports),
             Captured = reports.Sum(report => report.Counts.Captured),
         };
     }
 
     /// <summary>Extracts the sample from the result of a finished run.</summary>
-    public static PlanSample FromResult(ReplicationResult run)
+    /// <param name="scenario">The scenario of the run; null if its model need not be judged.</param>
+    public static PlanSample FromResult(ReplicationResult run, ResolvedScenario? scenario = null)
     {
         double ValueOf(Metric metric) =>
             run.Measurements.Where(number => number.Metric == metric).Select(number => number.Value).FirstOrDefault()
@@ -154,6 +160,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             IsEveryTaskTimed = !counts.Contains(0),
             Replication = run.Run.Replication,
             Status = PointStatuses.Judge(run),
+            IsModelRuined =
+                PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,
             Updates = ValueOf(Metrics.Aggregated),
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
             Stages = [.. DelayStage.All.Select(stage => (stage.Label, stage.Measure(metric => ValueOf(metric))))],

@@ -122,11 +122,8 @@ internal sealed partial record PlanTarget(
                 // The score rises linearly with the throughput: 0.5 at the limit, and 1 from twice the limit on.
                 Score: run => Math.Min(1, run.EpisodesPerSecond / (2 * limit)),
                 Measure: runs => runs.Average(run => run.EpisodesPerSecond)),
-            ("accuracy", ">=", "") when limit < 1 => new PlanTarget(
-                text, Reason: TooInaccurate, Unit: "", Least: limit,
-                EpisodesPerSecond: _ => 0,
-                Score: run => run.Accuracy,
-                Measure: runs => runs.Average(run => run.Accuracy)),
+            ("accuracy", ">=", "") when limit < 1 => CreateAccuracy(text, limit),
+            ("accuracy", ">=", "%") when limit < 100 => CreateAccuracy(text, NumberText.ConvertPercent(limit)),
             _ => null,
         };
     }
@@ -144,6 +141,12 @@ internal sealed partial record PlanTarget(
         Score = run => Score(run.OfTask(task)),
         Measure = runs => Measure([.. runs.Select(run => run.OfTask(task))]),
     };
+
+    private static PlanTarget CreateAccuracy(string text, double least) => new(
+        text, Reason: TooInaccurate, Unit: "", least,
+        EpisodesPerSecond: _ => 0,
+        Score: run => run.IsModelRuined ? 0 : run.Accuracy,
+        Measure: runs => runs.Average(run => run.Accuracy));
 
     /// <summary>Creates a quantile target. Its score is the share of episodes that finish in time.</summary>
     private static PlanTarget CreateQuantile(string text, string percent, double limit)
@@ -171,7 +174,7 @@ internal sealed partial record PlanTarget(
     /// </summary>
     [GeneratedRegex(
         @"^(?:(?<what>delay p)(?<percent>[1-9]\d(?:\.[1-9])?)|(?<what>delay mean|throughput|accuracy|capture))"
-            + @" *(?<sign><=|>=) *(?<number>[0-9][0-9.e-]*) *(?<unit>[a-z]*)$",
+            + @" *(?<sign><=|>=) *(?<number>[0-9][0-9.e-]*) *(?<unit>[a-z]*|%)$",
         RegexOptions.CultureInvariant)]
     private static partial Regex TargetPattern();
 }

@@ -54,7 +54,7 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
             var first = study.PlanVariationRun(candidate, isRough ? Shorten(variation) : variation);
             PlannedRun[] planned = [.. baseline.Select(run => first.WithReplication(run.Replication))];
             var changed = study.Runner.Simulate(study.Scenario, planned, study.Measure)
-                .Where(result => result.IsFinished).Select(PlanSample.FromResult)
+                .Where(result => result.IsFinished).Select(result => PlanSample.FromResult(result))
                 .Where(run => !run.Status.HasFailed())
                 .SelectMany(run => isRough ? Correct(run, reference) : [run]).ToArray();
             return changed.Length == baseline.Length

@@ -76,7 +76,13 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         bool IsOpen(string key) => layers.Draft[column].Origin.IsCommandLine || !layers.Draft.IsWritten(key);
         void Derive(string key, int value) => Imply(column, IsOpen(key) ? [(key, $"{value}")] : []);
 
-        Derive(Flag.Sites.Key, table.Sites.IsEmpty ? Math.Min(World.MecNodes, table.DeviceCount) : table.Sites.Length);
+        var sites = Math.Min(World.MecNodes, table.DeviceCount);
+        if (plans && !layers.Draft.IsWritten(Flag.Sites.Key))
+        {
+            sites = PlanSettings.MinSites;
+        }
+
+        Derive(Flag.Sites.Key, table.Sites.IsEmpty ? sites : table.Sites.Length);
         RequireValidValues();
         Derive(Flag.Devices.Key, table.DeviceCount > 0
             ? CountPerCell(table.DeviceCount)

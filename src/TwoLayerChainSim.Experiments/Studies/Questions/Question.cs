@@ -69,11 +69,25 @@ internal sealed partial record Question
     public Amount? Compromised =>
         Flags.TryGetValue(Flag.Compromised, out var text) ? Amount.Parse(Flag.Compromised, text.Trim()) : null;
 
-    /// <summary>The ids of the designs. An unknown name stays, so that its key reports it.</summary>
-    public string[] Designs => Has(Flag.Designs) && !Variants.IsEmpty
-        ? throw new InputException("--designs and --variant both say what to compare; keep one")
-        : [.. Split(Flag.Designs).SelectMany(text => DesignNames.FindId(text) is null ? text.Split(' ') : [text])
-            .Select(name => DesignNames.FindId(name) ?? name).Distinct()];
+    /// <summary>The ids of the designs; empty if they are among <see cref="AllVariants"/>.</summary>
+    public string[] Designs => Variants.IsEmpty ? NamedDesigns : [];
+
+    /// <summary>The texts of the variants, after the designs that are compared with them; empty without any.</summary>
+    public string[] AllVariants
+    {
+        get
+        {
+            var designs = NamedDesigns.Where(id => !Variants.Any(text => DesignNames.FindId(text) == id));
+            return Variants.IsEmpty ? [] : [.. designs.Select(RequireDesign), .. Variants];
+        }
+    }
+
+    /// <summary>The ids in <c>--designs</c>. An unknown name stays, so that its key reports it.</summary>
+    public string[] NamedDesigns =>
+    [
+        .. Split(Flag.Designs).SelectMany(text => DesignNames.FindId(text) is null ? text.Split(' ') : [text])
+            .Select(name => DesignNames.FindId(name) ?? name).Distinct(),
+    ];
 
     /// <summary>The size of the largest model.</summary>
     public int? Parameters => TaskSizes.Cast<int?>().Max();
@@ -148,6 +162,14 @@ internal sealed partial record Question
         var (key, node) = (ScenarioKeys.Get(like), new TextNode(text.Trim(), IsPlain: true, new(flag.Option)));
         return new ValueParser(new DiagnosticList()).Parse(key, node, folder: null)?.Number
             ?? throw Reject(flag, text, key.Allowed);
+    }
+
+    private static string RequireDesign(string name)
+    {
+        var diagnostics = new DiagnosticList();
+        var node = new TextNode(name, IsPlain: true, new(Flag.Designs.Option));
+        var value = new ValueParser(diagnostics).Parse(ScenarioKeys.Get(DesignNames.Key), node, folder: null);
+        return value is null ? throw new InputException(diagnostics.Sorted()) : name;
     }
 
     private static int ParseParameters(string text)

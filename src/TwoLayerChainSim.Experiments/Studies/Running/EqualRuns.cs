@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class EqualRuns
 {
     /// <summary>The keys of the section <c>compare</c> that a run reads. The others only select runs.</summary>
-    private static readonly string[] ReadByRuns = ["compare.capped-committee", "compare.target-accuracy"];
+    private static readonly string[] ReadByRuns = ["compare.capped-committee", CompareSettings.TargetsKey];
 
     private static readonly ConditionalWeakTable<ResolvedScenario, string> Hashes = [];
 

@@ -31,11 +31,25 @@ public sealed class FaultScene(
     /// <summary>The Byzantine replicas of the committee.</summary>
     public Coalition Coalition { get; } = coalition;
 
+    /// <summary>The counter of the fault's hits; null if nobody reads them.</summary>
+    internal FaultCounter? Counter { get; init; }
+
     /// <summary>Applies the fault and returns the changed committee.</summary>
     public CommitteeWiring Play()
     {
         Fault.Kind.Apply(this);
         return wiring with { Members = _members, Rules = _rules };
+    }
+
+    internal void CountHit() => Counter?.AddHit(Committee.Episode);
+
+    /// <summary>Counts the victims as hit if the fault began before the consensus run ended.</summary>
+    internal void Finish(SimTime end)
+    {
+        if (!Fault.Kind.CountsOwnHits && Fault.Window.Start <= end)
+        {
+            CountHit();
+        }
     }
 
     /// <summary>Replaces each victim with the result of a function.</summary>
@@ -99,7 +113,7 @@ public sealed class FaultScene(
     /// Given the sender's and the receiver's index, returns whether a message is passed, held, duplicated or dropped.
     /// </param>
     public void Judge(Func<int, int, MessageVerdict> judge) =>
-        _rules.Add(new Rule(Fault.Window, CreateLinkFilter(), judge));
+        _rules.Add(new Rule(this, CreateLinkFilter(), judge));
 
     /// <summary>The seed for the pseudorandom choices of the victims' behaviour.</summary>
     public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.Episode);
@@ -126,11 +140,24 @@ public sealed class FaultScene(
     private LinkDraws CreateDraws(string purpose, int episode) =>
         new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], episode);
 
-    private sealed class Rule(FaultWindow window, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
+    private sealed class Rule(FaultScene scene, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
         : IMessageRule
     {
-        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now) =>
-            window.Contains(now) && affects(from, receiver) ? judge(from, receiver) : MessageVerdict.Pass;
+        public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now)
+        {
+            if (!scene.Fault.Window.Contains(now) || !affects(from, receiver))
+            {
+                return MessageVerdict.Pass;
+            }
+
+            var verdict = judge(from, receiver);
+            if (verdict != MessageVerdict.Pass)
+            {
+                scene.CountHit();
+            }
+
+            return verdict;
+        }
     }
 }
 

@@ -23,11 +23,18 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             _ => [],
         })];
 
+    private readonly ImmutableArray<FaultCounter> _counters = [.. plan.Faults.Select(_ => new FaultCounter())];
+
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
     private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
 
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
+
+    /// <summary>What each fault of the plan has hit so far.</summary>
+    internal IEnumerable<FaultHits> Hits => plan.Faults.Select((fault, i) => new FaultHits(
+        fault.Name, _counters[i].FirstEpisode, _counters[i].LastEpisode,
+        HasVictims: _victimFlags[i].Length == 0 || _victimFlags[i].Contains(true)));
 
     /// <summary>Returns the factor by which a device computes more slowly in an episode; 1 without a fault.</summary>
     /// <param name="start">The start time of the episode.</param>
@@ -42,9 +49,27 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         UnplannedOutages.IsDown(mec, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
 
+    /// <summary>Counts the episode-long faults that hit any of the sites or devices at work in an episode.</summary>
+    /// <param name="kind">Says whether the nodes are MEC nodes or devices.</param>
+    internal void CountEpisodeHits(FaultTarget kind, IEnumerable<int> nodes, int episode, SimTime start)
+    {
+        foreach (var (i, fault) in plan.Faults.Index())
+        {
+            var isActive = fault.Kind.LastsEpisodes && fault.On == kind && fault.MayBeOn(episode, start, start);
+            if (isActive && nodes.Any(node => _victimFlags[i][node]))
+            {
+                _counters[i].AddHit(episode);
+            }
+        }
+    }
+
     /// <summary>Returns the committee with all applicable faults; the same instance if none applies.</summary>
     /// <param name="scene">The circumstances of the committee's run, such as its chain, episode and time.</param>
-    public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene)
+    public CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene) => Apply(wiring, scene, applied: []);
+
+    /// <inheritdoc cref="Apply(CommitteeWiring, CommitteeScene)"/>
+    /// <param name="applied">Receives the applied faults, which must be told when the consensus run has ended.</param>
+    internal CommitteeWiring Apply(CommitteeWiring wiring, CommitteeScene scene, List<FaultScene> applied)
     {
         var coalition = new Coalition();
         for (var i = 0; i < _victimFlags.Length; i++)
@@ -64,7 +89,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             var replicas = ChooseVictims(fault, _victimFlags[i], wiring, scene);
             if (!replicas.IsEmpty || fault.On == FaultTarget.Links)
             {
-                wiring = new FaultScene(fault, replicas, scene, coalition, wiring, streams).Play();
+                applied.Add(new FaultScene(fault, replicas, scene, coalition, wiring, streams)
+                {
+                    Counter = _counters[i],
+                });
+                wiring = applied[^1].Play();
             }
         }
 

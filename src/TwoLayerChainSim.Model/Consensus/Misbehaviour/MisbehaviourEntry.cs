@@ -52,6 +52,9 @@ public sealed record MisbehaviourEntry(
     /// </summary>
     public bool LastsEpisodes { get; init; }
 
+    /// <summary>True if a hit is a changed message. Otherwise it is a victim's seat in a committee.</summary>
+    internal bool CountsOwnHits { get; init; }
+
     /// <summary>
     /// The function that reads a fault's strength from its settings, e.g. its probability or delay. A fault of strength
     /// 0 is skipped. Default: always 1.
@@ -82,6 +85,7 @@ public sealed record MisbehaviourEntry(
             },
             Targets = [FaultTarget.Links, .. AnyValidators],
             Needs = needs,
+            CountsOwnHits = true,
             // The strength is the probability or, for a fault without one, the delay.
             Strength = fault => needs.Contains("probability") ? fault.Probability : fault.Delay.TotalSeconds,
         };

@@ -16,5 +16,8 @@ public sealed record DigitData(LabelledImages Train, LabelledImages Test)
     /// <summary>A sentence for the answer about a choice that the reader had to make; empty if it made none.</summary>
     internal string Note { get; init; } = "";
 
+    /// <summary>True if the images come from a CSV file with few, dark pixels under headings that are words.</summary>
+    internal bool LooksLikeTable { get; init; }
+
     internal DataProfile Profile => Profiles.GetValue(this, DataProfile.Measure);
 }

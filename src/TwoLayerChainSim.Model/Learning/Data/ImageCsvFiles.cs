@@ -22,7 +22,21 @@ internal static partial class ImageCsvFiles
             partner is not null && !IsTraining(path) ? (partner, path) : (path, partner);
         var train = ImageCsvReader.Read(trainPath, classCount) ?? throw new DataFormatException(
             $"{trainPath}: found only pixels, expected a column 'label' too; add it, or {ImageLimits.ProgramAdvice}");
-        var test = testPath is null ? null : ImageCsvReader.Read(testPath, classCount);
+        var data = AddTestImages(train.Images, trainPath, testPath, classCount);
+        if (!train.MayBeTable)
+        {
+            return data;
+        }
+
+        var side = Math.Sqrt(train.Images.FeatureCount);
+        var note = $"{Path.GetFileName(trainPath)} is read as images of {side} × {side} pixels; "
+            + "if it is a table, name the column to predict with --label.";
+        return data with { Note = $"{note} {data.Note}".TrimEnd(), LooksLikeTable = train.HasWordHeadings };
+    }
+
+    private static DigitData AddTestImages(LabelledImages train, string trainPath, string? testPath, int classCount)
+    {
+        var test = testPath is null ? null : ImageCsvReader.Read(testPath, classCount)?.Images;
         if (test is null)
         {
             var cause = testPath is null ? "There is no test file" : $"{Path.GetFileName(testPath)} has no labels";

@@ -3,6 +3,15 @@ using CsvHelper;
 
 namespace TwoLayerChainSim.Model.Learning;
 
+/// <summary>The content of a CSV file that has the form of images.</summary>
+internal sealed record CsvImages(LabelledImages Images)
+{
+    /// <summary>True if the images are small, and neither their headings nor their values look like pixels.</summary>
+    public bool MayBeTable { get; init; }
+
+    public bool HasWordHeadings { get; init; }
+}
+
 /// <summary>The reader for one CSV file in which a row has the label and the pixels of a square grey image.</summary>
 /// <remarks>Without headings, the label comes first. A first column of row numbers is skipped.</remarks>
 internal sealed partial class ImageCsvReader
@@ -38,7 +47,7 @@ internal sealed partial class ImageCsvReader
 
     /// <summary>Reads the images of a file; returns null if it has pixels but no labels.</summary>
     /// <exception cref="DataFormatException">The file cannot be used.</exception>
-    public static LabelledImages? Read(string path, int classCount)
+    public static CsvImages? Read(string path, int classCount)
     {
         try
         {
@@ -68,12 +77,18 @@ internal sealed partial class ImageCsvReader
 
     public static bool IsPixelHeading(string heading) => PixelHeading().IsMatch(heading.ToLowerInvariant());
 
+    public static bool IsLabelHeading(string heading) => LabelHeadings.Contains(heading.ToLowerInvariant());
+
+    public static bool IsSquare(int count) => count >= MinimumPixels && double.IsInteger(Math.Sqrt(count));
+
     [GeneratedRegex(@"\A(pix.*|px?[ _]?[0-9]+|[0-9]+(x[0-9]+)?)\z")]
     private static partial Regex PixelHeading();
 
-    private static bool IsSquare(int count) => count >= MinimumPixels && double.IsInteger(Math.Sqrt(count));
+    /// <summary>Matches a heading such as "age", but neither "x12" nor a spreadsheet's "AB".</summary>
+    [GeneratedRegex(@"\A[^0-9]{3,}\z")]
+    private static partial Regex Word();
 
-    private LabelledImages? ReadImages()
+    private CsvImages? ReadImages()
     {
         if (!MoveToRow(minimumCells: MinimumPixels))
         {
@@ -97,22 +112,20 @@ internal sealed partial class ImageCsvReader
             AddImage(layout);
         }
 
-        if (IsSmallTable(layout))
-        {
-            throw new DataFormatException(
-                $"{_path}: neither the headings nor the values look like pixels; name the columns pixel0, pixel1, ...");
-        }
-
         // The first pixel is nearly always 0, so a label in another column would otherwise go unnoticed.
         var hasNoClasses = _labels.Count == 0 || (_labels.Count > 1 && _labels.Max() == 0);
         return hasNoClasses
             ? throw new DataFormatException(
                 $"{_path}: found {(_labels.Count == 0 ? "no image" : "only the label 0")}; "
                 + "expected one image per row, with its label first or under the heading 'label'")
-            : new LabelledImages([.. _pixels], [.. _labels], layout.PixelCount, _classCount);
+            : new CsvImages(new LabelledImages([.. _pixels], [.. _labels], layout.PixelCount, _classCount))
+            {
+                MayBeTable = MayBeTable(layout),
+                HasWordHeadings = layout.PixelHeadings.Any(heading => Word().IsMatch(heading)),
+            };
     }
 
-    private bool IsSmallTable(Layout layout)
+    private bool MayBeTable(Layout layout)
     {
         if (layout.PixelCount >= SmallestUsualImage || layout.PixelHeadings.All(IsPixelHeading))
         {

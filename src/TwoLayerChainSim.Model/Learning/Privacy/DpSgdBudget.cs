@@ -24,13 +24,21 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
 
     /// <summary>Charges an update before it is computed, so it counts whatever becomes of it.</summary>
     /// <param name="samples">The number of all samples of the device, which must not change.</param>
-    public DpSgdTerms Charge(int device, int samples)
+    public DpSgdTerms Charge(int device, int samples) => ChargePool([device], samples);
+
+    /// <summary>Charges an update on the samples of several devices, within the smallest of their budgets.</summary>
+    /// <param name="devices">At least one device. These devices must always be charged together.</param>
+    public DpSgdTerms ChargePool(ImmutableArray<int> devices, int samples)
     {
         var batches = Math.Max(1, (samples + training.BatchSize - 1) / training.BatchSize);
-        var mechanism = Calibrate(options.GetBudget(device), batches);
-        var earlier = _spendingByDevice.GetValueOrDefault(device);
+        var mechanism = Calibrate(devices.Min(options.GetBudget), batches);
+        var earlier = _spendingByDevice.GetValueOrDefault(devices[0]);
         var steps = earlier.Updates < episodes ? batches * training.LocalEpochs : 0;
-        _spendingByDevice[device] = new(mechanism, earlier.Updates + 1, earlier.Steps + steps);
+        foreach (var device in devices)
+        {
+            _spendingByDevice[device] = new(mechanism, earlier.Updates + 1, earlier.Steps + steps);
+        }
+
         return new DpSgdTerms(earlier.Updates + 1, steps, mechanism, options.Clip);
     }
 

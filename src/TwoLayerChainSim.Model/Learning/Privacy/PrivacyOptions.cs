@@ -69,7 +69,8 @@ public sealed record PrivacyOptions
     public double Epsilon { get; init; } = 60;
 
     [Setting("Different budgets, which devices 0, 1, ... take in turn; [] gives all privacy.epsilon",
-        "Ma 2022, Sec. III-C", 1e-3, 1e6, When = "privacy.noise=dp-sgd", Before = "[]", SinceRevision = 6)]
+        "Ma 2022, Sec. III-C", 1e-3, 1e6, When = "privacy.noise=dp-sgd", Before = "[]", SinceRevision = 6,
+        AllowsAnyOrder = true)]
     public ImmutableArray<double> Budgets { get; init; } = [];
 
     // The code of Ma 2022 uses 0.01. The smaller default is this project's choice.

@@ -22,9 +22,16 @@ internal sealed class PooledData(SimulatedWorld world, FederatedTask task) : ISc
     public async Task Run(Episode episode)
     {
         var (server, learning) = (task.Cells[0], task.Learning);
-        var data = world.DevicesOf(task).Select(device => new SensedDatum(device, 0, learning.SamplesOf(device)));
+        var devices = world.DevicesOf(task);
+        var data = devices.Select(device => new SensedDatum(device, 0, learning.SamplesOf(device)));
         var pool = new CollectedData(server, [.. data]);
-        LocalUpdate[] updates = pool.Data.IsEmpty ? [] : [learning.TrainCollected(Model, pool, episode.Number)];
+        LocalUpdate[] updates = [];
+        if (!devices.IsEmpty)
+        {
+            pool = pool with { DpSgd = task.DpSgd?.ChargePool(devices, pool.Samples) };
+            updates = [learning.TrainCollected(Model, pool, episode.Number)];
+        }
+
         Model = learning.Aggregate(Model, updates).Model;
         episode.Counts = episode.Counts with { Aggregated = updates.Length };
 

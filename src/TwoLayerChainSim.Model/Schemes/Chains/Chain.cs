@@ -122,9 +122,11 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         }
 
         var members = world.Options.Chain.WithStakes(request.Members);
-        var wiring = ApplyFaults(episode, request, members);
+        var faults = new List<FaultScene>();
+        var wiring = ApplyFaults(episode, request, members, faults);
         var startedAt = world.Simulator.Now;
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
+        faults.ForEach(fault => fault.Finish(world.Simulator.Now));
         episode.Observer?.Invoke(new VoteHeld(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
         if (Leaders.Record(request.Options, members, outcome) is { } change)
@@ -211,8 +213,9 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
     }
 
     /// <summary>Returns the committee and its links with the faults that are active during this decision.</summary>
+    /// <param name="applied">Receives those faults.</param>
     private CommitteeWiring ApplyFaults(
-        Episode episode, DecisionRequest request, ImmutableArray<CommitteeMember> members)
+        Episode episode, DecisionRequest request, ImmutableArray<CommitteeMember> members, List<FaultScene> applied)
     {
         var now = world.Simulator.Now;
         var scene = new CommitteeScene(
@@ -224,7 +227,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
             Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };
         var wiring = world.Faults.Apply(
-            new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene);
+            new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
 
         var hasNetworkFaults = wiring.Rules.Count > 0;
         var hasFaultyMembers = wiring.Members.Any(member => member.Fault is not null || !member.IsAwaited);

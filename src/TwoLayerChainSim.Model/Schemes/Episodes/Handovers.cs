@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -91,6 +92,9 @@ internal sealed class Handovers
         if (HasMobility)
         {
             _world.Attach(_task, _episode + 1);
+
+            // A site that is down by now sends no model, so its outage already acts in this episode.
+            _world.Faults.CountEpisodeHits(FaultTarget.MecNodes, _task.Cells, _episode, _world.Simulator.Now);
         }
     }
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
@@ -119,7 +120,10 @@ public sealed class Participation
             }
         }
 
-        return [.. _agreed.Where(terms => terms.TakesPart)];
+        var participants = _agreed.Where(terms => terms.TakesPart);
+        var workers = participants.Select(terms => terms.Device);
+        _world.Faults.CountEpisodeHits(FaultTarget.Devices, workers, _episode, _startedAt);
+        return [.. participants];
     }
 
     private void RecordOffers(IReadOnlyList<DeviceTerms> offers)

@@ -30,6 +30,7 @@ internal static class SentUpdates
                 var stableId = world.Topology.Devices[update.Device].StableId;
                 delta =
                     privacy.Protect(delta, update.Samples, world.Streams.Stream("privacy-noise", stableId, episode));
+                (task.Learning as ICountsActivity)?.Activity.HasAddedNoise = true;
             }
 
             if (needsWatermark)

@@ -74,6 +74,9 @@ internal sealed class ActivityCounter
     /// <summary>True if a user's rule has had a model scored.</summary>
     public bool HasRuleScored { get; set; }
 
+    /// <summary>True if privacy noise was added to a gradient or an update.</summary>
+    public bool HasAddedNoise { get; set; }
+
     public void AddAttacker(int device) => Add(_attackers, device);
 
     public void AddLabelTamperer(int device) => Add(_labelTamperers, device);

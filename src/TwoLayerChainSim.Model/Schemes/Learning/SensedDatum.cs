@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Privacy;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The unit of data that a device sells in the crowdsensing scheme: a range of consecutive samples.</summary>
@@ -22,4 +24,7 @@ public sealed record CollectedData(int MecNode, ImmutableArray<SensedDatum> Data
 {
     /// <summary>Number of samples.</summary>
     public int Samples => Data.Sum(datum => datum.Samples);
+
+    /// <summary>The terms on which the node trains by DP-SGD; null for training without noise.</summary>
+    internal DpSgdTerms? DpSgd { get; init; }
 }

@@ -56,7 +56,7 @@ public class SetupTests
     }
 
     [Theory]
-    [InlineData("Vanilla (ideal): this design ignores attacks", "scheme=vanilla-ideal")]
+    [InlineData("Vanilla (ideal): a baseline ignores attacks", "scheme=vanilla-ideal")]
     [InlineData("attacks.malicious-fraction 0.02 rounds to no device", "attacks.malicious-fraction=0.02")]
     [InlineData("rounds to no device", "attacks.malicious-fraction=0.02", TimingOnly)]
     [InlineData("attacks.strike-reputation", "scheme=two-layer", "attacks.strike-reputation=1")]
@@ -165,7 +165,7 @@ public class SetupTests
         var task = host.Tasks[0].Task;
         var run = new SchemeRun(host.World, [(task, create(host.World, task))], host.Episodes);
         run.Execute(CancellationToken.None);
-        return RunActivity.Count(run);
+        return RunActivity.Count(run, reports: []);
     }
 
     /// <summary>A scheme that aggregates the updates as the devices computed them.</summary>

@@ -81,14 +81,18 @@ public sealed class TableReaderTests : IDisposable
     }
 
     [Theory]
-    [InlineData("age,pulse,height,weight", 190)]
-    [InlineData("q1,q2,q3,q4", 10)]
-    public void A_square_number_of_columns_is_not_enough_for_an_image(string headings, int largest)
+    [InlineData("age,pulse,height,weight", 190, true)]
+    [InlineData("q1,q2,q3,q4", 10, false)]
+    [InlineData("a,b,c,d", 1, false)]
+    public void A_square_number_of_dark_columns_may_be_a_table(string headings, int largest, bool hasWords)
     {
-        File.WriteAllText(_path, $"{headings},class\n1,1,{largest},1,2\n1,1,{largest},1,4\n");
+        File.WriteAllText(_path, $"{headings},class\n1,1,{largest},1,2\n1,0,{largest},1,4\n");
 
-        Assert.Throws<DataFormatException>(() => ImageCsvReader.Read(_path, classCount: 10));
-        Assert.EndsWith("--label. Likely columns: 'class'", TableReader.AskForLabel(_path));
+        var read = ImageCsvReader.Read(_path, classCount: 10)!;
+
+        Assert.Equal((true, hasWords), (read.MayBeTable, read.HasWordHeadings));
+        Assert.Contains("--label. Likely columns: 'class', ", TableReader.AskForLabel(_path));
+        Assert.EndsWith("for images, name the columns pixel0, pixel1, ...", TableReader.AskForLabel(_path));
     }
 
     [Theory]
@@ -100,7 +104,10 @@ public sealed class TableReaderTests : IDisposable
     {
         File.WriteAllText(_path, $"label,{headings}\n3,0,{white},0,0\n");
 
-        Assert.Equal([0, white, 0, 0], ImageCsvReader.Read(_path, classCount: 10)!.Pixels.ToArray());
+        var read = ImageCsvReader.Read(_path, classCount: 10)!;
+
+        Assert.Equal([0, white, 0, 0], read.Images.Pixels.ToArray());
+        Assert.False(read.MayBeTable);
     }
 
     [Fact]

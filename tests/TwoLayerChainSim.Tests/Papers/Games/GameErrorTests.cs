@@ -65,7 +65,7 @@ public class GameErrorTests
         "my.yaml:2:16: accuracy-high: found '0.1'; allowed: greater than accuracy-low = 0.2")]
     [InlineData(
         "kind: pbft-timing|nodes: [3]",
-        "my.yaml:2:9: nodes: found '3' (out of range); allowed: a list [a, b] of increasing whole numbers from 4")]
+        "my.yaml:2:9: nodes: found '3' (out of range); allowed: a list [a, b] of whole numbers from 4")]
     [InlineData(
         "kind: privacy|delta: 0.01|rate: 1e-4|releases: 10",
         "my.yaml:2:8: delta: found '0.01'; allowed: less than 0.0009996, with which a record takes part at all")]

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Baselines;
 
@@ -34,11 +35,18 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
     public string Describe()
     {
-        var unattacked = point.GetSettings(best).World.Attacks.MaliciousFraction > 0 ? " without attackers" : "";
-        var pooled = Find(point, PooledData.Entry) is { } id ? $", and {Format(id, _score.Metric)} pooled" : "";
+        var world = point.GetSettings(best).World;
+        var spared = (world.Attacks.MaliciousFraction > 0, world.Privacy.Noise != PrivacyNoise.None) switch
+        {
+            (true, true) => " without attackers or noise",
+            (true, false) => " without attackers",
+            (false, true) => " without noise",
+            _ => "",
+        };
+        var pooled = Find(point, PooledData.Entry) is { } id ? $", and {DescribePooled(id, world)}" : "";
         var sentence = $"{Phrases.Capitalise(Judge(_score.Metric))}: {_score.WithArticle} of "
             + $"{Format(best, _score.Metric)} with {results.Legend.Label(best)}, against "
-            + $"{Format(alone, _score.Metric)} if each site learns alone{unattacked}{pooled}.";
+            + $"{Format(alone, _score.Metric)} if each site learns alone{spared}{pooled}.";
         return $"{sentence} {DescribeOwnRows()}".Trim() + SuggestReplications(_score.Metric, GetOwnScore(site: null));
     }
 
@@ -85,6 +93,18 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
     private static int CountRarest(LabelledImages rows) =>
         DataProfile.CountClasses(rows.Labels, rows.ClassCount).Where(count => count > 0).DefaultIfEmpty().Min();
+
+    private string DescribePooled(string pooled, WorldOptions federated)
+    {
+        var text = $"{Format(pooled, _score.Metric)} pooled";
+        if (federated.Privacy.Noise == PrivacyNoise.None)
+        {
+            return text;
+        }
+
+        var hasNoise = point.GetSettings(pooled).World.Privacy.Noise != PrivacyNoise.None;
+        return hasNoise ? $"{text} with noise" : $"{text} without noise";
+    }
 
     private string SuggestReplications(params Metric[] metrics) =>
         metrics.Any(metric => Compare(metric) == Standing.Unconfirmed && !IsWithinTestError(metric))

@@ -123,12 +123,14 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     }
 
     /// <summary>Says which of some designs first reaches the lowest target accuracy; empty for several tasks.</summary>
+    /// <remarks>A target that the user chose has a sentence of its own.</remarks>
     private string DescribeRace(StudyResult study, string[] designs)
     {
         var all = SchemeScores.Compute(study.Table, results.Legend);
         var scores = all.Where(score => score.Target == all[0].Target && designs.Contains(score.Scheme)).ToArray();
         return scores switch
         {
+            _ when results.Plan.Scenario.IsChosen(CompareSettings.TargetsKey) => string.Empty,
             _ when all.DistinctBy(score => score.Panel).Count() != 1 => string.Empty,
             [{ Times.Median: { } seconds } first, ..] =>
                 $" {first.Label} reaches {first.Target} first, after {EstimateText.WithUnit(seconds, "s")}.",

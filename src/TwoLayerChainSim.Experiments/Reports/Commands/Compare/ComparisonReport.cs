@@ -53,7 +53,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         });
         var timed = paper.TimedDesigns ?? tradeOff?.TimedDesigns ?? results.Verdict?.Point.Designs;
         return Join(
-            opening with { TimedDesigns = timed ?? [] },
+            opening with { Answer = AddTargets(opening.Answer), TimedDesigns = timed ?? [] },
             scores with
             {
                 Answer = StudyAnswer.None,
@@ -77,6 +77,13 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             BuildEach("the cost of malfunctions", BuildMalfunctions, StudyKind.Malfunctions),
             BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed),
             own.Devices.BuildSections(opening.Answer));
+    }
+
+    private StudyAnswer AddTargets(StudyAnswer opening)
+    {
+        var scores = results.Trained is null ? [] : results.Scores;
+        var times = SchemeScores.DescribeAsked(results.Plan.Scenario, [.. scores]);
+        return opening with { Explanation = [.. opening.Explanation, .. times] };
     }
 
     /// <summary>Builds the verdict on the first task's incentives; null unless incentives are compared.</summary>

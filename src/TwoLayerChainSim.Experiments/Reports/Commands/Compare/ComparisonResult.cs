@@ -55,6 +55,13 @@ internal sealed record ComparisonResult(
     public IEnumerable<StudyResult> List(params StudyKind[] kinds) =>
         kinds.SelectMany(kind => Studies.Where(result => result.Study.Kind == kind));
 
+    /// <summary>Lists the studies that should have the user's settings, unlike what-ifs and added attacks.</summary>
+    public IEnumerable<ObservedStudy> ObserveStudies() =>
+        from result in Studies
+        let name = NameStudy(result.Study)
+        where name is not null
+        select new ObservedStudy(name, result.Study.Grid.Base, Observe(result.Runs, Legend));
+
     /// <summary>Returns the designs that compete: the blockchains, unless there are fewer than two.</summary>
     public string[] SelectRivals(PointResult point)
     {
@@ -66,6 +73,18 @@ internal sealed record ComparisonResult(
     /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>
     public CurveRanking[] RankTasks(params StudyKind[] kinds) =>
         [.. List(kinds).SelectMany(result => _rankings.GetOrAdd(result, RankTasks))];
+
+    private static string? NameStudy(NamedStudy study) => study.Kind switch
+    {
+        StudyKind.Accuracy or StudyKind.Incentives => "the study of accuracy",
+        StudyKind.Deployment => "the timed deployment",
+        StudyKind.Delay => "the study of delay",
+        StudyKind.StatedDelay => "the study of the paper's delays",
+        StudyKind.PaperAccuracy => "the study of the paper's accuracy",
+        StudyKind.City => "the city",
+        StudyKind.Listed or StudyKind.TradeOff => $"'{study.Name}'",
+        _ => null,
+    };
 
     /// <summary>Judges the planned deployment or, if none of its runs finished, the nearest one that has.</summary>
     private DelayVerdict? FindVerdict()

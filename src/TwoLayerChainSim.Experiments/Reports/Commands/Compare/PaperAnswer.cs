@@ -47,10 +47,13 @@ internal sealed class PaperAnswer
     /// <summary>Returns the sentence; empty if no study compared two-layer with another blockchain.</summary>
     public string Describe()
     {
+        var isAttacked = _accuracy?.Points[0].Settings.World.Attacks.MaliciousFraction > 0;
+        var attackers = isAttacked && Largest?.Settings.World.Attacks.MaliciousFraction == 0 ? " and no attackers" : "";
+        var size = $"{Largest?.Settings.World.DevicesPerMec} devices per site{attackers}";
         string?[] claims =
         [
             Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
-            Judge(Largest, Metrics.Delay, $"fastest with {Largest?.Settings.World.DevicesPerMec} devices per site"),
+            Judge(Largest, Metrics.Delay, $"fastest with {size}"),
         ];
         return claims is [null, null]
             ? string.Empty

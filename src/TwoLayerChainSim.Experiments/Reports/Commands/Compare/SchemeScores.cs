@@ -1,6 +1,7 @@
 using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -109,7 +110,7 @@ internal static class SchemeScores
         {
             KeyColumns = 3, // The first three columns (scheme, panel and target) identify a row.
         };
-        var hasPanels = scores.Select(score => score.Panel).Distinct().Count() > 1;
+        var hasPanels = HasPanels(scores);
         Column<SchemeScore>[] columns =
         [
             new("Design", score => score.Label),
@@ -174,30 +175,46 @@ internal static class SchemeScores
     /// Ranks the schemes by their time to the lowest target accuracy. Returns one text, or none if there are no scores
     /// or several panels.
     /// </summary>
-    public static IEnumerable<string> Describe(ImmutableArray<SchemeScore> scores)
-    {
-        if (scores.IsEmpty || scores.Select(score => score.Panel).Distinct().Count() > 1)
-        {
-            yield break;
-        }
+    public static IEnumerable<string> Describe(ImmutableArray<SchemeScore> scores) =>
+        HasPanels(scores) ? [] : DescribeTargets(scores).Take(1);
 
-        // The scores are sorted by target, and then by time.
-        var ofLowestTarget = scores.Where(score => score.Target == scores[0].Target).ToArray();
+    /// <summary>Gives the times to every target if the user chose the targets, and otherwise nothing.</summary>
+    public static IEnumerable<string> DescribeAsked(ResolvedScenario scenario, ImmutableArray<SchemeScore> scores) =>
+        scenario.IsChosen(CompareSettings.TargetsKey) ? DescribeTargets(scores) : [];
+
+    private static bool HasPanels(ImmutableArray<SchemeScore> scores) =>
+        scores.DistinctBy(score => score.Panel).Count() > 1;
+
+    /// <summary>Describes each target. Of several tasks, a design's slowest one counts.</summary>
+    private static IEnumerable<string> DescribeTargets(ImmutableArray<SchemeScore> scores)
+    {
+        static double GetTime(SchemeScore score) => score.Times.Median ?? double.PositiveInfinity;
+        var scope = HasPanels(scores) ? " of the slowest task" : "";
+        return
+            from target in scores.GroupBy(score => score.Target)
+            let slowest = target.GroupBy(score => score.Scheme, (_, tasks) => tasks.MaxBy(GetTime)!)
+            select DescribeTarget([.. slowest.OrderBy(GetTime)], scope);
+    }
+
+    /// <param name="scores">The scores of one target, the fastest first.</param>
+    private static string DescribeTarget(SchemeScore[] scores, string scope)
+    {
         string[] reached =
         [
-            .. ofLowestTarget.Where(score => score.Times.Median is not null)
+            .. scores.Where(score => score.Times.Median is not null)
                 .Select(score => $"{score.Label} {score.Time} s"),
         ];
         string[] unreached =
         [
-            .. ofLowestTarget.Where(score => score.Times.Median is null)
+            .. scores.Where(score => score.Times.Median is null)
                 .Select(score => $"{score.Label} ({score.Reached} runs do)"),
         ];
         var target = $"{scores[0].Kind.WithArticle} of {CsvNumbers.Text(scores[0].Target)}";
-        var exceptions = unreached.Length > 0 ? $" Most runs do not reach it with {string.Join(", ", unreached)}." : "";
-        yield return reached.Length == 0
-            ? $"Most runs end before they reach {target}."
-            : $"Time to {target} (median): {string.Join(", then ", reached)}.{exceptions}";
+        var exceptions = unreached.Length > 0 ? $" Too few runs reach it with {string.Join(", ", unreached)}." : "";
+        var best = scores.MaxBy(score => score.Times.Reached.Length)!;
+        return reached.Length == 0
+            ? $"No design reaches {target} in most runs; at best, {best.Reached} do."
+            : $"Time to {target} (median{scope}): {string.Join(", then ", reached)}.{exceptions}";
     }
 
     /// <summary>

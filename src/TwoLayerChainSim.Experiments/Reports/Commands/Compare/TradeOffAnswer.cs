@@ -91,12 +91,11 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         (name, label, id => column.Points[0].Find(id, column.Metric)
             ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
 
-    /// <summary>Returns a row's id, or that of its robust form if the row is tuned and runs only once.</summary>
+    /// <summary>Returns a row's id, or that of its robust form if the row is tuned and limits its runs.</summary>
     private string ChooseShown(Variant row)
     {
         var robust = row.Id.Replace("-tuned", "-robust", StringComparison.Ordinal);
-        var runsOnce = row.Changes.Any(change => change is { Key.Path: "replications", Value.Number: 1 });
-        return runsOnce && _designs.Contains(robust) ? robust : row.Id;
+        return row.Sets("replications") && _designs.Contains(robust) ? robust : row.Id;
     }
 
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);

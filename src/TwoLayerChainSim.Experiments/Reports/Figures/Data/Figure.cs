@@ -143,6 +143,9 @@ public sealed record Figure
     /// <summary>The figure whose table the CSV file holds, if that has released data that are not drawn.</summary>
     internal Figure? Tabulated { get; init; }
 
+    /// <summary>The same figure with plain instead of balanced accuracy. Only tables have its values.</summary>
+    internal Figure? WithPlainAccuracy { get; init; }
+
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
 
@@ -191,10 +194,13 @@ public sealed record Figure
     public byte[]? ToPng() => PngCanvas.Paint(Draw);
 
     /// <summary>Returns the figure's points as a table.</summary>
-    public ResultTable ToTable() =>
-        Tabulated?.ToTable()
-        ?? Matrix?.Data
-        ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
+    public ResultTable ToTable()
+    {
+        var table = Tabulated?.ToTable()
+            ?? Matrix?.Data
+            ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
+        return WithPlainAccuracy is { } plain ? PlainAccuracyTable.Join(table, plain.ToTable()) : table;
+    }
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.

@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </remarks>
 internal static class GridSource
 {
+    public const string QuantityColumn = "y_name";
+    public const string SeriesColumn = "series";
+
     public static ResultTable BuildTable(Figure figure) => ResultTable.Of(
         figure.Id,
         figure.Title,
@@ -18,12 +21,13 @@ internal static class GridSource
             new("scheme", "string", "scheme or variant", row => row.Series.Curve.Scheme),
             new("x", "number", "position on the horizontal axis", row => row.Point.X),
             new("x_name", "string", "quantity on the horizontal axis", row => FigureTable.GetColumnName(row.Subplot.X)),
-            new("y_name", "string", "quantity on the vertical axis", row => FigureTable.GetColumnName(row.Subplot.Y)),
+            new(QuantityColumn, "string", "quantity on the vertical axis",
+                row => FigureTable.GetColumnName(row.Subplot.Y)),
             new("mean", "number", "mean over the replications", row => row.Point.Y),
             new("ci95_low", "number", "lower end of the 95 % confidence interval", row => row.Point.Estimate.Low),
             new("ci95_high", "number", "upper end of the 95 % confidence interval", row => row.Point.Estimate.High),
             new("n", "integer", "replications", row => row.Point.Estimate.Count),
-            new("series", "integer", "number of the curve, counted over all panels", row => row.Series.Number),
+            new(SeriesColumn, "integer", "number of the curve, counted over all panels", row => row.Series.Number),
         ],
         from series in ListSeries(figure)
         from point in series.Curve.Points

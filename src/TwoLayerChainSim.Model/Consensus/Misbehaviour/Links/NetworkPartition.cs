@@ -15,6 +15,7 @@ internal static class NetworkPartition
     {
         Apply = ApplyFault,
         Takes = ["one-way"],
+        CountsOwnHits = true,
     };
 
     private static void ApplyFault(FaultScene scene)

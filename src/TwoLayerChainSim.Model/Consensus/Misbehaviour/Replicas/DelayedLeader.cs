@@ -11,13 +11,16 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "delayed-leader", "As leader, proposes late by the given delay", "[P] performance attack",
-        scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window))
+        scene => new DelayedLeader(scene.Fault.Delay, scene.Fault.Window) { OnDelay = scene.CountHit })
     {
         // Unlike Byzantine replicas, the victims still count as correct.
         Apply = scene => scene.Behave(),
         Needs = ["delay"],
+        CountsOwnHits = true,
         Strength = fault => fault.Delay.TotalSeconds,
     };
+
+    private Action? OnDelay { get; init; }
 
     public override IConsensusProtocol Build(ReplicaParts parts) =>
         delay == SimDuration.Zero ? parts.Build() : base.Build(parts);
@@ -29,6 +32,8 @@ internal sealed class DelayedLeader(SimDuration delay, FaultWindow window, bool 
             outbox.Pass(receiver, message);
             return;
         }
+
+        OnDelay?.Invoke();
 
         // The lambda needs a copy of the "in" parameter.
         var late = message;

@@ -1,0 +1,54 @@
+using TwoLayerChainSim.Engine;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The paths of small data files for random questions. They are written once, and always alike.</summary>
+internal static class RandomData
+{
+    private const int Rows = 1400;
+
+    public static string Folder { get; } = CreateFolder();
+
+    /// <summary>Grey images of 8 × 8 pixels in three classes of 70, 20 and 10 %.</summary>
+    public static string UnequalImages { get; } = Write("unequal.csv", ListHeadings("pixel", 64), random =>
+    {
+        var label = RandomQuestion.Pick(random, 0, 0, 0, 0, 0, 0, 0, 1, 1, 2);
+        return DrawImage(random, label, pixels: 64, white: 255);
+    });
+
+    /// <summary>Images of 5 × 5 pixels that are 0 or 1, under headings that a table might have too.</summary>
+    public static string DarkImages { get; } = Write("dark.csv", ListHeadings("x", 25), random =>
+        DrawImage(random, RandomQuestion.Pick(random, 0, 1, 2), pixels: 25, white: 1));
+
+    /// <summary>A table with the columns fault (in a fifth of the rows), machine (40) and plant (4).</summary>
+    public static string Table { get; } = Write("table.csv", "fault,machine,plant,heat,noise", random =>
+    {
+        var (fault, machine) = (RandomQuestion.Pick(random, 0, 0, 0, 0, 1), (int)(random.NextDouble() * 40));
+        return $"{fault},M{machine},P{machine % 4},{fault + (2 * random.NextDouble()):0.00},{random.NextDouble():0.00}";
+    });
+
+    private static string CreateFolder()
+    {
+        var folder = Directory.CreateTempSubdirectory("tlc-data-");
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Delete(recursive: true);
+        return folder.FullName;
+    }
+
+    private static string ListHeadings(string prefix, int pixels) =>
+        string.Join(',', Enumerable.Range(0, pixels).Select(pixel => $"{prefix}{pixel}").Prepend("label"));
+
+    /// <summary>Returns a row in which every third pixel, counted from the label, is more often white.</summary>
+    private static string DrawImage(RandomStream random, int label, int pixels, int white)
+    {
+        var values = Enumerable.Range(0, pixels)
+            .Select(pixel => random.NextDouble() < (pixel % 3 == label ? 0.6 : 0.3) ? white : 0);
+        return string.Join(',', values.Prepend(label));
+    }
+
+    private static string Write(string name, string headings, Func<RandomStream, string> drawRow)
+    {
+        var (path, random) = (Path.Combine(Folder, name), new RandomStreams(1, 0).Stream(name));
+        File.WriteAllLines(path, Enumerable.Range(0, Rows).Select(_ => drawRow(random)).Prepend(headings));
+        return path;
+    }
+}
