@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Releases;
 
@@ -23,10 +24,27 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.6\.0 stress-model-size: Means of \w+: limit-flchain="),
         new("It now runs them until they settle", @"\S+ plan-outage: Means of chain_wait: two-layer="),
         new("its stages leave out the warm-up", @"\S+ plan-file: Means of delay_cross_chain: two-layer="),
-        new("have the words of 0.5.0 again", @"0\.6\.0 \S+ Words of figures/\S+ \w+: (Central|Ideal) server "),
+        new("have the words of 0.5.0 again",
+            @"0\.6\.0 .+ (Words of figures/\S+ \w+:|Intervals of figures/\S+ \w+ of) (Central|Ideal) server "),
         new("the names of 0.6.0 come last",
-            @"0\.6\.0 \S+ Columns of figures/\S+ (every_design|\w+_failed_site)_\w+ has moved"),
+            @"0\.6\.0 .+ Columns of figures/\S+ (every_design|\w+_failed_site)_\w+ has moved"),
+        new("has plain accuracy again, after the balanced one",
+            @"0\.6\.0 .+ unequal\.csv .+ Columns of figures/\S+ \w*accuracy\w* has moved"),
+        new("All concurrent tasks now share the downlink equally", @"0\.6\.0 .+ --tasks 2.*: Means of \w+: \S+="),
+        new("the Dirichlet partition counted classes that the data lack",
+            @"0\.6\.0 (?=.+ --data (unequal|dark))(?=.+ --(non-iid|attackers)).+: Means of \w+: \S+="),
+        new("so its rows with `limit-` are those of other runs",
+            @"0\.6\.0 stress .+: (Means of \w+: limit-|Words of limits\.csv (attack|harm):)"),
+        new("are means of several runs again", @"0\.7\.0 compare (overview|feng2022) .+: Means of \w+: \S+-tuned="),
     ];
 
-    public bool Explains(string difference) => Regex.IsMatch(difference, $"^(?:{Pattern})");
+    /// <param name="today">The call of today's program that gave the differences.</param>
+    public static void AssertAllExplained(IEnumerable<string> differences, CliResult today)
+    {
+        string[] breaks = [.. differences.Where(difference => !All.Any(one => one.Explains(difference)))];
+        Assert.True(
+            breaks is [], $"Restore these, or add a {nameof(Correction)}:\n{string.Join('\n', breaks)}\n{today.Error}");
+    }
+
+    private bool Explains(string difference) => Regex.IsMatch(difference, $"^(?:{Pattern})");
 }

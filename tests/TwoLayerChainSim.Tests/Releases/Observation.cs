@@ -8,6 +8,7 @@ internal enum ObservationKind
     Words,
     Fields,
     Means,
+    Intervals,
 }
 
 /// <summary>One part of a command's output that a user's script may rely on.</summary>

@@ -74,7 +74,20 @@ internal static class OutputObserver
             all.Add(new(ObservationKind.Words, $"{file} {column}", [.. words.Order(StringComparer.Ordinal)]));
         }
 
-        return all;
+        return [.. all, ObserveIntervals(file, columns, rows)];
+    }
+
+    /// <summary>Lists the columns of intervals that have a value, by design if the rows name one.</summary>
+    private static Observation ObserveIntervals(string file, string[] columns, List<Row> rows)
+    {
+        var filled =
+            from column in columns
+            where column.EndsWith("ci95_low", StringComparison.Ordinal)
+            from row in rows
+            where row[column] != ""
+            let design = row.GetValueOrDefault("scheme") ?? row.GetValueOrDefault("design")
+            select design is null ? column : $"{column} of {design}";
+        return new(ObservationKind.Intervals, file, [.. filled.Distinct().Order(StringComparer.Ordinal)]);
     }
 
     private static bool IsWord(string cell) =>

@@ -50,6 +50,17 @@ public sealed class ReleaseRecordTests : IDisposable
         Assert.Empty(_record.ListDifferences(ObserveChanged(before, after)));
 
     [Fact]
+    public void A_lost_interval_is_a_difference()
+    {
+        const string Output = "0||summary.csv|scheme,mean,ci95_low\nflchain,2,1\ncentral,3,";
+        _record.Write("1.0.0", Observe($"{Output}2"));
+
+        Assert.Equal(
+            ["1.0.0 study: Intervals of summary.csv: ci95_low of central is missing"],
+            _record.ListDifferences(Observe(Output)));
+    }
+
+    [Fact]
     public void Recording_a_release_keeps_the_earlier_ones()
     {
         var renamed = ObserveChanged("time_s", "delay_s");

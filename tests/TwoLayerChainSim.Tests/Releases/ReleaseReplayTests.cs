@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
 using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
@@ -10,8 +9,6 @@ namespace TwoLayerChainSim.Tests.Releases;
 [Trait("Category", "Soak")]
 public class ReleaseReplayTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private const int RejectedInput = 2;
-
     public static TheoryData<string> ListCommands(bool needsPython) =>
         [.. RecordedCommand.All.Where(command => command.NeedsPython == needsPython).Select(command => command.Name)];
 
@@ -34,33 +31,24 @@ public class ReleaseReplayTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private void Replay(string name)
     {
         var command = RecordedCommand.All.Single(one => one.Name == name);
-        if (Environment.GetEnvironmentVariable("TLC_RECORD") is { Length: > 0 } program)
+        if (ReleasedProgram.Find("TLC_RECORD") is { } program)
         {
             RecordRelease(command, program);
         }
 
         var (result, observations) = command.Run(InProcessCli.RunAsTyped, scratch);
 
-        var differences = command.Record.ListDifferences(observations);
-        string[] breaks = [.. differences.Where(difference => !Correction.All.Any(one => one.Explains(difference)))];
-        Assert.True(
-            breaks is [],
-            $"Restore these, or add a {nameof(Correction)}:\n{string.Join('\n', breaks)}\n{result.Error}");
+        Correction.AssertAllExplained(command.Record.ListDifferences(observations), result);
     }
 
-    private void RecordRelease(RecordedCommand command, string program)
+    private void RecordRelease(RecordedCommand command, ReleasedProgram program)
     {
-        using var runner = new CliRunner();
-        CliResult Call(string[] arguments) => runner.Execute("dotnet", [program, .. arguments]);
-        var version = Regex.Match(Call(["--version"]).Out, @"\d+\.\d+\.\d+");
-        Assert.True(version.Success, $"TLC_RECORD must be the absolute path of twolayerchain.dll, but is {program}");
-
-        var (result, observations) = command.Run(Call, scratch);
+        var (result, observations) = command.Run(program.Run, scratch);
 
         // No script relies on a command that its release rejects.
-        if (result.ExitCode != RejectedInput)
+        if (result.ExitCode != ReleasedProgram.RejectedInput)
         {
-            command.Record.Write(version.Value, observations);
+            command.Record.Write(program.Version, observations);
         }
     }
 }
