@@ -101,6 +101,7 @@ internal static class ModelRevision
         new(6, "the rank of a design with a backdoor",
             "attacks.label-attack=backdoor and attacks.malicious-fraction!=0"),
         new(7, "the noise of DP-SGD on pooled data", "scheme=pooled and privacy.noise=dp-sgd"),
+        new(7, "the downloads just before and after an outage", "faults!=none"),
         new(7, "targets of accuracy for a model that guesses or has a backdoor",
             "plan.targets!=none and learning.mode=real"),
     ];

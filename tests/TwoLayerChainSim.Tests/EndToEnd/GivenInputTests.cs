@@ -56,6 +56,17 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void An_outage_from_the_episode_after_the_last_leaves_the_last_download_alone()
+    {
+        const string Command = "run --sites 4 --devices 8 --episodes 1 --set learning.mode=timing-only";
+
+        var (up, down) = (Ask(Command), Ask($"{Command} {Inject("mec-down, count: 1, from-episode: 2")}"));
+
+        Assert.Equal(up.Measure("delay"), down.Measure("delay"));
+        Assert.Contains("never acted", down.Text);
+    }
+
+    [Fact]
     public void A_study_that_ends_before_a_fault_is_named()
     {
         const string Studies = "--set compare.studies={Short:~{designs:~[flchain],~episodes:~1}}";

@@ -91,9 +91,9 @@ internal sealed class Handovers
     {
         if (HasMobility)
         {
-            _world.Attach(_task, _episode + 1);
+            _world.Attach(_task, _episode + 1, outageEpisode: _episode);
 
-            // A site that is down by now sends no model, so its outage already acts in this episode.
+            // A timed outage that has begun by now reroutes the download, so it acts in this episode.
             _world.Faults.CountEpisodeHits(FaultTarget.MecNodes, _task.Cells, _episode, _world.Simulator.Now);
         }
     }

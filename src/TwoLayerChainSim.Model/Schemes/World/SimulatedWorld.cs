@@ -212,9 +212,12 @@ public sealed class SimulatedWorld
     /// cell with the best radio path. A device that is offline or out of reach gets no cell.
     /// </summary>
     /// <returns>The MEC nodes of the task that are up, in order.</returns>
-    public ImmutableArray<int> Attach(FederatedTask task, int episode)
+    public ImmutableArray<int> Attach(FederatedTask task, int episode) => Attach(task, episode, outageEpisode: episode);
+
+    /// <summary>Attaches the devices that are online in one episode to the sites that are up in another.</summary>
+    internal ImmutableArray<int> Attach(FederatedTask task, int episode, int outageEpisode)
     {
-        ImmutableArray<int> runningCells = [.. task.Cells.Where(cell => !Faults.IsDown(cell, episode, Simulator.Now))];
+        var runningCells = task.Cells.RemoveAll(cell => Faults.IsDown(cell, outageEpisode, Simulator.Now));
         var isRunning = runningCells.ToHashSet();
         foreach (var device in DevicesOf(task))
         {

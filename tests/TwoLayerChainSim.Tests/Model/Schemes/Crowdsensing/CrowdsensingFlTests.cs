@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
@@ -46,6 +48,20 @@ public class CrowdsensingFlTests
         Assert.Equal(update, task.TrainCollected(task.InitialModel, inParts, 1) with { Delta = update.Delta });
         Assert.NotEqual(update.Digest, task.TrainCollected(task.InitialModel, other, 1).Digest);
         Assert.Equal(50, update.Samples);
+    }
+
+    [Fact]
+    public void Two_pools_at_one_site_get_independent_noise()
+    {
+        var task = SchemeRuns.Create("crowdsensing", Learning).Tasks[0].Task.Learning;
+        var drowning = new DpSgdTerms(Number: 1, Steps: 1, new SampledGaussian(Noise: 1000, Rate: 0.5), Clip: 1);
+        IEnumerable<double> Train(int device)
+        {
+            var pool = new CollectedData(0, [new SensedDatum(device, 0, 50)]) { DpSgd = drowning };
+            return task.TrainCollected(task.InitialModel, pool, episode: 1).Delta!.Select(value => (double)value);
+        }
+
+        Assert.InRange(Correlation.Pearson(Train(device: 5), Train(device: 6)), -0.2, 0.2);
     }
 
     [Fact]
